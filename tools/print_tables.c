@@ -105,13 +105,14 @@ static json_t *findings_json(void)
     json_t *list = json_array();
     for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
         const struct screening_finding_definition *row = screening_finding_definition_of(f);
-        json_array_append_new(list, json_pack("{ss ss ss ss ss ss ss ss ss}", "source",
-                                              screening_source_name(row->source), "code", row->code,
-                                              "grade", screening_severity_name(row->level), "level",
-                                              screening_severity_label(row->level), "who",
-                                              screening_resolved_by_name(row->resolved_by), "title",
-                                              row->title, "says", row->message, "effect",
-                                              row->effect, "remedy", row->remedy));
+        json_array_append_new(list,
+                              json_pack("{ss ss ss ss ss ss ss ss ss}", "source",
+                                        screening_source_name(row->source), "code", row->code,
+                                        "grade", screening_severity_name(row->level), "level",
+                                        screening_severity_label(row->level), "who",
+                                        name_of_who_can_resolve_screening_problem(row->resolved_by),
+                                        "title", row->title, "says", row->message, "effect",
+                                        row->effect, "remedy", row->remedy));
     }
     return list;
 }

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "api/login_session.h"
-#include "api/stated_reason_parser.h"
+#include "api/action_reason_parser.h"
 #include "app/audit_note.h"
 #include "compliance/audit_name.h"
 #include "host/host.h"
@@ -16,10 +16,10 @@
 enum { CUSTOMER_LISTENERS = AT_CUSTOMER_PAGES | AT_PARTY_PAGES };
 
 struct audited_request {
-    struct audit_note   note;
-    const struct route *route; /* NULL: the request is not audited. */
-    enum route_listener listener;
-    size_t              committed_lines_n; /* The number of audit lines already committed. */
+    struct request_details_for_audit_log note;
+    const struct route                  *route; /* NULL: the request is not audited. */
+    enum route_listener                  listener;
+    size_t committed_lines_n; /* The number of audit lines already committed. */
 };
 
 static struct db_pool                       *audit_pool;
@@ -49,7 +49,7 @@ static bool is_read_only_route(const struct route *route)
 
 /* Returns whether repeated requests to this route are logged only once an hour. That includes
  * saving a draft, because a defendant's page saves one at every pause in typing. */
-static bool is_logged_hourly(const struct route *route)
+static bool are_repeats_logged_once_per_hour(const struct route *route)
 {
     return is_read_only_route(route) || route->budget == BUDGET_DRAFT;
 }
@@ -168,11 +168,11 @@ void audit_request_set_route(enum route_listener listener, const struct http_req
     audit_copy_text(requested_object_reference(r, body, matched_route), x->object.number,
                     sizeof x->object.number);
     set_audit_event_name(json_member_str(body, "act"), x);
-    x->detail =
-        audit_find_matching_condition(route->name, x->body_action, read_request_value_for_audit,
-                                      &(struct audit_request_inputs){r, body, matched_route});
+    x->detail = audit_find_condition_met_by_request(
+        route->name, x->body_action, read_request_value_for_audit,
+        &(struct audit_request_inputs){r, body, matched_route});
     if (permission_of(route->act)->needs_reason &&
-        request_read_stated_reason(r, body, &reason) == GZ_OK && reason.n > 0)
+        request_read_reason_for_action(r, body, &reason) == GZ_OK && reason.n > 0)
         audit_entry_set_reason(x, buf_bytes(&reason));
     a->note.wants_certificates =
         route->act == ACT_EVIDENCE_PROVE || route->act == ACT_EVIDENCE_DISCLOSE;
@@ -214,8 +214,8 @@ static enum gz_err write_audit_lines(struct db *db, const struct audited_request
 
 static bool is_audited_in_transaction(const struct audited_request *a)
 {
-    return a->route != NULL && a->note.is_access_granted && !is_logged_hourly(a->route) &&
-           !is_unlogged_on_success(a->route);
+    return a->route != NULL && a->note.is_access_granted &&
+           !are_repeats_logged_once_per_hour(a->route) && !is_unlogged_on_success(a->route);
 }
 
 static enum gz_err write_audit_lines_before_commit(struct db *db)
@@ -228,9 +228,9 @@ static void mark_audit_lines_committed(void)
 {
     struct audited_request *a = current_request;
     if (!is_audited_in_transaction(a)) return;
-    /* If the handler has not yet named the object that it accessed (such as a loan), remember the
-     * object of the audit line just committed. Any object that it names later then gets a separate
-     * audit line. */
+    /* A handler may tell the audit log only after the commit which objects, such as loans, it
+     * accessed. If it has named none so far, the object of the line just committed counts as the
+     * first, so that each later object gets its own audit line. */
     if (a->note.objects.n == 0)
         audit_note_add_accessed_object(bytes_str(a->note.entry.object.number));
     a->committed_lines_n = count_audit_lines(a);
@@ -308,7 +308,7 @@ static uint64_t repeated_request_dedup_key(const struct audited_request *a,
                                  entry->result,   entry->object.number};
     struct hasher     h;
     if (is_customer && reply->status >= 400) return customer_refusal_dedup_key(entry, reply);
-    if (!is_logged_hourly(a->route) && !is_put_off) return 0;
+    if (!are_repeats_logged_once_per_hour(a->route) && !is_put_off) return 0;
     hasher_init(&h, SUITE_INTL);
     hash_texts(&h, texts, COUNT_OF(texts));
     if (!is_put_off) hash_audit_action_name(&h, entry);
@@ -371,7 +371,7 @@ static enum gz_err attach_audit_state_to_thread(void **state)
         *state = a;
     }
     current_request = *state;
-    audit_note_set_current(&current_request->note);
+    audit_note_set_for_current_thread(&current_request->note);
     db_set_commit_hook(&line_hook);
     return GZ_OK;
 }
@@ -379,7 +379,7 @@ static enum gz_err attach_audit_state_to_thread(void **state)
 static void detach_audit_state_from_thread(void)
 {
     current_request = NULL;
-    audit_note_set_current(NULL);
+    audit_note_set_for_current_thread(NULL);
     db_set_commit_hook(NULL);
 }
 

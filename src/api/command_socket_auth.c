@@ -28,12 +28,13 @@ static struct bytes command_session_token(const struct http_request *r)
     return bytes_str(token == NULL ? "" : token);
 }
 
-static bool body_names_user_with_2fa(const struct command_auth_middleware *g, const json_t *body)
+static bool is_user_in_request_enrolled_in_2fa(const struct command_auth_middleware *g,
+                                               const json_t                         *body)
 {
     DEFER(db_close) struct db *db = NULL;
     const struct bytes         user = command_request_string_field(body, "user");
     struct staff_member        s;
-    return sign_in_mode_uses_totp() && user.n > 0 && db_session_open(g->pool, &db) == GZ_OK &&
+    return some_users_sign_in_with_totp() && user.n > 0 && db_session_open(g->pool, &db) == GZ_OK &&
            staff_account_get(db, user, &s) == GZ_OK && staff_has_second_factor(&s);
 }
 
@@ -48,7 +49,7 @@ static enum gz_err begin_command_session(const struct command_auth_middleware *g
     char                      token[PAGE_COOKIE_SIZE];
     TRY(route_find(g->listener, r, body, &(struct routed){0}));
     people_refresh();
-    if (!people_are_named() && !body_names_user_with_2fa(g, body))
+    if (!people_are_named() && !is_user_in_request_enrolled_in_2fa(g, body))
         return refuse(why, GZ_CONFLICT, "尚未启用实名管理，无须登录：请在各命令中使用 --user");
     DB_SESSION(db, g->pool);
     TRY(command_authenticate_user(db, body, now, &who, why));
@@ -127,7 +128,7 @@ static enum gz_err authorise_signed_in_person(const struct command_auth_middlewa
         !permission_target_is_in_scope(&call->permit, &(struct permission_target){0}))
         return refuse_command(call->reply, 403, "role",
                               "本命令涉及全部机构的数据：支行人员请在页面办理");
-    return sensitive_action_check_safeguards(g->pool, call, &call->security_state);
+    return sensitive_action_check_prerequisites(g->pool, call, &call->security_state);
 }
 
 /* Checks a command's session and permission. The robots' requests and the status request, which
@@ -147,7 +148,7 @@ static enum gz_err check_command_access(const struct command_auth_middleware *g,
     if (act != ACT_ROBOT_WORK && act != ACT_STATUS) {
         people_refresh();
         if (people_are_named()) TRY(authorise_signed_in_person(g, found.route, call));
-        else if (body_names_user_with_2fa(g, body)) TRY(require_session(g, call));
+        else if (is_user_in_request_enrolled_in_2fa(g, body)) TRY(require_session(g, call));
     }
     /* For a route that needs no permission, notes in the audit log that access was granted. Other
      * routes do so after their permission check. Backups are exempt, because their transaction must

@@ -1,9 +1,9 @@
-/* Authenticates and authorises every request on a command socket. Under real-name management
- * (`people: named`), a request needs a session in the header X-Session and the permission for its
- * route. Otherwise (`people: open`) it needs a session only if its `user` has a second factor.
+/* Authenticates and authorises every request on a command socket. If staff must use real-name
+ * accounts (setting `people: named`), a request needs a session in the header X-Session and the
+ * permission for its route. Otherwise it needs a session only if its `user` has a second factor.
  *
- *   POST /control/session {"user","password","code"} → {"session","person"}
- *   POST /control/session/end: ends the session named in X-Session */
+ * POST /control/session {"user","password","code"} → {"session","person"}
+ * POST /control/session/end: ends the session named in X-Session */
 #pragma once
 #include "api/page_site.h"
 

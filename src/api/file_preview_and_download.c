@@ -51,7 +51,7 @@ static enum gz_err reply_with_file_info(const struct file_view_request *v, struc
     unsigned                   pages = 0;
     TRY(read_download_file_name(call, &name));
     if (is_pdf_reply(reply) &&
-        pdf_tool_count_pages_low_limits(buf_bytes(&reply->body), &pages) != GZ_OK)
+        pdf_tool_count_pages_with_short_timeout(buf_bytes(&reply->body), &pages) != GZ_OK)
         pages = 0;
     if (v->session != NULL)
         download_token_make(call->request, &v->session->row.token_hash, call->now, token);
@@ -74,7 +74,7 @@ static enum gz_err reply_with_pdf_page_image(struct page_call *call)
     if (number == NULL || text_to_u64(bytes_str(number), INT32_MAX, &page) != GZ_OK || page == 0)
         return refuse(&call->why, GZ_MALFORMED, "页码（page）须是从 1 开始的整数。");
     const enum gz_err e =
-        pdf_tool_render_jpeg_low_limits(buf_bytes(&reply->body), (unsigned)page - 1, &jpeg);
+        pdf_tool_render_jpeg_with_short_timeout(buf_bytes(&reply->body), (unsigned)page - 1, &jpeg);
     if (e == GZ_MALFORMED || e == GZ_LIMIT)
         return refuse(&call->why, e, "文件里没有这一页，或者这一页无法显示。请保存文件后再打开。");
     if (e == GZ_IO) log_line(LOG_WARNING, "pages", "no page is drawn: check poppler's packages");
@@ -98,8 +98,8 @@ static enum gz_err mark_reply_as_attachment(struct page_call *call)
     return content_disposition_add_with_ascii_name(buf_bytes(&name), &reply->fields);
 }
 
-static enum gz_err reply_with_requested_view(const struct file_view_request *v,
-                                             struct page_call               *call)
+static enum gz_err reply_with_file_info_image_or_download(const struct file_view_request *v,
+                                                          struct page_call               *call)
 {
     if (v->kind == FILE_VIEW_INFO) return reply_with_file_info(v, call);
     if (v->kind == FILE_VIEW_PAGE) return reply_with_pdf_page_image(call);
@@ -107,7 +107,8 @@ static enum gz_err reply_with_requested_view(const struct file_view_request *v,
     return refuse(&call->why, GZ_MALFORMED, "查看方式（view）须是 facts、page 或 download。");
 }
 
-enum gz_err file_view_apply_to_reply(const struct file_view_request *v, struct page_call *call)
+enum gz_err file_view_convert_reply_as_requested(const struct file_view_request *v,
+                                                 struct page_call               *call)
 {
     struct http_reply *reply = call->reply;
     if (v->kind == FILE_VIEW_NONE || reply->status != 200) return GZ_OK;
@@ -121,7 +122,7 @@ enum gz_err file_view_apply_to_reply(const struct file_view_request *v, struct p
                                          runs_tool ? BUDGET_PICTURE : BUDGET_NONE,
                                          .upload_bytes = PDF_QUICK_MEMORY_MAX};
     TRY(request_limits_admit(&budget));
-    const enum gz_err e = reply_with_requested_view(v, call);
+    const enum gz_err e = reply_with_file_info_image_or_download(v, call);
     return e == GZ_OK ? e : page_write_error(reply, e, buf_bytes(&call->why));
 }
 
@@ -130,7 +131,7 @@ enum gz_err file_view_preview_pdf_reply(enum route_listener listener, struct pag
     const char *view = http_query(call->request, "view");
     if (view == NULL || !is_pdf_reply(call->reply)) return GZ_OK;
     const enum file_view_kind kind = strcmp(view, "page") == 0 ? FILE_VIEW_PAGE : FILE_VIEW_INFO;
-    return file_view_apply_to_reply(
+    return file_view_convert_reply_as_requested(
         &(struct file_view_request){kind, listener, NULL, call->reply->fields.n}, call);
 }
 

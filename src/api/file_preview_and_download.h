@@ -12,7 +12,8 @@
 #include "api/page_site.h"
 
 enum file_view_kind {
-    FILE_VIEW_NONE, /* The route's normal response. */
+    /* The client asked for no preview or download, so the file is sent unchanged. */
+    FILE_VIEW_NONE,
     FILE_VIEW_INFO,
     FILE_VIEW_PAGE,
     FILE_VIEW_DOWNLOAD,
@@ -28,9 +29,10 @@ struct file_view_request {
     /* The length in bytes of the reply's headers before the route's handler ran. */
     size_t                      original_headers_size;
 };
-/* Replaces the file in call->reply with the requested view, or with a refusal. A reply other than
- * 200 is left unchanged. */
-enum gz_err file_view_apply_to_reply(const struct file_view_request *v, struct page_call *call);
+/* Replaces the file in call->reply with what the client asked for: its description, an image of one
+ * page, or a download. It may write a refusal instead. A reply other than 200 is left unchanged. */
+enum gz_err file_view_convert_reply_as_requested(const struct file_view_request *v,
+                                                 struct page_call               *call);
 /* Replaces a PDF in the reply with its description (?view=facts) or with one page as an image
  * (?view=page), if the query asks for that. The staff's web pages need this because they may not
  * embed a PDF in a frame. */

@@ -94,8 +94,9 @@ static enum gz_err set_caption_from_pattern(json_t *value, const char *pattern,
     return json_string_setn(value, (const char *)text.p, text.n) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err restore_legacy_caption(json_t *value, const struct json_field_path *path,
-                                          bool *is_changed)
+static enum gz_err replace_caption_with_legacy_wording(json_t                       *value,
+                                                       const struct json_field_path *path,
+                                                       bool                         *is_changed)
 {
     struct bytes fills[HOLES_MAX] = {0};
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
@@ -127,8 +128,9 @@ static void drop_form_fields_added_since_release(json_t *fields, const char *key
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as our own answers are. */
-static enum gz_err restore_captions_recursively(json_t *j, const struct json_field_path *path,
-                                                bool *is_changed)
+static enum gz_err substitute_legacy_captions_recursively(json_t                       *j,
+                                                          const struct json_field_path *path,
+                                                          bool                         *is_changed)
 {
     static const char *const of_judgments[] = {
         "damages", "runs_until", "runs_until_day", "bases", "seized_on", "max_principal", NULL};
@@ -137,22 +139,24 @@ static enum gz_err restore_captions_recursively(json_t *j, const struct json_fie
     const char              *name;
     json_t                  *inner;
     size_t                   i;
-    if (json_is_string(j)) return restore_legacy_caption(j, path, is_changed);
+    if (json_is_string(j)) return replace_caption_with_legacy_wording(j, path, is_changed);
     if (json_is_array(j) && is_listed_json_field("/stages.acts.fields", path))
         drop_form_fields_added_since_release(j, "key", of_judgments, is_changed);
     if (json_is_array(j) && is_listed_json_field("/additions.fields", path))
         drop_form_fields_added_since_release(j, "key", of_additions, is_changed);
     if (json_is_array(j) && is_listed_json_field("/forms.fields", path))
         drop_form_fields_added_since_release(j, "name", of_docket, is_changed);
-    json_array_foreach(j, i, inner) TRY(restore_captions_recursively(inner, path, is_changed));
+    json_array_foreach(j, i, inner)
+        TRY(substitute_legacy_captions_recursively(inner, path, is_changed));
     json_object_foreach(j, name, inner)
-        TRY(restore_captions_recursively(inner, &(struct json_field_path){name, path}, is_changed));
+        TRY(substitute_legacy_captions_recursively(inner, &(struct json_field_path){name, path},
+                                                   is_changed));
     return GZ_OK;
 }
 
-enum gz_err legacy_captions_restore(json_t *answer, bool *is_changed)
+enum gz_err legacy_captions_substitute_in_json(json_t *answer, bool *is_changed)
 {
-    return restore_captions_recursively(answer, NULL, is_changed);
+    return substitute_legacy_captions_recursively(answer, NULL, is_changed);
 }
 
 static bool is_inline_json_reply(const struct http_reply *reply)
@@ -178,7 +182,7 @@ enum gz_err legacy_captions_rewrite_reply(const struct http_request *r, struct h
      * a cache. */
     DEFER(json_unref)
     json_t *answer = json_loadb((const char *)reply->body.p, reply->body.n, JSON_ALLOW_NUL, NULL);
-    TRY(legacy_captions_restore(answer, &is_changed));
+    TRY(legacy_captions_substitute_in_json(answer, &is_changed));
     if (!is_changed) return GZ_OK;
     reply->body.n = 0;
     return json_add_text(answer, &reply->body);

@@ -123,8 +123,8 @@ enum gz_err login_session_end(struct db *db, struct bytes cookie)
 }
 
 /* Reads the user's security state, including when a one-time code was last entered in this session.
- * GZ_MISSING: the session began without a one-time code, but the account now needs one because
- * real-name management (`people: named`) was turned on. */
+ * Returns GZ_MISSING if the session began without a one-time code but the account now needs one,
+ * because the setting `people: named` (real-name staff accounts) was turned on. */
 enum gz_err login_session_read_security_state(struct db *db, const struct login_session *s,
                                               const struct account       *who,
                                               struct user_security_state *out)

@@ -291,7 +291,7 @@ static enum gz_err reply_sign_in_required(const struct page_site *s, bool is_ses
     DEFER(json_unref)
     json_t *more =
         json_pack("{so* so* so*}", "asks_code",
-                  is_staff_web_ui(s) && sign_in_mode_uses_totp() ? json_true() : NULL,
+                  is_staff_web_ui(s) && some_users_sign_in_with_totp() ? json_true() : NULL,
                   "uses_directory", is_staff_web_ui(s) && staff_ldap_is_used() ? json_true() : NULL,
                   "takes_only_tickets", s->is_ticket_sign_in_only ? json_true() : NULL);
     return page_write_problem(reply, 401, is_session_replaced ? "replaced" : "signed_out",
@@ -359,7 +359,7 @@ static enum gz_err check_caller_role(const struct page_site *s, const struct rou
     call->permit.head_branch =
         s->house.name(s->house.ctx, permission_requester_unit(&call->permit));
     if (route_admits(route, call->who.role))
-        return sensitive_action_check_safeguards(s->pool, call, &call->security_state);
+        return sensitive_action_check_prerequisites(s->pool, call, &call->security_state);
     TRY(route->asks == ASKS_ROLE_WORDS
             ? page_write_problem(call->reply, 403, err_name(GZ_DENIED),
                                  bytes_str(permission_refusal(route->act)), NULL)
@@ -478,7 +478,7 @@ static enum gz_err authorise_and_run_request(const struct page_site    *s,
         return reply_with_session_info(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;
     enum gz_err e = run_page_handler(s, found->route, &call);
-    if (e == GZ_OK) e = file_view_apply_to_reply(&view, &call);
+    if (e == GZ_OK) e = file_view_convert_reply_as_requested(&view, &call);
     buf_fini(&call.why);
     if (e == GZ_OK) request_limits_record_usage(&budget);
     return e;

@@ -9,7 +9,7 @@
  * destroy a loan's data, also records the user as a signer of that order. */
 enum gz_err permit_route_answer(struct db *db, const struct http_request *r,
                                 struct http_reply *reply);
-/* Checks the signers of an order to destroy a loan's data. Under real-name management (`people:
- * named`), two signed-in people must have signed it, and the current user must be a third.
- * GZ_DENIED: *why gives the reason. */
+/* Checks the signers of an order to destroy a loan's data. If staff must use real-name accounts
+ * (setting `people: named`), two signed-in people must have signed the order, and the current user
+ * must be a third. GZ_DENIED: *why gives the reason. */
 enum gz_err permit_check_order(struct db *db, struct bytes order, struct buf *why);

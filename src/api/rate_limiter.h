@@ -1,8 +1,8 @@
-/* Enforces the limits of compliance/request_rate_budgets.h on request rate, concurrent requests and
+/* Enforces the limits of compliance/request_rate_limits.h on request rate, concurrent requests and
  * memory held. The counters are in this process's memory. Thread-safe. */
 #pragma once
 #include "base/bytes.h"
-#include "compliance/request_rate_budgets.h"
+#include "compliance/request_rate_limits.h"
 
 struct rate_limit_request {
     enum budget_kind kind;

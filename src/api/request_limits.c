@@ -10,7 +10,7 @@
 
 enum { MINUTE_S = 60, DAY_S = 86400, MB_SHIFT = 20 };
 
-const char *request_limits_offline_advice(enum route_listener listener)
+const char *request_limits_offline_alternative(enum route_listener listener)
 {
     /* LAW 民事诉讼法#85: a document that is mailed before the deadline is in time, so a
      * rate-limited defendant is advised to use the post. */
@@ -21,10 +21,10 @@ const char *request_limits_offline_advice(enum route_listener listener)
     return "也可以到法院或银行的窗口查询。";
 }
 
-static const char *offline_advice_for_request(const struct request_limit_check *b)
+static const char *offline_alternative_when_over_limit(const struct request_limit_check *b)
 {
     const bool is_for_staff = b->kind == BUDGET_STAFF_UPLOAD || b->kind == BUDGET_INVITATION;
-    return is_for_staff ? "" : request_limits_offline_advice(b->listener);
+    return is_for_staff ? "" : request_limits_offline_alternative(b->listener);
 }
 
 /* Refuses a request that exceeds its rate limit: writes HTTP 429 and returns GZ_DENIED. The pages
@@ -32,7 +32,7 @@ static const char *offline_advice_for_request(const struct request_limit_check *
 static enum gz_err refuse_over_limit(const struct request_limit_check *b, const char *code,
                                      int64_t wait_s, struct buf *why)
 {
-    TRY(buf_add_str(why, offline_advice_for_request(b)));
+    TRY(buf_add_str(why, offline_alternative_when_over_limit(b)));
     b->call->reply->retry_after_s = (unsigned)wait_s;
     TRY(page_write_problem(b->call->reply, 429, code, buf_bytes(why), NULL));
     return GZ_DENIED;
@@ -87,7 +87,7 @@ static enum gz_err explain_exceeded_limit(const struct request_limit_check *b, c
                     (long long)(limit.bytes >> MB_SHIFT));
 }
 
-static enum gz_err check_usage_limits(const struct request_limit_check *b)
+static enum gz_err check_daily_and_yearly_quotas(const struct request_limit_check *b)
 {
     const struct budget         *limits = budget_of(b->kind);
     const struct quota_usage_key key = usage_counter_key(b);
@@ -126,7 +126,8 @@ static enum gz_err check_body_size(const struct request_limit_check *b)
     if (b->call->who.name[0] == 0 ? body.n <= STRANGER_BODY_MAX
                                   : count_json_values(body) <= BODY_VALUES_MAX)
         return GZ_OK;
-    TRY(buf_add_all(&why, "填写的内容过多，本次没有办理。", offline_advice_for_request(b)));
+    TRY(buf_add_all(&why, "填写的内容过多，本次没有办理。",
+                    offline_alternative_when_over_limit(b)));
     TRY(page_write_error(b->call->reply, GZ_LIMIT, buf_bytes(&why)));
     return GZ_DENIED;
 }
@@ -136,7 +137,7 @@ enum gz_err request_limits_admit(struct request_limit_check *b)
     if (b->kind == BUDGET_NONE) return GZ_OK;
     TRY(check_rate_and_concurrency(b));
     TRY(check_body_size(b));
-    return budget_of(b->kind)->day.steps == 0 ? GZ_OK : check_usage_limits(b);
+    return budget_of(b->kind)->day.steps == 0 ? GZ_OK : check_daily_and_yearly_quotas(b);
 }
 
 static enum gz_err store_daily_usage(const struct request_limit_check *b)
@@ -154,7 +155,7 @@ static void release_download_slot(void *reservation)
     free(reservation);
 }
 
-static void hold_download_slot_until_sent(struct request_limit_check *b)
+static void keep_download_counted_until_sent(struct request_limit_check *b)
 {
     struct rate_limit_reservation *reservation = malloc(sizeof *reservation);
     if (reservation == NULL) return;
@@ -168,7 +169,7 @@ void request_limits_record_usage(struct request_limit_check *b)
 {
     const struct budget *limits = budget_of(b->kind);
     if (b->kind == BUDGET_NONE || b->call->reply->status >= 400) return;
-    if (limits->held_bytes > 0) hold_download_slot_until_sent(b);
+    if (limits->held_bytes > 0) keep_download_counted_until_sent(b);
     /* The request has already taken effect, so a failure to count it is only logged. */
     const enum gz_err e = limits->day.steps == 0 ? GZ_OK : store_daily_usage(b);
     if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a step was not counted: %s", err_name(e));

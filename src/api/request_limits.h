@@ -1,4 +1,4 @@
-/* Applies the rate and size limits of compliance/request_rate_budgets.h to requests from customers,
+/* Applies the rate and size limits of compliance/request_rate_limits.h to requests from customers,
  * defendants and anonymous callers. A refusal is an HTTP 429 that suggests an offline
  * alternative. */
 #pragma once
@@ -30,4 +30,4 @@ void        request_limit_check_fini(struct request_limit_check *b); /* Use with
 
 /* Returns the closing sentence of a rate-limit error, which tells the caller how to proceed
  * offline, for example at a counter. */
-const char *request_limits_offline_advice(enum route_listener listener);
+const char *request_limits_offline_alternative(enum route_listener listener);

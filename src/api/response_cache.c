@@ -25,20 +25,20 @@ struct cached_response {
         excluded_accounts; /* The accounts to which a shared response does not apply. */
 };
 
-void cache_version_add_number(struct hasher *version, uint64_t n)
+void cache_version_hash_number(struct hasher *version, uint64_t n)
 {
     uint8_t wire[sizeof n];
     write_be64(wire, n);
     hasher_add(version, BYTES_OF(wire));
 }
 
-void cache_version_add_permit(struct hasher *version, const struct permission_request *p)
+void cache_version_hash_access_scope(struct hasher *version, const struct permission_request *p)
 {
     const struct bytes unit = bytes_str(p->unit);
-    cache_version_add_number(version, p->role);
-    cache_version_add_number(version, unit.n);
+    cache_version_hash_number(version, p->role);
+    cache_version_hash_number(version, unit.n);
     hasher_add(version, unit);
-    cache_version_add_number(version, p->head_branch.n);
+    cache_version_hash_number(version, p->head_branch.n);
     if (p->head_branch.n > 0) hasher_add(version, p->head_branch);
 }
 
@@ -105,9 +105,10 @@ static bool is_over_rebuild_time_budget(struct response_cache *k, int64_t now_ms
     return owed_ms > RESPONSE_BUILD_SHARE * RESPONSE_BUILD_BURST_MS;
 }
 
-/* Adds the time spent building a response to the cache's time budget for rebuilds. The overrun is
- * capped, so that polling pages get current responses again soon after a burst of load. */
-static void charge_rebuild_time_budget(struct response_cache *k, int64_t begun_ms)
+/* Charges the time spent building a response against the time that the cache may spend on rebuilds.
+ * The excess is capped, so that polling pages get current responses again soon after a burst of
+ * load. */
+static void deduct_rebuild_time_from_budget(struct response_cache *k, int64_t begun_ms)
 {
     const int64_t now_ms = clock_monotonic_ms();
     const int64_t most_ms = now_ms + 2 * RESPONSE_BUILD_SHARE * RESPONSE_BUILD_BURST_MS;
@@ -141,7 +142,7 @@ static enum gz_err rebuild_response_if_outdated(struct response_cache *k, struct
     TRY(q->build(q->ctx, excluded_accounts, &a->text));
     a->version = version;
     a->digest = hash_of(SUITE_GM, buf_bytes(&a->text));
-    charge_rebuild_time_budget(k, begun_ms);
+    deduct_rebuild_time_from_budget(k, begun_ms);
     return GZ_OK;
 }
 
@@ -169,10 +170,10 @@ static enum gz_err copy_cached_response(struct response_cache                *k,
 {
     struct hasher key;
     hasher_init(&key, SUITE_GM);
-    cache_version_add_number(&key, needs_personal_response == NULL ? (uint64_t)q->permit->account
-                                                                   : UINT64_MAX);
-    cache_version_add_number(&key, q->permit->act);
-    cache_version_add_permit(&key, q->permit);
+    cache_version_hash_number(&key, needs_personal_response == NULL ? (uint64_t)q->permit->account
+                                                                    : UINT64_MAX);
+    cache_version_hash_number(&key, q->permit->act);
+    cache_version_hash_access_scope(&key, q->permit);
     hasher_add(&key, q->route_key);
     pthread_mutex_lock(&k->lock);
     struct cached_response *a = acquire_cache_entry(k, hasher_end(&key));

@@ -24,8 +24,9 @@ enum { RESPONSE_BUILD_SHARE = 4, RESPONSE_BUILD_BURST_MS = 1000, RESPONSE_STALE_
 struct response_cache {
     pthread_mutex_t         lock;
     struct cached_response *first; /* The most recently used entry. */
-    /* Each rebuild moves this time forward. If it lies too far in the future, rebuilds have used up
-     * their share of time and polling clients get outdated responses. */
+    /* Limits the time spent rebuilding cached responses. Each rebuild moves this timestamp forward.
+     * While it lies too far in the future, polling clients get outdated responses instead of a
+     * rebuild. */
     int64_t                 build_debt_until_ms;
 };
 void response_cache_init(struct response_cache *k);
@@ -57,6 +58,6 @@ struct cached_response_request {
 enum gz_err response_cache_get(struct response_cache *k, const struct cached_response_request *q,
                                struct buf *out, struct hash *digest);
 
-void cache_version_add_number(struct hasher *version, uint64_t n);
+void cache_version_hash_number(struct hasher *version, uint64_t n);
 /* Adds to a cache version hash everything that determines which loans the user may see. */
-void cache_version_add_permit(struct hasher *version, const struct permission_request *p);
+void cache_version_hash_access_scope(struct hasher *version, const struct permission_request *p);

@@ -79,12 +79,12 @@ static enum gz_err hash_pending_work_version(void *access, struct hasher *versio
     uint64_t                          robots;
     int64_t                           moves, loans;
     TRY(table_change_count_get(v->db, CHANGES_OF_ROBOTS, &robots));
-    cache_version_add_number(version, robots);
+    cache_version_hash_number(version, robots);
     if (permission_target_is_in_scope(v->permit, &(struct permission_target){0})) return GZ_OK;
     TRY(newest_contract_or_correction_id(v->db, &moves));
     TRY(loan_change_feed_last_position(v->db, &loans));
-    cache_version_add_number(version, (uint64_t)moves);
-    cache_version_add_number(version, (uint64_t)loans);
+    cache_version_hash_number(version, (uint64_t)moves);
+    cache_version_hash_number(version, (uint64_t)loans);
     return GZ_OK;
 }
 

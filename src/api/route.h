@@ -4,7 +4,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "compliance/request_rate_budgets.h"
+#include "compliance/request_rate_limits.h"
 #include "compliance/permission_table.h"
 #include "host/http_server.h"
 

@@ -1,5 +1,5 @@
-/* The route table of api/route.h. The OpenAPI documents in data/api name the same permission for
- * each operation (x-act). */
+/* The table of all HTTP routes, with the permission that each needs. The OpenAPI documents in
+ * data/api name the same permission for each operation (x-act). */
 #include "api/route.h"
 
 enum {

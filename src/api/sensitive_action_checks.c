@@ -1,8 +1,8 @@
 #include "api/sensitive_action_checks.h"
 
 #include "api/audit_request.h"
-#include "api/stated_reason_parser.h"
-#include "compliance/sensitive_action_checks.h"
+#include "api/action_reason_parser.h"
+#include "compliance/sensitive_action_prerequisites.h"
 #include "host/json_ref.h"
 
 enum gz_err sensitive_action_write_refusal(struct page_call *call, enum permission_verdict verdict,
@@ -32,8 +32,8 @@ static enum gz_err consume_one_time_code(struct db_pool *pool, struct page_call 
     return GZ_DENIED;
 }
 
-enum gz_err sensitive_action_check_safeguards(struct db_pool *pool, struct page_call *call,
-                                              struct user_security_state *security_state)
+enum gz_err sensitive_action_check_prerequisites(struct db_pool *pool, struct page_call *call,
+                                                 struct user_security_state *security_state)
 {
     static const char *const   details[] = {[VERDICT_TRAINING] =
                                                 "未登记培训或培训已过期：请联系安全管理员登记",
@@ -41,8 +41,8 @@ enum gz_err sensitive_action_check_safeguards(struct db_pool *pool, struct page_
                                             [VERDICT_CODE] = "本操作须输入动态口令"};
     DEFER(buf_fini) struct buf reason = {0};
     if (!security_state->has_real_name_account) return GZ_OK;
-    TRY(request_read_stated_reason(call->request, call->body, &reason));
-    const struct action_prerequisite_inputs facts = {
+    TRY(request_read_reason_for_action(call->request, call->body, &reason));
+    const struct user_training_reason_and_totp facts = {
         call->now, security_state->trained_until, security_state->last_totp_at,
         security_state->has_valid_totp, buf_bytes(&reason)};
     const enum permission_verdict verdict = action_check_prerequisites(&call->permit, &facts);

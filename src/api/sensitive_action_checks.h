@@ -1,16 +1,16 @@
 /* Checks the extra requirements of a sensitive action: valid training, a stated reason and a
- * one-time code (compliance/sensitive_action_checks.h). On the error code `reason` or `code`, the
- * client repeats its request with the header X-Reason or X-Code. */
+ * one-time code (compliance/sensitive_action_prerequisites.h). On the error code `reason` or
+ * `code`, the client repeats its request with the header X-Reason or X-Code. */
 #pragma once
 #include "api/page_site.h"
 #include "app/people/assurance.h"
 #include "store/db/db_pool.h"
 
-/* Checks that the caller has the training, reason and one-time code that the action requires. This
- * applies only to accounts under real-name management (`people: named`). Uses the call's request,
- * body, permit, time and reply. GZ_DENIED: the refusal is already in the reply. */
-enum gz_err sensitive_action_check_safeguards(struct db_pool *pool, struct page_call *call,
-                                              struct user_security_state *security_state);
+/* Checks that the caller has the training, stated reason and one-time code that a sensitive action
+ * requires. Only staff with real-name accounts (setting `people: named`) are checked. Uses the
+ * call's request, body, permit, time and reply. GZ_DENIED: the refusal is already in the reply. */
+enum gz_err sensitive_action_check_prerequisites(struct db_pool *pool, struct page_call *call,
+                                                 struct user_security_state *security_state);
 /* Writes the HTTP error for a sensitive action that lacks a requirement, such as a reason or a
  * one-time code. `verdict` must be VERDICT_SAME_PERSON or a later value of its enum. */
 enum gz_err sensitive_action_write_refusal(struct page_call *call, enum permission_verdict verdict,

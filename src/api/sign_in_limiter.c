@@ -98,8 +98,8 @@ static enum gz_err refuse_queue_full(const struct rate_limited_sign_in *attempt,
     return refuse_sign_in(reply, 429, CROWDED_RETRY_S, &why);
 }
 
-/* Refuses a network with too many failed sign-ins. Staff under real-name management get 503 instead
- * of 429, for compatibility with the released API. */
+/* Refuses an IP network with too many failed sign-ins. Staff with real-name accounts get HTTP 503
+ * instead of 429, for compatibility with the released API. */
 static enum gz_err refuse_if_network_blocked(const struct rate_limited_sign_in *attempt,
                                              struct http_reply                 *reply)
 {
@@ -161,8 +161,8 @@ enum gz_err sign_in_limiter_admit_attempt(struct rate_limited_sign_in *attempt,
     if (state->joined_queue_n - state->left_queue_n >= places)
         return refuse_queue_full(attempt, reply);
     join_queue_and_wait(state);
-    sign_in_lock_set_held(
-        (struct held_sign_in_lock){leave_sign_in_queue, rejoin_sign_in_queue, state});
+    register_lock_held_for_sign_in(
+        (struct lock_held_during_sign_in){leave_sign_in_queue, rejoin_sign_in_queue, state});
     attempt->begun_ms = clock_monotonic_ms();
     return GZ_OK;
 }
@@ -184,7 +184,7 @@ enum gz_err sign_in_limiter_finish_attempt(const struct rate_limited_sign_in *at
         if (check_result == GZ_OK && !is_known_network(state, attempt->network))
             state->known_networks[state->known_networks_n++ % KNOWN_NETWORKS_MAX] =
                 attempt->network;
-        sign_in_lock_set_held((struct held_sign_in_lock){0});
+        register_lock_held_for_sign_in((struct lock_held_during_sign_in){0});
         advance_sign_in_queue(state);
     }
     if (check_result != GZ_DENIED) return check_result;

@@ -10,9 +10,10 @@
 #include "base/time.h"
 
 enum sign_in_method {
-    SIGN_IN_STAFF, /* Staff sign-in without real-name management (`people: open`). */
-    /* Sign-in of staff while real-name management is on (the setting `people: named`). It includes
-     * activating an invited account. */
+    /* Staff sign-in under the setting `people: open`, which does not demand real-name accounts. */
+    SIGN_IN_STAFF,
+    /* Staff sign-in under the setting `people: named`, which demands real-name accounts with a
+     * second factor. It includes activating an invited account. */
     SIGN_IN_NAMED_STAFF,
     SIGN_IN_PHONE_PASSWORD,
     SIGN_IN_PHONE_TICKET,

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "api/command_socket_auth.h"
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "app/audit_note.h"
 #include "app/outage.h"
 #include "base/heap_cleanup.h"

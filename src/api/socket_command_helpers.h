@@ -1,5 +1,5 @@
-/* Helpers for people's requests on a local socket. A request is a JSON object with `user`,
- * `password` and the command's fields. */
+/* Helpers for the commands that staff send over a local socket. A request is a JSON object with
+ * `user`, `password` and the command's fields. */
 #pragma once
 #include <jansson.h>
 

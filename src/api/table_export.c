@@ -46,7 +46,7 @@ static enum gz_err audit_table_export(const json_t *list, size_t *rows_n)
     *rows_n = (size_t)json_integer_value(count);
     if (*rows_n > SPREADSHEET_ROWS_MAX) return GZ_LIMIT;
     audit_note_add_accessed_object(name);
-    audit_note_set_listed_count(*rows_n);
+    audit_note_set_number_of_items_listed(*rows_n);
     return GZ_OK;
 }
 
@@ -93,7 +93,7 @@ static enum gz_err parse_table_header(struct table_xlsx_export *f, const json_t 
         TRY(read_column_type(json_array_get(columns, i), &head.columns[i].type));
     }
     f->columns_n = head.columns_n;
-    f->awaits_total = json_member_flag(list, "has_total");
+    f->awaits_total = json_member_bool(list, "has_total");
     return spreadsheet_begin(&head, &f->sheet);
 }
 

@@ -38,7 +38,7 @@ void audit_entry_set_reason(struct audit_entry *entry, struct bytes reason)
 
 /* Masks an ID that matches no loan before it is written to the audit log. The ID comes from the URL
  * of a refused request, so it may be anything, even a name or an identity number. */
-static void mask_unmatched_object_number(struct audit_object *object)
+static void mask_object_id_that_matches_no_loan(struct audit_object *object)
 {
     const struct audit_object typed = *object;
     const struct bytes        text = bytes_str(typed.number);
@@ -48,8 +48,8 @@ static void mask_unmatched_object_number(struct audit_object *object)
 
 /* Clears the suit reference in *object unless that suit belongs to `loan`, because a request may
  * contain any text as a reference. */
-static enum gz_err clear_suit_if_of_other_loan(struct db *db, const char *loan,
-                                               struct audit_object *object)
+static enum gz_err clear_suit_reference_if_for_other_loan(struct db *db, const char *loan,
+                                                          struct audit_object *object)
 {
     char own[AUDIT_NAME_SIZE];
     TRY(audit_find_loan_public_id(db, 0, bytes_str(object->suit), own, sizeof own));
@@ -64,8 +64,9 @@ static enum gz_err write_audit_entry(struct db *db, struct audit_entry x,
     const char *result = x.object.refusal != NULL ? x.object.refusal : x.result;
     TRY(audit_find_loan_public_id(db, x.object.matter_id, bytes_str(x.object.number), loan,
                                   sizeof loan));
-    if (loan[0] == 0 && strcmp(result, AUDIT_DONE) != 0) mask_unmatched_object_number(&x.object);
-    TRY(clear_suit_if_of_other_loan(db, loan, &x.object));
+    if (loan[0] == 0 && strcmp(result, AUDIT_DONE) != 0)
+        mask_object_id_that_matches_no_loan(&x.object);
+    TRY(clear_suit_reference_if_for_other_loan(db, loan, &x.object));
     const char *const members[][2] = {{"at", time_encode(x.at, BEIJING_MINUTES, at)},
                                       {"by", x.actor},
                                       {"role", x.role == ROLE_NOBODY ? "" : role_name(x.role)},

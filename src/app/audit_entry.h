@@ -26,7 +26,8 @@ struct audit_object {
 struct audit_entry {
     struct time         at;
     const char         *act, *listener, *route;
-    /* Tells apart audited actions that share one route (compliance/audit_name.h). May be NULL. */
+    /* Distinguishes, in the audit log, different actions that use the same HTTP route. May be
+     * NULL. */
     const char         *detail;
     /* A Chinese label of what the user entered or downloaded. */
     char                item_label[AUDIT_NAME_SIZE];

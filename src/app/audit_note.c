@@ -1,8 +1,8 @@
 #include "app/audit_note.h"
 
-static _Thread_local struct audit_note *current_note;
+static _Thread_local struct request_details_for_audit_log *current_note;
 
-void audit_note_set_current(struct audit_note *note)
+void audit_note_set_for_current_thread(struct request_details_for_audit_log *note)
 {
     current_note = note;
 }
@@ -14,7 +14,7 @@ void audit_note_set_account(const struct account *who)
     current_note->is_identified = true;
 }
 
-void audit_note_unverified_account(const struct account *claimed)
+void audit_note_set_account_before_sign_in(const struct account *claimed)
 {
     if (current_note != NULL && !current_note->is_identified)
         audit_entry_set_account(&current_note->entry, claimed);
@@ -42,7 +42,8 @@ static bool is_same_audit_object(const struct audit_object *a, const struct audi
            (a->filing_id == 0 || b->filing_id == 0 || a->filing_id == b->filing_id);
 }
 
-static void add_audit_object(struct audit_note *note, const struct audit_object *object)
+static void add_audit_object(struct request_details_for_audit_log *note,
+                             const struct audit_object            *object)
 {
     struct audit_object *objects = (void *)note->objects.p;
     const size_t         n = note->objects.n / sizeof *object;
@@ -77,13 +78,13 @@ void audit_note_loan(int64_t matter_id)
     if (!current_note->is_list) add_audit_object(current_note, &object);
 }
 
-void audit_note_set_next_suit(struct bytes reference)
+void audit_note_set_suit_for_next_loan(struct bytes reference)
 {
     if (current_note != NULL)
         audit_copy_text(reference, current_note->next_suit, sizeof current_note->next_suit);
 }
 
-void audit_note_add_filing(const char *reference, int64_t id)
+void audit_note_add_accessed_filing(const char *reference, int64_t id)
 {
     struct audit_object object = {.filing_id = id};
     if (current_note == NULL) return;
@@ -96,7 +97,7 @@ void audit_note_certificate(int64_t matter_id)
     if (current_note != NULL && current_note->wants_certificates) audit_note_loan(matter_id);
 }
 
-void audit_note_mark_object_refused(const char *error_code)
+void audit_note_mark_last_object_refused(const char *error_code)
 {
     if (current_note == NULL || current_note->latest == 0) return;
     struct audit_object *objects = (void *)current_note->objects.p;
@@ -104,7 +105,7 @@ void audit_note_mark_object_refused(const char *error_code)
     current_note->latest = 0;
 }
 
-void audit_note_clear_objects(void)
+void audit_note_clear_accessed_objects(void)
 {
     if (current_note != NULL) current_note->objects.n = current_note->latest = 0;
 }
@@ -114,14 +115,14 @@ void audit_note_set_reason(struct bytes remark)
     if (current_note != NULL) audit_entry_set_reason(&current_note->entry, remark);
 }
 
-void audit_note_set_item_label(const char *label)
+void audit_note_set_label_of_handled_item(const char *label)
 {
     if (current_note == NULL) return;
     audit_copy_text(bytes_str(label), current_note->entry.item_label,
                     sizeof current_note->entry.item_label);
 }
 
-void audit_note_set_listed_count(size_t item_count)
+void audit_note_set_number_of_items_listed(size_t item_count)
 {
     if (current_note == NULL) return;
     current_note->entry.has_count = true;

@@ -6,10 +6,10 @@
 
 void audit_note_set_account(const struct account *who);
 /* Notes the account of a sign-in attempt, before the caller has proved to own it. */
-void audit_note_unverified_account(const struct account *claimed);
+void audit_note_set_account_before_sign_in(const struct account *claimed);
 void audit_note_program(const char *name, enum role role);
-/* Notes that the request has passed all access checks. The next database transaction is then taken
- * to be the action itself, and also writes the request's audit log lines. */
+/* Notes that the request has passed all access checks. The request's next database transaction is
+ * assumed to perform its action, so the audit log lines are written in that transaction. */
 void audit_note_mark_access_granted(void);
 
 /* Records an object that the request accesses. Each object gets its own audit log line. A request
@@ -18,31 +18,31 @@ void audit_note_add_accessed_object(struct bytes number);
 void audit_note_loan(int64_t matter_id);
 /* Sets the suit reference that the audit log will record with the next loan that this request
  * accesses. Call this before loan_check_user_access_and_audit. */
-void audit_note_set_next_suit(struct bytes reference);
+void audit_note_set_suit_for_next_loan(struct bytes reference);
 /* Records, for the audit log, that the request accesses a filing at a court. The ID is needed
  * because two filers may use the same reference. */
-void audit_note_add_filing(const char *reference, int64_t id);
+void audit_note_add_accessed_filing(const char *reference, int64_t id);
 /* Records in the audit log that a certificate was issued for this loan, but only if the user asked
  * for certificates. Certificates that other actions issue internally are not logged. */
 void audit_note_certificate(int64_t matter_id);
 /* Records for the audit log that the request was refused for the most recently noted object only.
  * `error_code` must be a static string. If that object is noted again, it gets another log line. */
-void audit_note_mark_object_refused(const char *error_code);
+void audit_note_mark_last_object_refused(const char *error_code);
 /* Clears the list of objects that the current request will write to the audit log. A bulk request
  * calls this after checking access to all its objects and before its first transaction. It then
  * adds each object again as it processes or refuses it. */
-void audit_note_clear_objects(void);
+void audit_note_clear_accessed_objects(void);
 /* Sets the `reason` field of the current request's audit log lines. `remark` is text written by the
  * program, not by the user. */
 void audit_note_set_reason(struct bytes remark);
 /* Notes for the audit log what the user has entered, drafted or downloaded, such as 收到判决书
  * (judgment received). `label` must be fixed program text, never user data, because the log is not
  * encrypted. */
-void audit_note_set_item_label(const char *label);
+void audit_note_set_label_of_handled_item(const char *label);
 /* Notes how many items a list or an export showed. */
-void audit_note_set_listed_count(size_t item_count);
+void audit_note_set_number_of_items_listed(size_t item_count);
 
-struct audit_note {
+struct request_details_for_audit_log {
     /* The request's audit log entry. entry.object is the object that the request itself names. */
     struct audit_entry entry;
     struct buf         objects; /* array of struct audit_object */
@@ -56,4 +56,4 @@ struct audit_note {
 };
 /* Sets where the calling thread collects the audit details of its request. NULL stops collecting
  * them. */
-void audit_note_set_current(struct audit_note *note);
+void audit_note_set_for_current_thread(struct request_details_for_audit_log *note);

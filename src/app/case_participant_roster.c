@@ -20,40 +20,41 @@ static size_t find_roster_position(const json_t *roster, const json_t *participa
     return 0;
 }
 
-size_t docket_roster_position(const json_t *roster, const json_t *participant)
+size_t case_participant_position(const json_t *roster, const json_t *participant)
 {
     return find_roster_position(roster, participant, "id_number");
 }
 
-json_t *docket_roster_label(const json_t *roster, const json_t *participant)
+json_t *case_participant_display_name(const json_t *roster, const json_t *participant)
 {
     const char                 *name = json_member_str(participant, "name");
     struct namesake_label_input own = {bytes_str(name), json_member_bytes(participant, "id_number"),
                                        0};
     JSON_EACH(other, roster)
         if (has_same_string_member(other, participant, "role"))
-            namesake_extend_suffix_until_distinct(&own, json_member_bytes(other, "name"),
-                                                  json_member_bytes(other, "id_number"));
+            lengthen_id_suffix_to_distinguish_namesake(&own, json_member_bytes(other, "name"),
+                                                       json_member_bytes(other, "id_number"));
     return json_sprintf("%s%s", name, party_namesake_suffix_of(&own).text);
 }
 
 /* Returns the 1-based roster position of a participant named in an amendment, or 0 if the
  * participant is new. A known name with a new identity number counts as the same person, unless the
  * amendment also lists the old number. */
-static size_t find_amended_position(const json_t *roster, const json_t *amended,
-                                    const json_t *participant)
+static size_t find_position_of_amended_participant(const json_t *roster, const json_t *amended,
+                                                   const json_t *participant)
 {
-    const size_t by_number = docket_roster_position(roster, participant),
+    const size_t by_number = case_participant_position(roster, participant),
                  by_name = find_roster_position(roster, participant, "name");
     if (by_number != 0 || by_name == 0) return by_number;
-    return docket_roster_position(amended, json_array_get(roster, by_name - 1)) == 0 ? by_name : 0;
+    return case_participant_position(amended, json_array_get(roster, by_name - 1)) == 0 ? by_name
+                                                                                        : 0;
 }
 
-json_t *docket_roster_amend(const json_t *roster, const json_t *amended)
+json_t *case_participants_apply_amendment(const json_t *roster, const json_t *amended)
 {
     json_t *list = json_deep_copy(roster);
     JSON_EACH(one, amended) {
-        const size_t place = find_amended_position(list, amended, one);
+        const size_t place = find_position_of_amended_participant(list, amended, one);
         json_t      *copy = json_deep_copy(one);
         if ((place == 0 ? json_array_append_new(list, copy)
                         : json_array_set_new(list, place - 1, copy)) == 0)

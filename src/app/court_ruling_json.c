@@ -18,9 +18,9 @@ json_t *court_ruling_to_json(const struct court_case_progress *c,
     return JSON_OBJECT_OF(PUT("kind", ruling_kind_name(r->kind)),
                           PUT_IF_ANY("result", court_ruling_outcome_name(e)),
                           PUT_IF(e->court[0] != 0, "court", e->court),
-                          PUT_IF_ANY("served_on", json_of_date_if_any(r->served_on)),
+                          PUT_IF_ANY("served_on", json_of_date_unless_unset(r->served_on)),
                           PUT_IF(r->kind != RULING_OTHER, "is_appealable", r->is_appealable),
-                          PUT_IF_ANY("appeal_by", json_of_date_if_any(r->appeal_by)),
-                          PUT_IF_ANY("appealed_on", json_of_date_if_any(r->appealed_on)),
+                          PUT_IF_ANY("appeal_by", json_of_date_unless_unset(r->appeal_by)),
+                          PUT_IF_ANY("appealed_on", json_of_date_unless_unset(r->appealed_on)),
                           PUT("is_appealed", r->is_appealed), PUT("is_moved", is_moved));
 }

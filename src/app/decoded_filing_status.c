@@ -36,7 +36,7 @@ static struct court_supplement_request decode_supplement_request(const json_t *r
 {
     return (struct court_supplement_request){.is_asked = request_json != NULL,
                                              .takes_replies =
-                                                 json_member_flag(request_json, "takes_replies"),
+                                                 json_member_bool(request_json, "takes_replies"),
                                              .due_by = decode_date_member(request_json, "due_by"),
                                              .reasons = json_object_get(request_json, "reasons")};
 }
@@ -45,8 +45,8 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roster, struct cou
 {
     const json_t       *site = json_object_get(stored, "site");
     struct court_status s = {.state_name = json_member_str(stored, "state"),
-                             .website_flags = {site != NULL, json_member_flag(site, "unseen")},
-                             .asks_to_confirm_orders = json_member_flag(stored, "takes_operative"),
+                             .website_flags = {site != NULL, json_member_bool(site, "unseen")},
+                             .asks_to_confirm_orders = json_member_bool(stored, "takes_operative"),
                              .court = json_member_str(stored, "court"),
                              .case_number = json_member_str(stored, "case_number"),
                              .receipt = json_member_str(stored, "receipt"),
@@ -86,7 +86,7 @@ bool court_status_is_dismissed(const struct court_status *s)
     return docket_find_last_entry(&s->progress.docket, DOCKET_BIT(DISMISSED), 0) != NULL;
 }
 
-bool court_status_ended_unaccepted(const struct court_status *s)
+bool court_status_is_rejected_or_withdrawn(const struct court_status *s)
 {
     return s->progress.state != 0 && !court_filing_state_bars_new_suit(s->progress.state);
 }
@@ -98,7 +98,7 @@ const char *court_status_clerk_remark(const struct court_status *s)
     return s->supplement.is_asked && asked != NULL ? asked->text : "";
 }
 
-bool court_status_lacks_only_seal(const struct court_status *s)
+bool court_status_asks_only_for_missing_seal(const struct court_status *s)
 {
     return json_array_size(s->supplement.reasons) == 1 &&
            json_member_is(json_array_get(s->supplement.reasons, 0), "code", "signature_missing");

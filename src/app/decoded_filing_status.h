@@ -72,9 +72,9 @@ struct money court_status_unpaid_fee(const struct court_status *s);
  * system closes the case. */
 bool         court_status_is_dismissed(const struct court_status *s);
 /* Whether the court has returned or refused the filing, or it is withdrawn. */
-bool         court_status_ended_unaccepted(const struct court_status *s);
+bool         court_status_is_rejected_or_withdrawn(const struct court_status *s);
 /* Returns the clerk's remark on the open request for a supplement, or "". */
 const char  *court_status_clerk_remark(const struct court_status *s);
 /* Whether the court's request for a supplement asks only for a missing seal or signature. Then the
  * documents need no new draft. */
-bool         court_status_lacks_only_seal(const struct court_status *s);
+bool         court_status_asks_only_for_missing_seal(const struct court_status *s);

@@ -57,7 +57,7 @@ struct docket_entry docket_entry_decode(const json_t *stored)
                                  json_member_str(first_file_of_docket_entry(stored), "sm3"),
                              .service_method = json_member_str(stored, "way"),
                              .received_on = decode_date_member(stored, "came_on"),
-                             .is_entered = json_member_flag(stored, "entered"),
+                             .is_entered = json_member_bool(stored, "entered"),
                              .has_unreadable_fields = json_object_get(stored, "set_aside") != NULL};
     e.code = docket_code_from_name(e.code_name);
     const json_t *result = json_object_get(stored, "result");
@@ -111,7 +111,7 @@ static void mark_cancelled_docket_entry(const json_t *list, struct docket_entry 
 /* A court's notice (the docket entry at `notice_index`) may supply the PDF of an earlier entry,
  * which it names in its field `paper_of`. Returns that earlier entry's index. Returns SIZE_MAX if
  * it is not found, as when it was typed in again after a database restore. */
-static size_t find_entry_named_by_notice(const json_t *list, size_t notice_index)
+static size_t find_docket_entry_that_notice_refers_to(const json_t *list, size_t notice_index)
 {
     const json_t *named = json_object_get(json_array_get(list, notice_index), "paper_of");
     for (size_t i = notice_index; named != NULL && i-- > 0;) {
@@ -131,7 +131,7 @@ static void attach_notice_pdf_to_entry(const json_t *list, struct docket_entry *
 {
     const json_t *file = first_file_of_docket_entry(json_array_get(list, notice_index));
     const bool    is_ruling = json_member_is(file, "name", "民事裁定书.pdf");
-    const size_t  owner = find_entry_named_by_notice(list, notice_index);
+    const size_t  owner = find_docket_entry_that_notice_refers_to(list, notice_index);
     if (owner != SIZE_MAX) all[owner].file_hash = all[notice_index].file_hash;
     if (owner != SIZE_MAX || !json_member_is(file, "slot", "judgment")) return;
     for (size_t i = notice_index; i-- > 0;) {
@@ -159,7 +159,7 @@ enum gz_err docket_decode(const json_t *status, struct docket *out)
         if (all[i].code == DOCKET_STRUCK) mark_cancelled_docket_entry(list, all, i);
         if (all[i].code == DOCKET_NOTICE) attach_notice_pdf_to_entry(list, all, i);
     }
-    docket_void_entries_after_transfer(all, n);
+    docket_void_entries_obsoleted_by_transfer(all, n);
     *out = (struct docket){.entries = all + n, .stored_entries = all, .stored_entries_n = n};
     for (size_t i = 0; i < n; i++)
         if (!all[i].is_struck && !all[i].is_void && all[i].code != DOCKET_STRUCK)
@@ -182,10 +182,11 @@ json_t *docket_entry_stored_json(const json_t *status, const struct docket_entry
 /* The court may report a decision first and send its PDF later, in a docket entry of the type
  * `notice`. That entry either refers to the decision's entry, or is recognised by the standard file
  * name of such a decision. */
-const struct docket_entry *docket_decision_pdf_entry(const json_t *status, const struct docket *d)
+const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t        *status,
+                                                               const struct docket *d)
 {
-    const struct docket_decision_entries decision = docket_find_current_decision(d);
-    const struct docket_entry           *found = NULL;
+    const struct docket_entries_of_court_decision decision = docket_find_standing_court_decision(d);
+    const struct docket_entry                    *found = NULL;
     if (decision.newest_entry == NULL) return NULL;
     const char *name = decision.newest_entry->code == DOCKET_APPEAL_DECISION ? "二审裁判.pdf"
                        : decision.newest_entry->result == RESULT_MEDIATION   ? "民事调解书.pdf"
@@ -193,7 +194,7 @@ const struct docket_entry *docket_decision_pdf_entry(const json_t *status, const
     DOCKET_EACH(e, d) {
         const json_t *file = first_file_of_docket_entry(docket_entry_stored_json(status, e));
         const size_t  owner =
-            find_entry_named_by_notice(json_object_get(status, "docket"), e->index);
+            find_docket_entry_that_notice_refers_to(json_object_get(status, "docket"), e->index);
         const struct docket_entry *of = owner == SIZE_MAX ? e : &d->stored_entries[owner];
         const bool                 is_its = of->code == DOCKET_NOTICE
                                                 ? json_member_is(file, "name", name)
@@ -257,7 +258,7 @@ json_t *suit_stage_json(enum suit_stage stage, enum suit_substage detail)
         more.code == NULL ? NULL : json_pack("{s:s, s:s}", "code", more.code, "label", more.label));
 }
 
-json_t *docket_cancellation_fields(const json_t *stored)
+json_t *docket_fields_to_cancel_entry(const json_t *stored)
 {
     return json_pack("{s:s, s:s, s:s, s:O*, s:O*}", "result", json_member_str(stored, "code"),
                      "strikes", json_member_str(stored, "at"), "when",
@@ -283,7 +284,7 @@ static bool is_same_docket_entry(const json_t *a, const json_t *b)
     static const char *const times[] = {"at", "when"};
     if (!json_equal(json_object_get(a, "code"), json_object_get(b, "code"))) return false;
     if (json_member_int(a, "party") != json_member_int(b, "party"))
-        return false; /* Entries about different parties differ, even if both were served on the
+        return false; /* The same step for two parties is two events, even if it happened on the
                          same day. */
     if (strcmp(json_member_str(a, "thing"), json_member_str(b, "thing")) != 0) return false;
     for (size_t i = 0; i < COUNT_OF(times); i++)

@@ -15,9 +15,10 @@ void                docket_fini(struct docket *d); /* Frees the contents; for us
 struct docket_entry docket_entry_decode(const json_t *stored);
 /* Returns the JSON of an entry that was decoded from this status. Borrowed; NULL if `e` is NULL. */
 json_t             *docket_entry_stored_json(const json_t *status, const struct docket_entry *e);
-/* Returns the docket entry with the PDF of the current decision (docket_find_current_decision), or
- * NULL if no PDF has arrived. */
-const struct docket_entry *docket_decision_pdf_entry(const json_t *status, const struct docket *d);
+/* Returns the docket entry with the PDF of the current decision
+ * (docket_find_standing_court_decision), or NULL if no PDF has arrived. */
+const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t        *status,
+                                                               const struct docket *d);
 
 enum case_party_role case_role_decode(const json_t *participant);
 /* Decodes a filing's status, and the roles in `roster`, its list of participants, which may be
@@ -32,7 +33,7 @@ json_t              *suit_stage_json(enum suit_stage stage, enum suit_substage d
 
 /* Returns a new object with the fields by which a cancelling docket entry identifies the entry
  * `stored`, or NULL if out of memory. */
-json_t     *docket_cancellation_fields(const json_t *stored);
+json_t     *docket_fields_to_cancel_entry(const json_t *stored);
 /* Removes the cancelled entries, and the entries that cancel them, from the status's docket. */
 enum gz_err docket_remove_cancelled(json_t *status);
 /* Returns whether the docket `list` contains the entry `stored`. An entry that a clerk has typed in

@@ -18,7 +18,7 @@ const char *docket_entry_label(const json_t *labels, const struct docket_entry *
     return label[0] != 0 ? label : json_member_str(labels, e->code_name);
 }
 
-const char *docket_cancelled_suffix(const struct docket_entry *e)
+const char *docket_entry_suffix_if_cancelled(const struct docket_entry *e)
 {
     return e->is_struck ? "（已撤销）" : "";
 }
@@ -36,7 +36,7 @@ static enum gz_err append_detail_if_set(struct buf *out, const char *prefix, con
     return buf_add_all(out, prefix, text, suffix);
 }
 
-static enum gz_err append_entry_period_texts(const struct docket_entry *e, struct buf *out)
+static enum gz_err append_docket_entry_time_limits(const struct docket_entry *e, struct buf *out)
 {
     if (e->days > 0) TRY(add_detail_separator(out));
     if (e->days > 0) TRY(buf_addf(out, "生效后%d日内履行", e->days));
@@ -61,7 +61,7 @@ static const char *docket_field_label(const char *name)
 
 /* Whether the docket entry's text already states its result. Some entries repeat it there, for
  * banks whose older program does not know the result's code. */
-static bool entry_text_repeats_result(const struct docket_entry *e, const char *result)
+static bool docket_entry_text_states_result(const struct docket_entry *e, const char *result)
 {
     const uint64_t worded = DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL) |
                             DOCKET_BIT(HEARD) | DOCKET_BIT(NOTICE);
@@ -80,13 +80,14 @@ static enum gz_err append_docket_entry_details(const struct docket_entry *e,
                              : docket_outcome_label(docket_outcome_from_name(e->result_name));
     TRY(append_detail_if_set(out, "", party_label, ""));
     TRY(append_detail_if_set(out, "第", e->asset_number, "项财产"));
-    if (!entry_text_repeats_result(e, result)) TRY(append_detail_if_set(out, "", result, e->court));
+    if (!docket_entry_text_states_result(e, result))
+        TRY(append_detail_if_set(out, "", result, e->court));
     if (e->code == DOCKET_SERVED)
         TRY(append_detail_if_set(
             out, "", service_method_label(service_method_from_text(e->service_method)), "送达"));
     TRY(append_detail_if_set(out, "", e->text, ""));
     if (e->is_void) TRY(append_detail_if_set(out, "", "因案件移送而失效", ""));
-    TRY(append_entry_period_texts(e, out));
+    TRY(append_docket_entry_time_limits(e, out));
     TRY(append_detail_if_set(out, "法官", e->judge, ""));
     JSON_EACH(item, set_aside)
         TRY(append_detail_if_set(out, "办案系统所载的", docket_field_label(json_string_value(item)),
@@ -100,7 +101,7 @@ json_t *docket_entry_details(const json_t *status, const struct docket_entry *e,
     DEFER(buf_fini) struct buf text = {0};
     const json_t *party = e->party < 1 ? NULL : json_array_get(participants, (size_t)e->party - 1);
     const json_t *set_aside = json_object_get(docket_entry_stored_json(status, e), "set_aside");
-    DEFER(json_unref) json_t *who = docket_roster_label(participants, party);
+    DEFER(json_unref) json_t *who = case_participant_display_name(participants, party);
     if (who == NULL ||
         append_docket_entry_details(e, json_string_value(who), set_aside, &text) != GZ_OK)
         return NULL;

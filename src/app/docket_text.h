@@ -8,7 +8,7 @@
 const char *docket_entry_label(const json_t *labels, const struct docket_entry *e);
 /* Returns the suffix that marks a cancelled entry in a list of the whole docket, or "" for any
  * other entry. */
-const char *docket_cancelled_suffix(const struct docket_entry *e);
+const char *docket_entry_suffix_if_cancelled(const struct docket_entry *e);
 /* Returns the entry's details in one line: party, result, text, periods, judge, and the fields that
  * the platform could not read. `participants` may be NULL. The result is a new string, or NULL if
  * out of memory. */

@@ -68,7 +68,7 @@ const char *outage_sentence(void)
     return states[outage_database_health().state].sentence;
 }
 
-const char *outage_state_name(enum db_server_state state)
+const char *outage_database_state_name(enum db_server_state state)
 {
     return states[state].name;
 }

@@ -27,7 +27,7 @@ const char             *outage_sentence(void);
  * "cause"}. "state" is "well", "away" (unreachable), "waits" (for its standby) or "set_back"
  * (committed data were lost). */
 json_t                 *outage_encode(void);
-const char             *outage_state_name(enum db_server_state state);
+const char             *outage_database_state_name(enum db_server_state state);
 
 /* Reads one row in order to refresh the database server's known health. May block while
  * connecting. */

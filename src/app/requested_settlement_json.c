@@ -1,6 +1,6 @@
 #include "app/requested_settlement_json.h"
 
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "host/json_object_builder.h"
 #include "litigation/loan_event.h"
 

@@ -1,10 +1,11 @@
 /* Handles the request and response of POST /v1/tickets, which issues one-time sign-in tickets. The
- * format is the same at the bank and at the court (compliance/party_sign_in_state_machine.h). */
+ * format is the same at the bank and at the court
+ * (compliance/passwordless_sign_in_state_machine.h). */
 #pragma once
 #include <jansson.h>
 
 #include "base/buf.h"
-#include "compliance/party_sign_in_state_machine.h"
+#include "compliance/passwordless_sign_in_state_machine.h"
 #include "core/crypto/hash.h"
 
 enum { TICKET_TEXT_SIZE = 44 /* with the NUL */, TICKET_FIRMS_MAX = 100 };

@@ -15,8 +15,8 @@ struct bytes content_skip_to_pdf_header(struct bytes file)
 
 const char *content_type_of(struct bytes first_bytes)
 {
-    /* Archives are listed so that an uncompressed PDF inside one is not taken for the file's
-     * type. */
+    /* The table includes archive formats, so that an archive that contains an uncompressed PDF is
+     * not mistaken for a PDF. */
     static const struct {
         struct bytes first_bytes;
         const char  *type;

@@ -16,14 +16,14 @@ static size_t count_leading_capitals(struct bytes text)
     return n;
 }
 
-static enum check_digit format_check_to_result_code(bool is_well_formed)
+static enum check_digit format_validity_to_check_digit_result(bool is_well_formed)
 {
     return is_well_formed ? CHECK_DIGIT_OK : CHECK_DIGIT_FORM;
 }
 
 /* Whether the number starts with the region code of Hong Kong, Macao or Taiwan. These codes have no
  * subdivisions (港澳台居民居住证申领发放办法#3). */
-static bool has_hk_macao_taiwan_code(struct bytes number)
+static bool has_hk_macao_taiwan_region_prefix(struct bytes number)
 {
     return bytes_starts(number, BYTES_LIT("810000")) || bytes_starts(number, BYTES_LIT("820000")) ||
            bytes_starts(number, BYTES_LIT("830000"));
@@ -32,14 +32,16 @@ static bool has_hk_macao_taiwan_code(struct bytes number)
 static enum check_digit check_resident_id_number(struct bytes number, struct date today)
 {
     const enum check_digit d = id_number_check(number, today);
-    return d == CHECK_DIGIT_FORM || (!has_hk_macao_taiwan_code(number) && number.p[0] != '9')
+    return d == CHECK_DIGIT_FORM ||
+                   (!has_hk_macao_taiwan_region_prefix(number) && number.p[0] != '9')
                ? d
                : CHECK_DIGIT_FORM;
 }
 
 static enum check_digit check_hk_macao_taiwan_permit(struct bytes number, struct date today)
 {
-    return has_hk_macao_taiwan_code(number) ? id_number_check(number, today) : CHECK_DIGIT_FORM;
+    return has_hk_macao_taiwan_region_prefix(number) ? id_number_check(number, today)
+                                                     : CHECK_DIGIT_FORM;
 }
 
 /* Checks the number of a foreigner's permanent residence card. By GA 2102-2023 it has 18 digits,
@@ -47,8 +49,8 @@ static enum check_digit check_hk_macao_taiwan_permit(struct bytes number, struct
 static enum check_digit check_foreign_resident_card_number(struct bytes number, struct date today)
 {
     if (number.n == 15)
-        return format_check_to_result_code(count_leading_capitals(number) == 3 &&
-                                           count_digits(bytes_slice(number, 3, 15)) == 12);
+        return format_validity_to_check_digit_result(
+            count_leading_capitals(number) == 3 && count_digits(bytes_slice(number, 3, 15)) == 12);
     return number.n > 0 && number.p[0] == '9' ? id_number_check(number, today) : CHECK_DIGIT_FORM;
 }
 
@@ -58,15 +60,15 @@ static enum check_digit check_hong_kong_permit_number(struct bytes number, struc
 {
     (void)today;
     if (number.n != 9 && number.n != 11) return CHECK_DIGIT_FORM;
-    return format_check_to_result_code((number.p[0] == 'H' || number.p[0] == 'M') &&
-                                       count_digits(bytes_slice(number, 1, number.n)) ==
-                                           number.n - 1);
+    return format_validity_to_check_digit_result((number.p[0] == 'H' || number.p[0] == 'M') &&
+                                                 count_digits(bytes_slice(number, 1, number.n)) ==
+                                                     number.n - 1);
 }
 
 static enum check_digit check_taiwan_permit_number(struct bytes number, struct date today)
 {
     (void)today;
-    return format_check_to_result_code(number.n == 8 && count_digits(number) == 8);
+    return format_validity_to_check_digit_result(number.n == 8 && count_digits(number) == 8);
 }
 
 static enum check_digit check_passport_number(struct bytes number, struct date today)
@@ -78,7 +80,8 @@ static enum check_digit check_passport_number(struct bytes number, struct date t
         if (count_digits(one) + count_leading_capitals(one) == 0) return CHECK_DIGIT_FORM;
         digits += count_digits(one);
     }
-    return format_check_to_result_code(n >= PASSPORT_MIN && n <= PASSPORT_MAX && digits > 0);
+    return format_validity_to_check_digit_result(n >= PASSPORT_MIN && n <= PASSPORT_MAX &&
+                                                 digits > 0);
 }
 
 static const struct {

@@ -42,7 +42,8 @@ bool old_character_is_private(uint32_t r)
     return (r >= 0xe000 && r <= 0xf8ff) || r >= 0xf0000;
 }
 
-/* A quick filter: in UTF-8 every obsolete code point begins with 0xEE, and few others do. */
+/* Quickly tests whether the text may contain an obsolete private-use code point. In UTF-8 each of
+ * them begins with the byte 0xEE, and few other characters do. */
 static bool may_have_obsolete_code_point(struct bytes text)
 {
     return text.n > 0 && memchr(text.p, 0xee, text.n) != NULL;

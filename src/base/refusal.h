@@ -5,21 +5,21 @@
 #pragma once
 #include "base/buf.h"
 
-static inline enum gz_err first_error_or_refusal_code(enum gz_err append_result,
-                                                      enum gz_err refusal_code)
+static inline enum gz_err append_error_else_refusal_code(enum gz_err append_result,
+                                                         enum gz_err refusal_code)
 {
     return append_result == GZ_OK ? refusal_code : append_result;
 }
 
 static inline enum gz_err refuse(struct buf *why, enum gz_err code, const char *sentence)
 {
-    return first_error_or_refusal_code(buf_add_str(why, sentence), code);
+    return append_error_else_refusal_code(buf_add_str(why, sentence), code);
 }
 
 /* `refusef` and `refuse_all` are macros, so that compilers and analysers see that the result is
  * never GZ_OK. `refusef` takes a printf format, and `refuse_all` takes texts that it joins. */
 /* NOLINTBEGIN(readability-identifier-naming) */
-#define refusef(why, code, ...) first_error_or_refusal_code(buf_addf((why), __VA_ARGS__), (code))
+#define refusef(why, code, ...) append_error_else_refusal_code(buf_addf((why), __VA_ARGS__), (code))
 #define refuse_all(why, code, ...)                                                                 \
-    first_error_or_refusal_code(buf_add_all((why), __VA_ARGS__), (code))
+    append_error_else_refusal_code(buf_add_all((why), __VA_ARGS__), (code))
 /* NOLINTEND(readability-identifier-naming) */

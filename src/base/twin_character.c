@@ -57,7 +57,7 @@ static const struct {
             {0xf900, COUNT_OF(twins) - 1, twins},
             {0x2f800, COUNT_OF(far_twins) - 1, far_twins}};
 
-static uint32_t find_lookalike(uint32_t r)
+static uint32_t find_usual_character_for_lookalike(uint32_t r)
 {
     const uint32_t successor = obsolete_code_point_replacement(r);
     if (successor != 0) r = successor;
@@ -69,7 +69,7 @@ static uint32_t find_lookalike(uint32_t r)
 
 static bool is_chinese_lookalike(uint32_t r)
 {
-    r = find_lookalike(r);
+    r = find_usual_character_for_lookalike(r);
     return (r >= 0x3400 && r <= 0x9fff) || (r >= 0x20000 && r <= 0x3ffff);
 }
 
@@ -84,7 +84,7 @@ uint32_t lookalike_to_usual_character(uint32_t before, uint32_t code_point, uint
     if (code_point == SOFT_HYPHEN) return 0;
     if (is_lookalike_dot(code_point) && is_chinese_lookalike(before) && is_chinese_lookalike(after))
         return NAME_DOT;
-    return find_lookalike(code_point);
+    return find_usual_character_for_lookalike(code_point);
 }
 
 /* Whether p starts with a common Chinese character (first byte E4 to E9) or punctuation mark
@@ -95,8 +95,9 @@ static bool is_common_chinese_character(const uint8_t *p, size_t n)
            (n > 2 && ((*p == 0xe3 && p[1] == 0x80) || (*p == 0xef && p[1] == 0xbc)));
 }
 
-/* A quick filter. Every value of every record passes through it, so it decodes nothing and skips
- * ASCII eight bytes at a time. */
+/* Quickly tests whether the text may contain a character that only looks like a usual Chinese one.
+ * Every value of every record passes through this test, so it decodes nothing and skips ASCII eight
+ * bytes at a time. */
 static bool may_have_lookalike(struct bytes text)
 {
     for (size_t at = 0; at < text.n;) {

@@ -8,8 +8,8 @@
 #include "host/json_ref.h"
 #include "process/process_people.h"
 
-static enum gz_err request_command_permission(const char *socket, const json_t *request,
-                                              json_t **answer)
+static enum gz_err ask_server_for_permission_to_run_command(const char   *socket,
+                                                            const json_t *request, json_t **answer)
 {
     DEFER(bank_client_close) struct bank_client *client = NULL;
     TRY(bank_client_open(socket, &client));
@@ -26,7 +26,7 @@ enum gz_err command_permit(const struct config *config, struct db *db, enum act 
     DEFER(json_unref) json_t *answer = NULL;
     DEFER(json_unref)
     json_t *request = json_pack("{ss ss*}", "act", permission_of(act)->name, "reason", reason);
-    TRY(request_command_permission(config_text(config, "socket"), request, &answer));
+    TRY(ask_server_for_permission_to_run_command(config_text(config, "socket"), request, &answer));
     (void)snprintf(user, ACCOUNT_NAME_MAX + 1, "%s", json_member_str(answer, "user"));
     return GZ_OK;
 }
@@ -38,5 +38,5 @@ enum gz_err command_permit_order(const char *socket, struct bytes order, struct 
     DEFER(json_unref)
     json_t *request = json_pack("{ss ss% ss%}", "act", permission_of(ACT_LOAN_ORDER)->name, "order",
                                 order.p, order.n, "reason", reason.p, reason.n);
-    return request_command_permission(socket, request, &answer);
+    return ask_server_for_permission_to_run_command(socket, request, &answer);
 }

@@ -9,5 +9,6 @@
  * printed on standard error. */
 enum gz_err command_permit(const struct config *config, struct db *db, enum act act,
                            const char *reason, char user[ACCOUNT_NAME_MAX + 1]);
-/* Registers the signed-in person, if there is one, as a signer of an order to destroy a loan. */
+/* Asks the bank's server to register the signed-in user, if any, as a signer of an order to destroy
+ * a loan's data. */
 enum gz_err command_permit_order(const char *socket, struct bytes order, struct bytes reason);

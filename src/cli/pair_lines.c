@@ -12,7 +12,7 @@ void pair_lines_print(const json_t *report, const char *padding)
 
 bool pair_lines_print_verdict(const json_t *report)
 {
-    const bool is_ready = json_member_flag(report, "is_ready");
+    const bool is_ready = json_member_bool(report, "is_ready");
     if (is_ready) puts("备机就绪");
     else printf("! %s\n", json_member_str(report, "trouble"));
     return is_ready;

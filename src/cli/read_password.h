@@ -9,5 +9,5 @@ enum gz_err password_input_read(struct buf *password, struct buf *why);
 /* Reads a secret line from standard input, without echo at a terminal. `prompt` is the prompt, such
  * as 身份证号码 (identity number). */
 enum gz_err secret_input_read(const char *prompt, struct buf *line, struct buf *why);
-/* Reads a line that is not secret from standard input, with echo. `prompt` is the prompt. */
+/* Shows the prompt and reads a line that is not secret from standard input, with echo. */
 enum gz_err shown_input_read(const char *prompt, struct buf *out, struct buf *why);

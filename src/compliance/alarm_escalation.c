@@ -4,7 +4,7 @@
 
 enum { MINUTE_S = 60, HOUR_S = 60 * MINUTE_S, DAY_S = 24 * HOUR_S };
 
-enum role alarm_first_notified_role(enum alarm_code code)
+enum role alarm_first_notified_bank_role(enum alarm_code code)
 {
     switch (alarm_row_of(code)->actor) {
     case ALARM_FOR_OPERATOR: return ROLE_OPERATOR;
@@ -13,9 +13,9 @@ enum role alarm_first_notified_role(enum alarm_code code)
     }
 }
 
-static enum role first_role_to_notify(const struct alarm_escalation_state *w)
+static enum role first_role_to_notify_of_alarm(const struct alarm_escalation_state *w)
 {
-    const enum role at_bank = alarm_first_notified_role(w->code);
+    const enum role at_bank = alarm_first_notified_bank_role(w->code);
     return w->is_at_court && at_bank != ROLE_OPERATOR ? ROLE_SECURITY : at_bank;
 }
 
@@ -41,7 +41,7 @@ unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned 
     const int64_t waited_s = w->is_acknowledged || now_s < w->since_s ? 0 : now_s - w->since_s;
     int64_t       more = waited_s / alarm_escalation_delay_s(w->level);
     unsigned      roles = 0;
-    for (enum role r = first_role_to_notify(w); r != ROLE_NOBODY && more >= 0;
+    for (enum role r = first_role_to_notify_of_alarm(w); r != ROLE_NOBODY && more >= 0;
          r = next_escalation_role(w, r)) {
         if ((reachable_roles & 1U << r) == 0) continue;
         roles |= 1U << r;

@@ -8,7 +8,7 @@
 
 /* Returns the role at the bank that is notified first of this alarm: the system operator, the
  * officer who drafts suits, or else the manager in charge (chief). */
-enum role alarm_first_notified_role(enum alarm_code code);
+enum role alarm_first_notified_bank_role(enum alarm_code code);
 /* Returns how long an alarm of this level may stay unacknowledged before it is escalated. */
 int64_t   alarm_escalation_delay_s(enum alarm_level level);
 

@@ -13,8 +13,8 @@ bool alarm_survives_restart(const struct alarm *a)
            alarm_row_of(a->code)->ending != ALARM_ENDS_SELF;
 }
 
-static enum alarm_transition set_alarm_level_from_cause(struct alarm             *a,
-                                                        const struct alarm_event *e)
+static enum alarm_transition update_alarm_from_reported_severity(struct alarm             *a,
+                                                                 const struct alarm_event *e)
 {
     const enum alarm_level before = a->level;
     if (e->level < before && alarm_ends_when_acknowledged(a)) return ALARM_STAYS;
@@ -52,7 +52,7 @@ static enum alarm_transition acknowledge_active_alarm(struct alarm *a, const str
 enum alarm_transition alarm_handle_event(struct alarm *a, const struct alarm_event *e)
 {
     assert(a->cause <= a->level);
-    if (e->kind == ALARM_CAUSE) return set_alarm_level_from_cause(a, e);
+    if (e->kind == ALARM_CAUSE) return update_alarm_from_reported_severity(a, e);
     return e->kind == ALARM_TICK ? lower_alarm_after_quiet_time(a, e)
                                  : acknowledge_active_alarm(a, e);
 }

@@ -28,10 +28,11 @@ struct alarm {
     int64_t          calm_since_ms;
     struct time      noted_at; /* When the alarm was acknowledged at its present level, or 0. */
     char             noted_by[ALARM_NAME_SIZE];
-    /* The alarm is copied from the node or witness process, and ends when the original ends. */
+    /* True if another process (a chain node or witness) raised this alarm. It then ends when it
+     * ends there. */
     bool             is_relayed;
-    /* True if the `evidence` folder held proofs of a chain member's misbehaviour while the alarm
-     * was active. */
+    /* True if proofs that a blockchain member misbehaved were on disk, in the folder `evidence`,
+     * while this alarm was active. */
     bool             has_evidence;
 };
 

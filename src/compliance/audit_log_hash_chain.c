@@ -20,8 +20,8 @@ const char *audit_chain_verdict_name(enum audit_chain_verdict verdict)
     return names[verdict];
 }
 
-enum audit_chain_verdict audit_chain_verify_head(const struct audit_chain_head *head,
-                                                 const struct hash             *current_hash)
+enum audit_chain_verdict audit_chain_verify_against_saved_hash(const struct audit_chain_head *head,
+                                                               const struct hash *current_hash)
 {
     if (head->lines_n == 0) return AUDIT_INTACT;
     if (current_hash == NULL) return AUDIT_TRUNCATED;

@@ -25,8 +25,8 @@ enum audit_chain_verdict {
 const char              *audit_chain_verdict_name(enum audit_chain_verdict verdict);
 /* Checks an earlier recorded line count and hash of the audit log against `current_hash`, the hash
  * that the log now has at that line. `current_hash` is NULL if the log has no such line. */
-enum audit_chain_verdict audit_chain_verify_head(const struct audit_chain_head *head,
-                                                 const struct hash             *current_hash);
+enum audit_chain_verdict audit_chain_verify_against_saved_hash(const struct audit_chain_head *head,
+                                                               const struct hash *current_hash);
 
 /* Copies free text for the audit log, as many whole characters as fit in `out`. Each run of at
  * least `digits_min` digits, including full-width ones, becomes "****". Control characters become

@@ -105,9 +105,10 @@ static bool request_matches_condition(struct bytes condition,
     return value.n > 0 && bytes_starts(value, bytes_slice(wanted, 0, wanted.n - 1));
 }
 
-const char *audit_find_matching_condition(const char *route, const char *event,
-                                          struct bytes (*value_of)(void *ctx, struct bytes source),
-                                          void *ctx)
+const char *audit_find_condition_met_by_request(const char *route, const char *event,
+                                                struct bytes (*value_of)(void        *ctx,
+                                                                         struct bytes source),
+                                                void *ctx)
 {
     const struct route_pattern_parts request = split_request_route(route, event);
     struct route_pattern_parts       parts;

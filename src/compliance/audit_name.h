@@ -56,6 +56,7 @@ const struct audit_action_display_name *audit_action_find_display_name(
  * "what=waiver", or "". The result is a static string, so no user input reaches the audit log
  * through it. value_of returns the request's value for a condition's left side, such as "what" or
  * "{name}". A value whose `p` is NULL meets no condition. */
-const char *audit_find_matching_condition(const char *route, const char *event,
-                                          struct bytes (*value_of)(void *ctx, struct bytes source),
-                                          void *ctx);
+const char *audit_find_condition_met_by_request(const char *route, const char *event,
+                                                struct bytes (*value_of)(void        *ctx,
+                                                                         struct bytes source),
+                                                void *ctx);

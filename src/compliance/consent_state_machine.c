@@ -66,8 +66,8 @@ struct date personal_data_request_deadline(const struct personal_data_request_st
     return due;
 }
 
-void consent_add_withdrawal_effects(const struct customer_consents *c, enum agreement a,
-                                    struct consent_effects *effects)
+void consent_list_effects_of_withdrawal(const struct customer_consents *c, enum agreement a,
+                                        struct consent_event_side_effects *effects)
 {
     if (a == AGREEMENT_ENTERPRISE_CREDIT) EFFECT_ADD(effects, DO_STOP_ENTERPRISE_INQUIRY);
     if (a == AGREEMENT_PERSONAL_CREDIT) EFFECT_ADD(effects, DO_STOP_PERSONAL_INQUIRY);
@@ -76,7 +76,7 @@ void consent_add_withdrawal_effects(const struct customer_consents *c, enum agre
     if (!c->is_contract_active) EFFECT_ADD(effects, DO_STOP_IDENTITY_CHECK);
 }
 
-static bool was_shown_to_customer_recently(struct time shown_at, struct time now)
+static bool was_notice_shown_to_customer_recently(struct time shown_at, struct time now)
 {
     return shown_at.s != 0 && now.s - shown_at.s <= CONSENT_SHOWN_S;
 }
@@ -96,13 +96,13 @@ static bool consent_items_match_agreement(const struct agreement_version *agreem
     return true;
 }
 
-static enum event_refusal give_consent(struct consent_grant_status    *g,
-                                       const struct agreement_version *text,
-                                       const struct consent_event     *e,
-                                       struct consent_effects         *effects)
+static enum event_refusal give_consent(struct consent_grant_status       *g,
+                                       const struct agreement_version    *text,
+                                       const struct consent_event        *e,
+                                       struct consent_event_side_effects *effects)
 {
     if (e->agreement == AGREEMENT_CONTRACT) return STEP_CONTRACT;
-    if (text == NULL || !was_shown_to_customer_recently(g->shown_at, e->by.at) ||
+    if (text == NULL || !was_notice_shown_to_customer_recently(g->shown_at, e->by.at) ||
         !bytes_eq(g->shown_version, text->version))
         return STEP_NOT_SHOWN;
     if (!consent_items_match_agreement(text, e->items)) return STEP_ITEMS;
@@ -114,9 +114,9 @@ static enum event_refusal give_consent(struct consent_grant_status    *g,
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal apply_consent_event(struct customer_consents   *c,
-                                              const struct consent_event *e,
-                                              struct consent_effects     *effects)
+static enum event_refusal apply_consent_event(struct customer_consents          *c,
+                                              const struct consent_event        *e,
+                                              struct consent_event_side_effects *effects)
 {
     const struct date               today = date_in_beijing(e->by.at);
     const struct agreement_version *text =
@@ -132,11 +132,11 @@ static enum event_refusal apply_consent_event(struct customer_consents   *c,
     case CONSENT_GIVE: return give_consent(g, text, e, effects);
     case CONSENT_PREVIEW_WITHDRAWAL: g->withdrawal_previewed_at = e->by.at; break;
     case CONSENT_WITHDRAW:
-        if (!was_shown_to_customer_recently(g->withdrawal_previewed_at, e->by.at))
+        if (!was_notice_shown_to_customer_recently(g->withdrawal_previewed_at, e->by.at))
             return STEP_NOT_SHOWN;
         g->state = GRANT_WITHDRAWN;
         EFFECT_ADD(effects, DO_RECORD_WITHDRAWAL);
-        consent_add_withdrawal_effects(c, e->agreement, effects);
+        consent_list_effects_of_withdrawal(c, e->agreement, effects);
         break;
     case CONSENT_EXPIRE:
         if (g->until.year == 0 || date_to_days(today) <= date_to_days(g->until)) return STEP_EARLY;
@@ -159,7 +159,7 @@ static enum event_refusal apply_consent_event(struct customer_consents   *c,
 }
 
 enum event_refusal consent_handle_event(struct customer_consents *c, const struct consent_event *e,
-                                        struct consent_effects *effects)
+                                        struct consent_event_side_effects *effects)
 {
     const unsigned state = e->kind >= CONSENT_OPEN_REQUEST ? (unsigned)c->request.state
                                                            : (unsigned)c->of[e->agreement].state;

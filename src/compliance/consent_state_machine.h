@@ -5,8 +5,8 @@
 
 enum { CONSENT_SHOWN_S = 30 * 60 };
 
-/* The loan contract's value in enum agreement. That enum lists only the five consents, so the
- * contract reuses the value for "no agreement". */
+/* Stands for the loan contract where an enum agreement is expected. That enum lists only the five
+ * kinds of consent, so the contract reuses the value for "no agreement". */
 #define AGREEMENT_CONTRACT AGREEMENT_NONE
 /* The agreements' names, indexed by enum agreement; ends with NULL. */
 extern const char *const agreement_keys[];
@@ -114,7 +114,7 @@ struct consent_event {
     bool                               has_ground;
 };
 enum event_refusal consent_handle_event(struct customer_consents *c, const struct consent_event *e,
-                                        struct consent_effects *effects);
+                                        struct consent_event_side_effects *effects);
 /* Appends an effect for each use of data that withdrawing this consent would stop. */
-void consent_add_withdrawal_effects(const struct customer_consents *c, enum agreement a,
-                                    struct consent_effects *effects);
+void consent_list_effects_of_withdrawal(const struct customer_consents *c, enum agreement a,
+                                        struct consent_event_side_effects *effects);

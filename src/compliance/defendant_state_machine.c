@@ -48,8 +48,9 @@ static bool is_past_deadline(struct date day, struct date deadline)
 
 /* Records legal service on the defendant and sets the deadline to answer. The day of service may be
  * in the future, because service by public notice takes effect later. */
-static enum event_refusal serve_defendant(struct defendant *d, const struct defendant_event *e,
-                                          struct defendant_effects *effects)
+static enum event_refusal serve_defendant(struct defendant_litigation_status  *d,
+                                          const struct defendant_event        *e,
+                                          struct defendant_event_side_effects *effects)
 {
     if (date_to_days(e->day) > event_beijing_day_number(&e->by) + PARTY_NOTICE_DAYS)
         return STEP_DATE;
@@ -59,9 +60,9 @@ static enum event_refusal serve_defendant(struct defendant *d, const struct defe
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal extend_defendant_deadline(struct defendant             *d,
-                                                    const struct defendant_event *e,
-                                                    struct defendant_effects     *effects)
+static enum event_refusal extend_defendant_deadline(struct defendant_litigation_status  *d,
+                                                    const struct defendant_event        *e,
+                                                    struct defendant_event_side_effects *effects)
 {
     struct date *deadline = e->is_evidence_deadline ? &d->evidence_by : &d->answer_by;
     if (date_to_days(e->day) < event_beijing_day_number(&e->by)) return STEP_EARLY;
@@ -73,9 +74,9 @@ static enum event_refusal extend_defendant_deadline(struct defendant            
 
 /* Records whether a stage of the lawsuit, such as the hearing, takes place online. That needs the
  * defendant's explicit consent. If the defendant withdraws the consent, the judge decides. */
-static enum event_refusal set_online_litigation_consent(struct defendant             *d,
-                                                        const struct defendant_event *e,
-                                                        struct defendant_effects     *effects)
+static enum event_refusal set_online_litigation_consent(
+    struct defendant_litigation_status *d, const struct defendant_event *e,
+    struct defendant_event_side_effects *effects)
 {
     enum online_litigation_consent *consent = &d->online_consents[e->step];
     const bool has_consented = *consent == ONLINE_ON || *consent == ONLINE_AWAITING_JUDGE;
@@ -104,9 +105,9 @@ static enum event_refusal set_online_litigation_consent(struct defendant        
 }
 
 /* Returns the earliest document of this kind, or NULL. If sm3 is not NULL, it must match too. */
-static const struct defendant_document *find_earliest_document(const struct defendant      *d,
-                                                               enum defendant_document_kind kind,
-                                                               const struct hash           *sm3)
+static const struct defendant_document *find_earliest_document(
+    const struct defendant_litigation_status *d, enum defendant_document_kind kind,
+    const struct hash *sm3)
 {
     const struct defendant_document *first = NULL;
     for (const struct defendant_document *p = d->documents; p < d->documents + d->documents_n;
@@ -117,14 +118,14 @@ static const struct defendant_document *find_earliest_document(const struct defe
     return first;
 }
 
-static void remove_defendant_document(struct defendant *d, size_t index)
+static void remove_defendant_document(struct defendant_litigation_status *d, size_t index)
 {
     d->documents_n--;
     memmove(&d->documents[index], &d->documents[index + 1],
             (d->documents_n - index) * sizeof d->documents[0]);
 }
 
-static enum event_refusal check_evidence_dispute(const struct defendant_event *e)
+static enum event_refusal validate_objection_to_evidence(const struct defendant_event *e)
 {
     uint32_t seen = 0;
     if (e->disputed_item < 1 || e->disputed_item > e->evidence_items_n) return STEP_UNKNOWN;
@@ -135,8 +136,8 @@ static enum event_refusal check_evidence_dispute(const struct defendant_event *e
     return seen == 0 ? STEP_POINTS : STEP_ACCEPTED;
 }
 
-static enum event_refusal check_defendant_document(const struct defendant       *d,
-                                                   const struct defendant_event *e)
+static enum event_refusal check_defendant_document(const struct defendant_litigation_status *d,
+                                                   const struct defendant_event             *e)
 {
     if (is_date_set(e->day) != (e->by.role == ROLE_CLERK)) return STEP_DATE;
     if (is_date_set(e->day) && date_to_days(e->day) > event_beijing_day_number(&e->by))
@@ -147,15 +148,16 @@ static enum event_refusal check_defendant_document(const struct defendant       
     if (e->kind == PARTY_SUBMIT_EVIDENCE &&
         find_earliest_document(d, PARTY_PAPER_EVIDENCE, &e->sm3) != NULL)
         return STEP_TWICE;
-    if (e->kind == PARTY_DISPUTE && check_evidence_dispute(e) != STEP_ACCEPTED)
-        return check_evidence_dispute(e);
+    if (e->kind == PARTY_DISPUTE && validate_objection_to_evidence(e) != STEP_ACCEPTED)
+        return validate_objection_to_evidence(e);
     return d->documents_n == PARTY_PAPERS_MAX ? STEP_LIMIT : STEP_ACCEPTED;
 }
 
 /* A document that the defendant submits online replaces those of its kind that the plaintiff has
  * not received yet. A document that the clerk enters replaces nothing. */
-static void drop_unforwarded_documents(struct defendant *d, const struct defendant_event *e,
-                                       enum defendant_document_kind kind)
+static void drop_unforwarded_documents(struct defendant_litigation_status *d,
+                                       const struct defendant_event       *e,
+                                       enum defendant_document_kind        kind)
 {
     if (is_date_set(e->day)) return;
     for (size_t i = d->documents_n; i-- > 0;)
@@ -163,10 +165,10 @@ static void drop_unforwarded_documents(struct defendant *d, const struct defenda
             remove_defendant_document(d, i);
 }
 
-static enum event_refusal accept_defendant_document(struct defendant             *d,
-                                                    const struct defendant_event *e,
-                                                    enum defendant_document_kind  kind,
-                                                    struct defendant_effects     *effects)
+static enum event_refusal accept_defendant_document(struct defendant_litigation_status  *d,
+                                                    const struct defendant_event        *e,
+                                                    enum defendant_document_kind         kind,
+                                                    struct defendant_event_side_effects *effects)
 {
     const enum event_refusal refusal = check_defendant_document(d, e);
     if (refusal != STEP_ACCEPTED) return refusal;
@@ -213,9 +215,9 @@ static enum event_refusal accept_defendant_document(struct defendant            
 
 /* LAW 民事诉讼法#86: the judge decides whether to admit a late appeal, and may still admit one that
  * was refused earlier. */
-static enum event_refusal rule_on_late_appeal(struct defendant_document    *appeal,
-                                              const struct defendant_event *e,
-                                              struct defendant_effects     *effects)
+static enum event_refusal rule_on_late_appeal(struct defendant_document           *appeal,
+                                              const struct defendant_event        *e,
+                                              struct defendant_event_side_effects *effects)
 {
     if (appeal->kind != PARTY_PAPER_APPEAL) return STEP_UNKNOWN;
     if (appeal->is_sent) return STEP_SENT;
@@ -226,11 +228,11 @@ static enum event_refusal rule_on_late_appeal(struct defendant_document    *appe
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal apply_event_to_document(struct defendant             *d,
-                                                  const struct defendant_event *e,
-                                                  struct defendant_effects     *effects)
+static enum event_refusal apply_event_to_submitted_document(
+    struct defendant_litigation_status *d, const struct defendant_event *e,
+    struct defendant_event_side_effects *effects)
 {
-    static const enum defendant_effect sendings[] = {
+    static const enum defendant_event_side_effect sendings[] = {
         [PARTY_PAPER_ANSWER] = DO_SEND_PLAINTIFF_ANSWER,
         [PARTY_PAPER_CHALLENGE] = DO_SEND_PLAINTIFF_CHALLENGE,
         [PARTY_PAPER_DISPUTE] = DO_SEND_PLAINTIFF_DISPUTE,
@@ -261,9 +263,9 @@ static enum event_refusal apply_event_to_document(struct defendant             *
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal apply_defendant_event(struct defendant             *d,
-                                                const struct defendant_event *e,
-                                                struct defendant_effects     *effects)
+static enum event_refusal apply_defendant_event(struct defendant_litigation_status  *d,
+                                                const struct defendant_event        *e,
+                                                struct defendant_event_side_effects *effects)
 {
     switch (e->kind) {
     case PARTY_SERVE: return serve_defendant(d, e, effects);
@@ -285,14 +287,15 @@ static enum event_refusal apply_defendant_event(struct defendant             *d,
     case PARTY_ADMIT:
     case PARTY_DECIDE:
     case PARTY_WITHDRAW_DOCUMENT:
-    case PARTY_FORWARD: return apply_event_to_document(d, e, effects);
+    case PARTY_FORWARD: return apply_event_to_submitted_document(d, e, effects);
     case PARTY_CLOSE: d->state = DEFENDANT_CLOSED; break;
     }
     return STEP_ACCEPTED;
 }
 
-enum event_refusal defendant_handle_event(struct defendant *d, const struct defendant_event *e,
-                                          struct defendant_effects *effects)
+enum event_refusal defendant_handle_event(struct defendant_litigation_status  *d,
+                                          const struct defendant_event        *e,
+                                          struct defendant_event_side_effects *effects)
 {
     enum event_refusal refusal =
         event_check_time_state_and_role(&party_rows[e->kind], d->state, d->last_event_at, &e->by);
@@ -306,7 +309,7 @@ bool defendant_document_awaits_forwarding(const struct defendant_document *p)
     return !p->is_sent && p->kind != PARTY_PAPER_ADDRESS && p->kind != PARTY_PAPER_APPEAL;
 }
 
-struct date defendant_forwarding_deadline(const struct defendant *d)
+struct date deadline_to_forward_defendant_documents(const struct defendant_litigation_status *d)
 {
     struct date oldest = {0};
     for (const struct defendant_document *p = d->documents; p < d->documents + d->documents_n; p++)

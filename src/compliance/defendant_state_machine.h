@@ -52,7 +52,7 @@ struct defendant_document {
 };
 
 /* A zeroed struct is a defendant who has not been served. An unset date has the year 0. */
-struct defendant {
+struct defendant_litigation_status {
     enum defendant_state           state;
     struct time                    last_event_at; /* time of the last accepted event */
     struct date                    answer_by, evidence_by;
@@ -63,7 +63,7 @@ struct defendant {
     struct defendant_document      documents[PARTY_PAPERS_MAX];
 };
 
-/* The events of one defendant in a lawsuit. The .c file shows when each is refused. */
+/* The events that can happen to one defendant in a lawsuit. */
 enum defendant_event_kind {
     PARTY_SERVE,   /* The defendant is served on `day`, at most PARTY_NOTICE_DAYS ahead. */
     PARTY_EXTEND,  /* Postpones the answer or evidence deadline, to today or later. */
@@ -72,8 +72,8 @@ enum defendant_event_kind {
     PARTY_SET_STEP_MODE, /* The judge moves a stage offline or, with consent, online. */
     PARTY_BEGIN_STEP, /* The clerk starts a stage, unless a ruling on holding it online is pending.
                        */
-    /* Each event from here to PARTY_APPEAL adds a document and its hash, up to PARTY_PAPERS_MAX.
-     * Only a clerk sets `day`, and must: it is the day the paper arrived by post or in person. */
+    /* PARTY_ANSWER to PARTY_APPEAL each add one of the defendant's documents (PARTY_PAPERS_MAX at
+     * most). A clerk who enters one must set `day`, the day it arrived; nobody else sets it. */
     PARTY_ANSWER,    /* Submits a defence. One sent online replaces unforwarded earlier ones. */
     PARTY_CHALLENGE, /* Challenges the court's jurisdiction. Only one challenge is allowed. */
     PARTY_DISPUTE,   /* Disputes one of the plaintiff's evidence items, on at least one point. */
@@ -81,7 +81,8 @@ enum defendant_event_kind {
     PARTY_PROPOSE,         /* Offers to settle. An offer sent online replaces unforwarded offers. */
     PARTY_REQUEST,
     PARTY_ADDRESS, /* Gives a new address for serving documents. Earlier addresses stay on file. */
-    /* Replies to a request for a court-mediated settlement, or backs out of one after closing. */
+    /* The defendant answers a request for a court-mediated settlement, or backs out after
+     * closing. */
     PARTY_SETTLEMENT,
     /* Appeals, even in a closed case. An appeal after `appeal_by` is marked late. */
     PARTY_APPEAL,
@@ -111,9 +112,11 @@ struct defendant_event {
     bool                               is_evidence_deadline, is_granted;
 };
 
-enum event_refusal defendant_handle_event(struct defendant *d, const struct defendant_event *e,
-                                          struct defendant_effects *effects);
+enum event_refusal defendant_handle_event(struct defendant_litigation_status  *d,
+                                          const struct defendant_event        *e,
+                                          struct defendant_event_side_effects *effects);
 /* Whether the clerk has yet to forward the document to the plaintiff. */
 bool               defendant_document_awaits_forwarding(const struct defendant_document *p);
-/* Returns the clerk's deadline to forward the oldest waiting document, or year 0 for none. */
-struct date        defendant_forwarding_deadline(const struct defendant *d);
+/* Returns the clerk's deadline to send the plaintiff the oldest waiting document; year 0 if
+ * none. */
+struct date deadline_to_forward_defendant_documents(const struct defendant_litigation_status *d);

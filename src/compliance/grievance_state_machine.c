@@ -32,18 +32,18 @@ static int64_t statutory_answer_deadline(const struct customer_grievance *g)
     return g->received_on + g->paused_days + statutory_answer_period_days(g, g->extensions);
 }
 
-static int64_t promised_answer_deadline(const struct customer_grievance *g)
+static int64_t reply_deadline_promised_to_customer(const struct customer_grievance *g)
 {
     const int64_t day =
-        procedure_working_days_after(g->received_on, GRIEVANCE_PROMISED_WORKING_DAYS);
+        day_number_after_working_days(g->received_on, GRIEVANCE_PROMISED_WORKING_DAYS);
     return day < g->received_on + GRIEVANCE_LEGAL_DAYS ? day
                                                        : g->received_on + GRIEVANCE_LEGAL_DAYS;
 }
 
 bool grievance_is_late(const struct procedure *p, int64_t today)
 {
-    return p->grievance.is_late ||
-           (p->state < GRIEVANCE_ANSWERED && today > promised_answer_deadline(&p->grievance));
+    return p->grievance.is_late || (p->state < GRIEVANCE_ANSWERED &&
+                                    today > reply_deadline_promised_to_customer(&p->grievance));
 }
 
 static enum event_refusal check_deadline_extension(const struct customer_grievance *g,
@@ -79,28 +79,31 @@ static enum event_refusal check_grievance_event(const struct procedure       *p,
 }
 
 static void report_grievance_to_regulator(const struct customer_grievance *g,
-                                          struct procedure_effects        *effects)
+                                          struct procedure_side_effects   *effects)
 {
     static const char *const codes[] = {
         [VIA_PBC] = "pbc", [VIA_NFRA] = "nfra", [VIA_PCAC] = "pcac"};
-    if (codes[g->channel] != NULL) procedure_add_effect(effects, THEN_REPORT, codes[g->channel]);
+    if (codes[g->channel] != NULL)
+        procedure_add_side_effect(effects, THEN_REPORT, codes[g->channel]);
 }
 
 static void answer_grievance(struct customer_grievance *g, const struct procedure_event *e,
-                             struct procedure_effects *effects)
+                             struct procedure_side_effects *effects)
 {
     const int64_t today = event_beijing_day_number(&e->by);
     const int64_t arrives = today + (e->method == REPLIED_BY_POST ? GRIEVANCE_POST_DAYS : 0);
-    g->appeal_deadline = procedure_working_days_after(arrives + GRIEVANCE_APPEAL_DAYS - 1, 1);
-    g->is_late |= today > promised_answer_deadline(g);
-    if (e->method != REPLIED_IN_VAIN) procedure_add_effect(effects, THEN_TELL_CUSTOMER, "answered");
+    g->appeal_deadline = day_number_after_working_days(arrives + GRIEVANCE_APPEAL_DAYS - 1, 1);
+    g->is_late |= today > reply_deadline_promised_to_customer(g);
+    if (e->method != REPLIED_IN_VAIN)
+        procedure_add_side_effect(effects, THEN_TELL_CUSTOMER, "answered");
     report_grievance_to_regulator(g, effects);
-    procedure_add_effect(effects, THEN_COUNT, g->is_late ? "late" : "in_time");
+    procedure_add_side_effect(effects, THEN_COUNT, g->is_late ? "late" : "in_time");
     if (e->has_loss && e->choice <= GRIEVANCE_PARTLY)
-        procedure_add_effect(effects, THEN_OPEN_COMPENSATION, NULL);
+        procedure_add_side_effect(effects, THEN_OPEN_COMPENSATION, NULL);
 }
 
-/* For each event: the next state (0: unchanged) and the customer's notification (NULL: none). */
+/* For each event of a customer's complaint: the complaint's next state (0 if unchanged), and the
+ * notification that the customer gets (NULL for none). */
 static const struct {
     unsigned    state;
     const char *customer_notice;
@@ -117,14 +120,14 @@ static const struct {
 };
 
 static void apply_grievance_event(struct procedure *p, const struct procedure_event *e,
-                                  struct procedure_effects *effects)
+                                  struct procedure_side_effects *effects)
 {
     struct customer_grievance *g = &p->grievance;
     const int64_t              today = event_beijing_day_number(&e->by);
     if (grievance_results[e->kind].state != 0) p->state = grievance_results[e->kind].state;
     if (grievance_results[e->kind].customer_notice != NULL)
-        procedure_add_effect(effects, THEN_TELL_CUSTOMER,
-                             grievance_results[e->kind].customer_notice);
+        procedure_add_side_effect(effects, THEN_TELL_CUSTOMER,
+                                  grievance_results[e->kind].customer_notice);
     switch (e->kind) {
     case GRIEVANCE_RECEIVE:
         g->channel = e->choice;
@@ -132,7 +135,7 @@ static void apply_grievance_event(struct procedure *p, const struct procedure_ev
         break;
     case GRIEVANCE_ASSIGN:
         g->handler = e->assignee;
-        procedure_add_effect(effects, THEN_TELL, "handler assigned");
+        procedure_add_side_effect(effects, THEN_TELL, "handler assigned");
         break;
     case GRIEVANCE_ANSWER: answer_grievance(g, e, effects); break;
     case GRIEVANCE_EXTEND: g->extensions++; break;
@@ -140,20 +143,20 @@ static void apply_grievance_event(struct procedure *p, const struct procedure_ev
     case GRIEVANCE_RESUME: g->paused_days += today - g->paused_on; break;
     case GRIEVANCE_ADD:
         if (e->choice == ADDED_BY_STAFF) break;
-        g->is_late |= today > promised_answer_deadline(g);
+        g->is_late |= today > reply_deadline_promised_to_customer(g);
         g->received_on = g->paused_on = today;
         g->paused_days = g->extensions = 0;
-        procedure_add_effect(effects, THEN_TELL_CUSTOMER, "restarted");
+        procedure_add_side_effect(effects, THEN_TELL_CUSTOMER, "restarted");
         break;
     case GRIEVANCE_WITHDRAW: report_grievance_to_regulator(g, effects); break;
     case GRIEVANCE_APPEAL:
         g->appeal_deadline = today + GRIEVANCE_REVIEW_DAYS;
-        procedure_add_effect(effects, THEN_TELL, "chief appeal");
+        procedure_add_side_effect(effects, THEN_TELL, "chief appeal");
         break;
     case GRIEVANCE_DECIDE:
         report_grievance_to_regulator(g, effects);
         if (e->has_loss && e->choice == GRIEVANCE_CHANGED)
-            procedure_add_effect(effects, THEN_OPEN_COMPENSATION, NULL);
+            procedure_add_side_effect(effects, THEN_OPEN_COMPENSATION, NULL);
         break;
     default: break;
     }
@@ -164,7 +167,7 @@ static int64_t grievance_next_deadline_day(const struct procedure *p)
     const struct customer_grievance *g = &p->grievance;
     if (p->state == GRIEVANCE_OPEN)
         return g->extensions > 0 || g->paused_days > 0 ? statutory_answer_deadline(g)
-                                                       : promised_answer_deadline(g);
+                                                       : reply_deadline_promised_to_customer(g);
     return p->state == GRIEVANCE_ANSWERED || p->state == GRIEVANCE_REVIEW ? g->appeal_deadline : 0;
 }
 

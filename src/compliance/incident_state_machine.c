@@ -36,7 +36,7 @@ static const struct incident_report_rule {
 #undef REPORT
 };
 
-unsigned incident_severity_grade(const struct incident *x)
+unsigned incident_severity_grade(const struct incident_facts_and_reports *x)
 {
     for (unsigned grade = 1; grade < INCIDENT_LOWEST_GRADE; grade++) {
         if (x->facts[INCIDENT_FACT_ORDERED] == grade) return grade;
@@ -48,7 +48,7 @@ unsigned incident_severity_grade(const struct incident *x)
     return INCIDENT_LOWEST_GRADE;
 }
 
-bool incident_affects_data(const struct incident *x)
+bool incident_affects_data(const struct incident_facts_and_reports *x)
 {
     for (size_t i = 0; i < INCIDENT_FACTS; i++)
         if (incident_facts[i].concerns_data && x->facts[i] > 0) return true;
@@ -59,9 +59,9 @@ bool incident_affects_data(const struct incident *x)
  * due. */
 static int64_t incident_report_deadline(const struct procedure *p, size_t report_index)
 {
-    const struct incident_report_rule *r = &report_rules[report_index];
-    const struct incident             *x = &p->incident;
-    const int64_t                      from_s = x->reports[report_index].from_s;
+    const struct incident_report_rule       *r = &report_rules[report_index];
+    const struct incident_facts_and_reports *x = &p->incident;
+    const int64_t                            from_s = x->reports[report_index].from_s;
     if (from_s == 0 || x->reports[report_index].is_sent) return 0;
     if (r->kind == REPORT_IS_PROGRESS && p->state != INCIDENT_ONGOING) return 0;
     if (r->unit == IN_HOURS)
@@ -70,7 +70,7 @@ static int64_t incident_report_deadline(const struct procedure *p, size_t report
     int64_t day =
         procedure_day_of(from_s) > x->recovered_on ? procedure_day_of(from_s) : x->recovered_on;
     day = r->unit == IN_DAYS ? day + r->period_length
-                             : procedure_working_days_after(day, r->period_length);
+                             : day_number_after_working_days(day, r->period_length);
     return beijing_midnight(date_of_days(day + 1)).s - 1;
 }
 
@@ -94,7 +94,7 @@ static int64_t next_incident_report_due_day(const struct procedure *p)
     return incident_list_due_reports(p, due) == 0 ? 0 : procedure_day_of(due[0].due_s);
 }
 
-static bool event_submits_report(const struct procedure_event *e, size_t report_index)
+static bool event_submits_this_incident_report(const struct procedure_event *e, size_t report_index)
 {
     return e->kind == INCIDENT_REPORT && report_rules[report_index].authority == e->choice &&
            report_rules[report_index].kind == e->method;
@@ -108,7 +108,7 @@ static enum event_refusal check_incident_event(const struct procedure       *p,
     case INCIDENT_WARN: return incident_affects_data(&p->incident) ? STEP_ACCEPTED : STEP_STATE;
     case INCIDENT_REPORT:
         for (size_t i = 0; i < INCIDENT_REPORTS; i++)
-            if (event_submits_report(e, i) && incident_report_deadline(p, i) != 0)
+            if (event_submits_this_incident_report(e, i) && incident_report_deadline(p, i) != 0)
                 return STEP_ACCEPTED;
         return STEP_NOT_DUE;
     case INCIDENT_STOP_NEW: return p->suspended_s != 0 ? STEP_ALREADY : STEP_ACCEPTED;
@@ -123,7 +123,7 @@ static enum event_refusal check_incident_event(const struct procedure       *p,
     }
 }
 
-static void merge_worst_incident_facts(int64_t *known, const int64_t *reported)
+static void keep_worse_of_each_incident_fact(int64_t *known, const int64_t *reported)
 {
     for (size_t i = 0; i < INCIDENT_FACTS; i++) {
         const bool is_worse =
@@ -132,13 +132,14 @@ static void merge_worst_incident_facts(int64_t *known, const int64_t *reported)
     }
 }
 
-static void update_incident_facts_and_severity(struct incident *x, const struct procedure_event *e,
-                                               int64_t at_s, struct procedure_effects *effects)
+static void update_incident_facts_and_severity(struct incident_facts_and_reports *x,
+                                               const struct procedure_event *e, int64_t at_s,
+                                               struct procedure_side_effects *effects)
 {
     static const char *const grades[] = {"1", "2", "3", "4", "5"};
     const unsigned           before = incident_severity_grade(x);
     const bool               was_data = incident_affects_data(x);
-    merge_worst_incident_facts(x->facts, e->facts);
+    keep_worse_of_each_incident_fact(x->facts, e->facts);
     const unsigned grade = incident_severity_grade(x);
     const bool     is_data = incident_affects_data(x),
                is_publicised = x->facts[INCIDENT_FACT_IN_NEWS] > 0;
@@ -153,19 +154,20 @@ static void update_incident_facts_and_severity(struct incident *x, const struct 
         x->reports[i].is_urgent |= is_urgent;
     }
     if (e->kind == INCIDENT_OPEN || grade < before)
-        procedure_add_effect(effects, THEN_CALL, grades[grade - 1]);
-    if (is_data && !was_data) procedure_add_effect(effects, THEN_TELL_AFFECTED, NULL);
+        procedure_add_side_effect(effects, THEN_CALL, grades[grade - 1]);
+    if (is_data && !was_data) procedure_add_side_effect(effects, THEN_TELL_AFFECTED, NULL);
 }
 
-static void update_incident_report_states(struct incident *x, const struct procedure_event *e)
+static void update_sent_status_of_incident_reports(struct incident_facts_and_reports *x,
+                                                   const struct procedure_event      *e)
 {
     for (size_t i = 0; i < INCIDENT_REPORTS; i++) {
         const unsigned kind = report_rules[i].kind;
         if (x->reports[i].from_s == 0) continue;
         if (kind == REPORT_IS_AFTER && e->kind == INCIDENT_RECOVER) x->reports[i].is_sent = false;
         if (kind != REPORT_IS_PROGRESS) {
-            x->reports[i].is_sent |= event_submits_report(e, i);
-        } else if (event_submits_report(e, i) || e->kind == INCIDENT_RELAPSE) {
+            x->reports[i].is_sent |= event_submits_this_incident_report(e, i);
+        } else if (event_submits_this_incident_report(e, i) || e->kind == INCIDENT_RELAPSE) {
             x->reports[i].from_s = e->by.at.s;
             x->reports[i].is_urgent = false;
         }
@@ -173,10 +175,10 @@ static void update_incident_report_states(struct incident *x, const struct proce
 }
 
 static void apply_incident_event(struct procedure *p, const struct procedure_event *e,
-                                 struct procedure_effects *effects)
+                                 struct procedure_side_effects *effects)
 {
-    struct incident *x = &p->incident;
-    update_incident_report_states(x, e);
+    struct incident_facts_and_reports *x = &p->incident;
+    update_sent_status_of_incident_reports(x, e);
     switch (e->kind) {
     case INCIDENT_OPEN:
         p->state = INCIDENT_ONGOING;
@@ -187,9 +189,9 @@ static void apply_incident_event(struct procedure *p, const struct procedure_eve
     case INCIDENT_WARN: x->has_warned = true; break;
     case INCIDENT_STOP_NEW:
         x->suspended_by = e->by.account;
-        procedure_add_effect(effects, THEN_STOP, NULL);
+        procedure_add_side_effect(effects, THEN_STOP, NULL);
         break;
-    case INCIDENT_RESUME_NEW: procedure_add_effect(effects, THEN_RESUME, NULL); break;
+    case INCIDENT_RESUME_NEW: procedure_add_side_effect(effects, THEN_RESUME, NULL); break;
     case INCIDENT_RECOVER:
         p->state = INCIDENT_OVER;
         x->recovered_by = e->by.account;

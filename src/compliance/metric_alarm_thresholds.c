@@ -129,8 +129,9 @@ enum alarm_level metric_window_alarm_level(const struct metric_window *w, enum m
     return level;
 }
 
-enum alarm_level metric_sustained_alarm_level(struct metric_window *w, enum metric m, int64_t value,
-                                              int64_t for_ms, int64_t now_ms)
+enum alarm_level metric_record_gauge_and_get_alarm_level(struct metric_window *w, enum metric m,
+                                                         int64_t value, int64_t for_ms,
+                                                         int64_t now_ms)
 {
     const int64_t             window_ms = metric_definition_of(m)->window_s * 1000;
     const int64_t             slice_ms = window_ms / METRIC_SLICES;

@@ -61,5 +61,6 @@ enum alarm_level metric_window_alarm_level(const struct metric_window *w, enum m
  * highest alarm level whose threshold the gauge is beyond now, and was beyond for 90% of its time
  * window. So a short dip does not postpone the alarm, and the level falls as soon as the value
  * does. */
-enum alarm_level metric_sustained_alarm_level(struct metric_window *w, enum metric m, int64_t value,
-                                              int64_t for_ms, int64_t now_ms);
+enum alarm_level metric_record_gauge_and_get_alarm_level(struct metric_window *w, enum metric m,
+                                                         int64_t value, int64_t for_ms,
+                                                         int64_t now_ms);

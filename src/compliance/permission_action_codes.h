@@ -1,7 +1,7 @@
 /* The user actions that the permission table (permission_table.h) allows or denies to each role. */
 #pragma once
 
-/* These values are never stored, so they may be reordered. */
+/* The actions that need a permission. Their numbers are never stored, so they may be reordered. */
 enum act {
     ACT_NONE,
     ACT_SESSION,

@@ -24,7 +24,7 @@ enum one_time_code_rule {
 /* How much personal data an action shows. */
 enum personal_data_visibility { SHOWS_NOTHING, SHOWS_MASKED, SHOWS_CLEAR, SHOWS_OWN };
 struct permission {
-    /* The action's name, such as "suit.draft", and its description for the reference page. */
+    /* The action's name, such as "suit.draft", and its description in the documentation. */
     const char                   *name, *what;
     uint32_t                      roles; /* a bit mask of the allowed roles */
     enum access_scope             reach;
@@ -48,9 +48,8 @@ enum role                permission_first_allowed_role(enum act act);
 /* Returns the message for a user whose role may not do the action. */
 const char              *permission_refusal(enum act act);
 
-/* PERMIT_UNIT_MAX is the maximum length in bytes of a sub-branch's name or a court's code. The
- * permission_request below describes a user and an intended action; its pointers belong to the
- * caller. */
+/* PERMIT_UNIT_MAX is the maximum length in bytes of a sub-branch's name or a court's code. A
+ * permission_request (a user and an intended action) only borrows its pointers. */
 enum { PERMIT_UNIT_MAX = 96 };
 struct closed_sub_branches;
 struct permission_request {
@@ -78,7 +77,7 @@ struct permission_target {
 };
 
 /* The result of a permission check: the first refusal that applies, in this order. permission_check
- * tests role, scope and separation of duties; compliance/sensitive_action_checks.h tests the
+ * tests role, scope and separation of duties; compliance/sensitive_action_prerequisites.h tests the
  * rest. */
 enum permission_verdict {
     VERDICT_ALLOWED,

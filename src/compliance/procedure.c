@@ -12,11 +12,11 @@ bool account_names_contain(const struct account_names *names, struct bytes name)
     return false;
 }
 
-void procedure_add_effect(struct procedure_effects *effects, enum procedure_effect_kind verb,
-                          const char *object)
+void procedure_add_side_effect(struct procedure_side_effects  *effects,
+                               enum procedure_side_effect_kind verb, const char *object)
 {
     assert(effects->n < PROCEDURE_ACTS_MAX);
-    effects->of[effects->n++] = (struct procedure_effect){verb, object};
+    effects->of[effects->n++] = (struct procedure_side_effect){verb, object};
 }
 
 enum event_refusal procedure_check_event(const struct procedure *p, const struct procedure_event *e)
@@ -30,9 +30,10 @@ enum event_refusal procedure_check_event(const struct procedure *p, const struct
                                                                                  : m->check(p, e);
 }
 
-struct procedure_effects procedure_apply_event(struct procedure *p, const struct procedure_event *e)
+struct procedure_side_effects procedure_apply_event(struct procedure             *p,
+                                                    const struct procedure_event *e)
 {
-    struct procedure_effects acts = {0};
+    struct procedure_side_effects acts = {0};
     for (size_t i = 0; i < e->accused_accounts.n && p->accused_accounts.n < PROCEDURE_AGAINST_MAX;
          i++)
         if (!account_names_contain(&p->accused_accounts, e->accused_accounts.of[i]))
@@ -56,7 +57,7 @@ int64_t procedure_day_of(int64_t unix_s)
     return date_to_days(date_in_beijing((struct time){unix_s, 0}));
 }
 
-int64_t procedure_working_days_after(int64_t day, int n)
+int64_t day_number_after_working_days(int64_t day, int n)
 {
     while (n > 0) n -= date_is_working_day(date_of_days(++day));
     return day;

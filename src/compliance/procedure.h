@@ -2,7 +2,7 @@
  * (`exit`); see docs/dev/procedures.md. Days are numbers from date_to_days, and 0 means none.
  * Account names are borrowed from the events. Pure. */
 #pragma once
-#include "compliance/procedure_states_and_events.h"
+#include "compliance/complaint_and_incident_enums.h"
 #include "compliance/state_machine_common.h"
 
 enum { PROCEDURE_AGAINST_MAX = 32, PROCEDURE_ACTS_MAX = 4 };
@@ -32,20 +32,22 @@ struct customer_grievance {
 struct compensation_claim {
     int64_t      due_on, claimed_fen, amount_fen;
     struct bytes assessor, approver;
-    int64_t      fund_fen, open_cases; /* bank-wide totals, set by the caller */
+    /* The whole bank's compensation fund and open cases; set by the caller. */
+    int64_t      fund_fen, open_cases;
 };
-struct incident {
+struct incident_facts_and_reports {
     int64_t      facts[INCIDENT_FACTS], discovered_s, recovered_on;
     struct bytes suspended_by, recovered_by;
     bool         has_warned;
     struct {
-        int64_t from_s; /* when the reporting period began; 0: the report is not required */
+        /* When the time limit for this incident report began; 0 if none is required. */
+        int64_t from_s;
         bool    is_sent, is_urgent;
     } reports[INCIDENT_REPORTS];
 };
 struct shutdown_notice_counts {
     int64_t customers_n, unsent, unreceived, last_received_on;
-    /* oldest sending day of an unreceived notice */
+    /* The day on which the oldest shutdown notice that a customer has not yet received was sent. */
     int64_t first_sent_on;
 };
 struct service_shutdown_plan {
@@ -56,47 +58,48 @@ struct service_shutdown_plan {
 };
 
 struct procedure {
-    enum procedure_kind          kind;
-    unsigned                     state;
-    struct time                  last_event_at;
-    struct account_names         accused_accounts;
+    enum procedure_kind               kind;
+    unsigned                          state;
+    struct time                       last_event_at;
+    struct account_names              accused_accounts;
     /* when new business was suspended, in Unix seconds; 0: not suspended */
-    int64_t                      suspended_s;
-    struct customer_grievance    grievance; /* Only the member for the procedure's kind is used. */
-    struct compensation_claim    compensation;
-    struct incident              incident;
-    struct service_shutdown_plan exit;
+    int64_t                           suspended_s;
+    /* Of this member and the next three, only one is used. */
+    struct customer_grievance         grievance;
+    struct compensation_claim         compensation;
+    struct incident_facts_and_reports incident;
+    struct service_shutdown_plan      exit;
 };
 
-struct procedure_effects {
+struct procedure_side_effects {
     size_t n;
-    struct procedure_effect {
-        enum procedure_effect_kind verb;
-        const char                *object; /* What the effect applies to; may be NULL. */
+    struct procedure_side_effect {
+        enum procedure_side_effect_kind verb;
+        const char                     *object; /* What the effect applies to; may be NULL. */
     } of[PROCEDURE_ACTS_MAX];
 };
-void procedure_add_effect(struct procedure_effects *effects, enum procedure_effect_kind verb,
-                          const char *object);
+void procedure_add_side_effect(struct procedure_side_effects  *effects,
+                               enum procedure_side_effect_kind verb, const char *object);
 
 struct procedure_state_machine {
     const struct state_machine_event_rule *event_rules;
     enum event_refusal (*check)(const struct procedure *p, const struct procedure_event *e);
     void (*apply)(struct procedure *p, const struct procedure_event *e,
-                  struct procedure_effects *a);
+                  struct procedure_side_effects *a);
     int64_t (*next_deadline_day)(const struct procedure *p);
 };
 extern const struct procedure_state_machine grievance_machine, compensation_machine,
     incident_machine, exit_machine, *const procedure_machines[PROCEDURE_KINDS];
 
-enum event_refusal       procedure_check_event(const struct procedure       *p,
-                                               const struct procedure_event *e);
+enum event_refusal            procedure_check_event(const struct procedure       *p,
+                                                    const struct procedure_event *e);
 /* Applies an event unchecked, so that stored events replay even if the holiday calendar changes. */
-struct procedure_effects procedure_apply_event(struct procedure             *p,
-                                               const struct procedure_event *e);
-int64_t                  procedure_next_deadline_day(const struct procedure *p);
+struct procedure_side_effects procedure_apply_event(struct procedure             *p,
+                                                    const struct procedure_event *e);
+int64_t                       procedure_next_deadline_day(const struct procedure *p);
 
 int64_t     procedure_day_of(int64_t unix_s);
-int64_t     procedure_working_days_after(int64_t day, int n);
+int64_t     day_number_after_working_days(int64_t day, int n);
 struct date grievance_keep_until(int64_t closed_s);
 bool        grievance_is_late(const struct procedure *p, int64_t today);
 
@@ -111,10 +114,10 @@ extern const struct incident_fact_definition {
 } incident_facts[INCIDENT_FACTS];
 struct due_incident_report {
     unsigned authority, kind;
-    int64_t  due_s; /* The deadline in Unix seconds; the day's last second if no hour is set. */
+    int64_t  due_s; /* The deadline in Unix seconds; the end of the day unless `has_hour`. */
     bool     has_hour;
 };
-unsigned incident_severity_grade(const struct incident *x);
-bool     incident_affects_data(const struct incident *x);
+unsigned incident_severity_grade(const struct incident_facts_and_reports *x);
+bool     incident_affects_data(const struct incident_facts_and_reports *x);
 /* Lists the reports that are due in `out`, earliest first, and returns their number. */
 size_t   incident_list_due_reports(const struct procedure *p, struct due_incident_report *out);

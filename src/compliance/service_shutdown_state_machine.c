@@ -58,36 +58,36 @@ static enum event_refusal check_shutdown_event(const struct procedure       *p,
 }
 
 static void sign_off_shutdown_step(struct procedure *p, const struct procedure_event *e,
-                                   struct procedure_effects *effects)
+                                   struct procedure_side_effects *effects)
 {
     p->state = EXIT_FROZEN + e->choice;
     p->exit.signer = e->by.account;
     p->exit.signed_on = event_beijing_day_number(&e->by);
-    if (p->state == EXIT_FROZEN) procedure_add_effect(effects, THEN_STOP, NULL);
+    if (p->state == EXIT_FROZEN) procedure_add_side_effect(effects, THEN_STOP, NULL);
     if (p->state == EXIT_SHUT) {
-        procedure_add_effect(effects, THEN_CLOSE_INTAKE, NULL);
-        procedure_add_effect(effects, THEN_TELL_CUSTOMERS, "ended");
+        procedure_add_side_effect(effects, THEN_CLOSE_INTAKE, NULL);
+        procedure_add_side_effect(effects, THEN_TELL_CUSTOMERS, "ended");
     }
     if (p->state == EXIT_FINISHED) {
-        procedure_add_effect(effects, THEN_PUBLISH_REPORT, NULL);
-        procedure_add_effect(effects, THEN_CLOSE_LOG, NULL);
+        procedure_add_side_effect(effects, THEN_PUBLISH_REPORT, NULL);
+        procedure_add_side_effect(effects, THEN_CLOSE_LOG, NULL);
     }
 }
 
 static void apply_shutdown_event(struct procedure *p, const struct procedure_event *e,
-                                 struct procedure_effects *effects)
+                                 struct procedure_side_effects *effects)
 {
     switch (e->kind) {
     case EXIT_PLAN:
         p->state = EXIT_PLANNED;
         p->exit.last_day = e->day;
-        procedure_add_effect(effects, THEN_TELL, "regulator plan");
+        procedure_add_side_effect(effects, THEN_TELL, "regulator plan");
         break;
     case EXIT_SIGN: sign_off_shutdown_step(p, e, effects); break;
     case EXIT_ABANDON:
-        if (p->state == EXIT_FROZEN) procedure_add_effect(effects, THEN_RESUME, NULL);
+        if (p->state == EXIT_FROZEN) procedure_add_side_effect(effects, THEN_RESUME, NULL);
         if (p->exit.customers.unsent < p->exit.customers.customers_n)
-            procedure_add_effect(effects, THEN_TELL_CUSTOMERS, "abandoned");
+            procedure_add_side_effect(effects, THEN_TELL_CUSTOMERS, "abandoned");
         p->state = EXIT_ABANDONED;
         break;
     default: break;

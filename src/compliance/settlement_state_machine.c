@@ -28,9 +28,9 @@ static bool is_event_by_customer(const struct settlement_event *e)
     return e->by.role == ROLE_BORROWER;
 }
 
-static enum event_refusal propose_repayment_plan(struct loan_settlement        *s,
-                                                 const struct settlement_event *e,
-                                                 struct settlement_effects     *effects)
+static enum event_refusal propose_repayment_plan(struct loan_settlement         *s,
+                                                 const struct settlement_event  *e,
+                                                 struct settlement_side_effects *effects)
 {
     struct money sum = money_of_fen(0);
     int64_t      earliest = event_beijing_day_number(&e->by);
@@ -52,9 +52,9 @@ static enum event_refusal propose_repayment_plan(struct loan_settlement        *
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal agree_to_offer(struct loan_settlement        *s,
-                                         const struct settlement_event *e,
-                                         struct settlement_effects     *effects)
+static enum event_refusal agree_to_offer(struct loan_settlement         *s,
+                                         const struct settlement_event  *e,
+                                         struct settlement_side_effects *effects)
 {
     struct settlement_offer *offer = &s->newest_offer;
     bool                    *own_side =
@@ -75,9 +75,9 @@ static enum event_refusal agree_to_offer(struct loan_settlement        *s,
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal refuse_or_expire_offer(struct loan_settlement        *s,
-                                                 const struct settlement_event *e,
-                                                 struct settlement_effects     *effects)
+static enum event_refusal refuse_or_expire_offer(struct loan_settlement         *s,
+                                                 const struct settlement_event  *e,
+                                                 struct settlement_side_effects *effects)
 {
     if (e->kind == SETTLEMENT_REFUSE) {
         if (e->offer_number != s->newest_offer.number) return STEP_CHANGED;
@@ -106,9 +106,9 @@ static bool is_in_arrears(const struct settlement_offer *offer, struct money pai
     return money_fen(paid) < due_fen;
 }
 
-static enum event_refusal end_plan_as_paid_or_broken(struct loan_settlement        *s,
-                                                     const struct settlement_event *e,
-                                                     struct settlement_effects     *effects)
+static enum event_refusal end_plan_as_paid_or_broken(struct loan_settlement         *s,
+                                                     const struct settlement_event  *e,
+                                                     struct settlement_side_effects *effects)
 {
     if (e->kind == SETTLEMENT_FULFIL) {
         if (money_cmp(e->paid, s->plan_in_force.sum) < 0) return STEP_EARLY;
@@ -125,9 +125,9 @@ static enum event_refusal end_plan_as_paid_or_broken(struct loan_settlement     
     return STEP_ACCEPTED;
 }
 
-enum event_refusal settlement_handle_event(struct loan_settlement        *s,
-                                           const struct settlement_event *e,
-                                           struct settlement_effects     *effects)
+enum event_refusal settlement_handle_event(struct loan_settlement         *s,
+                                           const struct settlement_event  *e,
+                                           struct settlement_side_effects *effects)
 {
     enum event_refusal refusal = event_check_time_state_and_role(
         &settlement_rows[e->kind], s->state, s->last_event_at, &e->by);

@@ -6,7 +6,7 @@
 
 enum { SETTLEMENT_OFFER_DAYS = 15 };
 
-/* States and event kinds are stored by number, so only append. */
+/* Settlement states and event kinds are stored by number, so add new ones only at the end. */
 enum settlement_state {
     SETTLEMENT_NONE,
     SETTLEMENT_OFFERED,
@@ -80,6 +80,6 @@ struct settlement_event {
     bool is_first_instalment_past;      /* the day of the offer's first instalment has passed */
 };
 
-enum event_refusal settlement_handle_event(struct loan_settlement        *s,
-                                           const struct settlement_event *e,
-                                           struct settlement_effects     *effects);
+enum event_refusal settlement_handle_event(struct loan_settlement         *s,
+                                           const struct settlement_event  *e,
+                                           struct settlement_side_effects *effects);

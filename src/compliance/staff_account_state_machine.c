@@ -101,9 +101,9 @@ static enum event_refusal check_new_account(const struct staff_account_roster *r
     return check_role_allowed_in_unit(roster, &e->post);
 }
 
-static enum event_refusal check_emergency_reset(const struct staff_account_roster *roster,
-                                                const struct staff_account_status *a,
-                                                const struct account_event        *e)
+static enum event_refusal check_emergency_reset_is_allowed(
+    const struct staff_account_roster *roster, const struct staff_account_status *a,
+    const struct account_event *e)
 {
     uint32_t roles = 0;
     if ((STEP_BIT(a->post.role) & THE_RESCUERS) == 0) return STEP_NEEDLESS;
@@ -146,7 +146,7 @@ static enum event_refusal check_account_event(const struct staff_account_roster 
     case ACCOUNT_MOVE: return is_own ? STEP_SELF : check_role_allowed_in_unit(roster, &e->post);
     case ACCOUNT_RESET:
     case ACCOUNT_UNLOCK: return refusal_if(is_own, STEP_SELF);
-    case ACCOUNT_EMERGENCY_RESET: return check_emergency_reset(roster, a, e);
+    case ACCOUNT_EMERGENCY_RESET: return check_emergency_reset_is_allowed(roster, a, e);
     case ACCOUNT_APPROVE: return check_account_change_approval(roster, a, e->by.account);
     case ACCOUNT_DENY: return refusal_if(a->pending_request == REQUESTED_NOTHING, STEP_NOTHING);
     case ACCOUNT_ACCEPT:
@@ -166,10 +166,10 @@ static enum event_refusal check_account_event(const struct staff_account_roster 
 
 /* --- Applying accepted events to an account --------------------------------------------------- */
 
-static void request_account_change_approval(struct staff_account_status *a,
-                                            enum account_change_request  request,
-                                            const struct account_event  *e,
-                                            struct account_effects      *effects)
+static void request_account_change_approval(struct staff_account_status       *a,
+                                            enum account_change_request        request,
+                                            const struct account_event        *e,
+                                            struct account_event_side_effects *effects)
 {
     assert(e->by.account.n < sizeof a->requested_by);
     a->pending_request = request;
@@ -180,7 +180,7 @@ static void request_account_change_approval(struct staff_account_status *a,
 }
 
 static void issue_invitation(struct staff_account_status *a, int64_t today,
-                             struct account_effects *effects)
+                             struct account_event_side_effects *effects)
 {
     if (a->state != ACCOUNT_REQUESTED) EFFECT_ADD(effects, DO_END_SESSIONS);
     EFFECT_ADD(effects, DO_HAND_CODE);
@@ -189,8 +189,8 @@ static void issue_invitation(struct staff_account_status *a, int64_t today,
     a->invited_until = today + INVITATION_DAYS;
 }
 
-static void end_sessions_and_unassign_tasks(struct staff_account_status *a,
-                                            struct account_effects      *effects)
+static void end_sessions_and_unassign_tasks(struct staff_account_status       *a,
+                                            struct account_event_side_effects *effects)
 {
     a->pending_request = REQUESTED_NOTHING;
     EFFECT_ADD(effects, DO_END_SESSIONS);
@@ -198,7 +198,7 @@ static void end_sessions_and_unassign_tasks(struct staff_account_status *a,
 }
 
 static void apply_account_event(struct staff_account_status *a, const struct account_event *e,
-                                struct account_effects *effects)
+                                struct account_event_side_effects *effects)
 {
     const int64_t today = event_beijing_day_number(&e->by);
     switch (e->kind) {
@@ -247,10 +247,10 @@ static void apply_account_event(struct staff_account_status *a, const struct acc
     }
 }
 
-enum event_refusal account_handle_event(struct staff_account_roster *roster,
-                                        struct staff_account_status *a,
-                                        const struct account_event  *e,
-                                        struct account_effects      *effects)
+enum event_refusal account_handle_event(struct staff_account_roster       *roster,
+                                        struct staff_account_status       *a,
+                                        const struct account_event        *e,
+                                        struct account_event_side_effects *effects)
 {
     enum event_refusal no = event_check_time_state_and_role(&account_rows[e->kind], a->state,
                                                             roster->last_event_at, &e->by);

@@ -13,7 +13,7 @@ enum {
     LOCK_S = 30 * 60,
 };
 
-/* The values of the next three enums are stored, so never renumber them. */
+/* Account states, change requests and event kinds are stored by number, so never renumber them. */
 enum account_state {
     ACCOUNT_NONE,
     ACCOUNT_REQUESTED,
@@ -42,8 +42,9 @@ enum account_event_kind {
      * for the whole branch is assigned to one sub-branch or court (STEP_HOUSE). */
     ACCOUNT_MOVE,
     ACCOUNT_RESET, /* Requests an account reset. Refused for one's own account (STEP_SELF). */
-    /* Resets the account of an administrator or of the manager in charge; refused for other roles
-     * (STEP_NEEDLESS). Two other such people, in different roles, must approve (else STEP_TWO). */
+    /* Resets an administrator's or the manager's account; refused for other roles (STEP_NEEDLESS).
+     * It needs approval by two other administrators or managers in different roles (else
+     * STEP_TWO). */
     ACCOUNT_EMERGENCY_RESET,
     /* Approves the pending account change. Refused if there is none (STEP_NOTHING), if the approver
      * requested it or owns the account (STEP_SAME_PERSON), or if an administrator role would be
@@ -100,10 +101,10 @@ struct account_event {
 };
 /* Applies an event to the staff account `a`, or returns why the event is refused. For a new
  * account, the caller sets only its name. `roster` need not contain the account. */
-enum event_refusal account_handle_event(struct staff_account_roster *roster,
-                                        struct staff_account_status *a,
-                                        const struct account_event  *e,
-                                        struct account_effects      *effects);
+enum event_refusal account_handle_event(struct staff_account_roster       *roster,
+                                        struct staff_account_status       *a,
+                                        const struct account_event        *e,
+                                        struct account_event_side_effects *effects);
 
 bool     account_is_active_or_locked(const struct staff_account_status *a);
 bool     account_is_last_administrator(const struct staff_account_roster *roster,

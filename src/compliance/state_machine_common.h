@@ -3,7 +3,7 @@
 #pragma once
 #include "base/beijing.h"
 #include "compliance/user_roles.h"
-#include "compliance/state_machine_effects.h"
+#include "compliance/state_machine_side_effects.h"
 
 /* The reasons for which a state machine refuses an event. Every machine checks the first four, in
  * this order. The other reasons apply to particular events, and each machine's header describes

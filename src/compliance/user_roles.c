@@ -58,7 +58,7 @@ bool role_is_branch_wide(enum role r)
            r == ROLE_SECURITY || r == ROLE_AUDITOR;
 }
 
-bool role_existed_in_first_release(enum role r)
+bool role_is_one_of_five_legacy_roles(enum role r)
 {
     return r >= ROLE_OFFICER && r <= ROLE_BORROWER;
 }

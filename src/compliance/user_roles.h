@@ -4,7 +4,7 @@
 
 #include "base/err.h"
 
-/* Accounts store their role by number, so only append. */
+/* The user roles. Accounts store their role by number, so add new roles only at the end. */
 enum role {
     ROLE_NOBODY = 0,   /* not signed in */
     ROLE_OFFICER = 1,  /* 经办 (bank officer): drafts lawsuits */
@@ -53,6 +53,6 @@ bool        role_is_customer_or_party(enum role r);
 bool        role_is_branch_wide(enum role r);
 /* Returns true for the five roles that existed in the first release. For backward compatibility,
  * API routes with the flag ASKS_NAME admit all five, whatever the permission table says. */
-bool        role_existed_in_first_release(enum role r);
+bool        role_is_one_of_five_legacy_roles(enum role r);
 /* Parses the name of an account's role. Returns GZ_MALFORMED if no account can have such a role. */
 enum gz_err role_parse_account_role(const char *name, enum role *out);

@@ -14,7 +14,8 @@ enum {
 };
 
 struct engine_watch_options { /* Everything that the options point to must outlive the watcher. */
-    /* The chain's trust policies. The newest one lists the other members' nodes. */
+    /* The chain's configurations of members and keys over time. The newest lists the nodes to
+     * poll. */
     struct policies    *policies;
     /* This node's own signing key, which identifies it among the chain's members. */
     const struct key   *self;

@@ -77,9 +77,10 @@ static enum gz_err add_formatted_field_value(struct fonts *fonts, const struct d
     return buf_add(out, buf_bytes(&text));
 }
 
-static enum gz_err add_disclosed_fields_text(struct fonts *fonts, const struct verify_report *r,
-                                             const struct certificate_summary_field *parts,
-                                             struct buf                             *out)
+static enum gz_err add_certificate_fields_to_summary(struct fonts                           *fonts,
+                                                     const struct verify_report             *r,
+                                                     const struct certificate_summary_field *parts,
+                                                     struct buf                             *out)
 {
     for (const struct certificate_summary_field *p = parts; p->field != NULL; p++)
         for (size_t i = 0; i < r->disclosures_n; i++) {
@@ -152,12 +153,12 @@ enum gz_err certificate_write_facts(struct writing *w, const struct certificate_
     DEFER(buf_fini) struct buf  text = {0};
     const struct verify_report *r = page->report;
     TRY(fonts_add_text(w->fonts, page->words.kind.n > 0 ? page->words.kind : r->entry.kind, &text));
-    TRY(add_disclosed_fields_text(w->fonts, r, document_parts, &text));
+    TRY(add_certificate_fields_to_summary(w->fonts, r, document_parts, &text));
     TRY(write_certificate_fact_row(w, "文件", &text));
     for (size_t i = 0; i < COUNT_OF(kind_facts); i++) {
         if (!bytes_eq(r->entry.kind, bytes_str(kind_facts[i].kind))) continue;
         text.n = 0;
-        TRY(add_disclosed_fields_text(w->fonts, r, kind_facts[i].parts, &text));
+        TRY(add_certificate_fields_to_summary(w->fonts, r, kind_facts[i].parts, &text));
         TRY(write_certificate_fact_row(w, kind_facts[i].label, &text));
     }
     TRY(write_event_and_recording_times(w, page));

@@ -4,5 +4,6 @@
 #include "document/certificate_page.h"
 #include "document/page_text.h"
 
-/* Adds one row for each fact. Facts that do not apply to the record's kind are omitted. */
+/* Writes the certificate's summary into its PDF, with one row for each fact, such as the signer or
+ * the amount. Facts that do not apply to this kind of evidence are omitted. */
 enum gz_err certificate_write_facts(struct writing *w, const struct certificate_page *page);

@@ -84,7 +84,7 @@ static size_t skip_characters_in_list(const uint32_t *list, const uint32_t *rune
 }
 
 /* Returns the length of `pattern` if it occurs directly before runes[i], or else 0. */
-static size_t length_of_preceding_match(const uint32_t *pattern, const uint32_t *runes, size_t i)
+static size_t length_of_pattern_ending_at(const uint32_t *pattern, const uint32_t *runes, size_t i)
 {
     size_t n = 0;
     while (pattern[n] != 0) n++;
@@ -99,9 +99,9 @@ static void keep_amounts_in_words_unbroken(const uint32_t *runes, size_t n, bool
         if (!is_one_of(U"零壹贰叁肆伍陆柒捌玖", runes[i])) continue;
         const size_t end =
             skip_characters_in_list(U"零壹贰叁肆伍陆柒捌玖拾佰仟万亿元角分整", runes, i, n);
-        size_t start = i - length_of_preceding_match(U"人民币", runes, i);
-        forbid_breaks_in_range(no_break_before,
-                               start - length_of_preceding_match(U"（大写：", runes, start), start);
+        size_t start = i - length_of_pattern_ending_at(U"人民币", runes, i);
+        forbid_breaks_in_range(
+            no_break_before, start - length_of_pattern_ending_at(U"（大写：", runes, start), start);
         if (end - i >= CAPITALS_MIN) forbid_breaks_in_range(no_break_before, start, end);
         i = end - 1;
     }

@@ -5,7 +5,7 @@
 
 /* Writes each row of `p`, a title and a body, as a separate letter (such as a notice) that starts
  * on a new page. */
-static enum gz_err write_each_row_as_letter_document(struct grid *g, const struct paper *p)
+static enum gz_err write_one_letter_per_row(struct grid *g, const struct paper *p)
 {
     for (size_t i = 0; i < p->rows_n; i++) {
         if (p->rows[i].cells_n != 2) return GZ_MALFORMED;
@@ -34,7 +34,7 @@ enum gz_err court_document_render_pdf(struct fonts *fonts, const struct paper *p
     if (p->rows_n == 0 && (is_form || p->kind == PAPER_LETTER)) return GZ_MALFORMED;
     TRY(grid_new(fonts, &grid));
     if (is_form) TRY(court_pdf_write_form(grid, p));
-    else if (p->kind == PAPER_LETTER) TRY(write_each_row_as_letter_document(grid, p));
+    else if (p->kind == PAPER_LETTER) TRY(write_one_letter_per_row(grid, p));
     else TRY(court_pdf_write_table_document(grid, p));
     TRY(add_pdf_metadata_title(p, &title));
     TRY(grid_render_pdf(grid, &drawn));

@@ -147,7 +147,7 @@ static enum gz_err write_form_closing_lines(struct grid *g, const struct court_d
 
 /* Returns how many rows from `first_row` on are written as one group. Heading, closing and annex
  * rows form groups; any other row counts as 1. */
-static size_t count_rows_in_form_group(const struct paper *p, size_t first_row)
+static size_t count_form_rows_written_together(const struct paper *p, size_t first_row)
 {
     const uint8_t key = form_row_section_code(&p->rows[first_row]);
     size_t        n = 1;
@@ -162,7 +162,7 @@ enum gz_err court_pdf_write_form(struct grid *g, const struct paper *p)
         if (p->rows[i].cells_n < FORM_CELLS_MIN) return GZ_MALFORMED;
     for (size_t i = 0, n; i < p->rows_n; i += n) {
         const struct court_document_row *row = &p->rows[i];
-        n = count_rows_in_form_group(p, i);
+        n = count_form_rows_written_together(p, i);
         switch (form_row_section_code(row)) {
         case 'T': TRY(write_form_heading(g, row, n, p->head)); break;
         case 'F': TRY(write_form_closing_lines(g, row, n)); break;

@@ -28,7 +28,7 @@ bool court_pdf_text_ends_with(struct bytes text, const char *suffix)
 bool court_pdf_take_text_line(struct bytes *rest, struct bytes *line)
 {
     if (rest->p == NULL) return false;
-    if (printed_text_take_line(rest, line)) return true;
+    if (take_first_terminated_line(rest, line)) return true;
     *line = *rest;
     *rest = (struct bytes){0};
     return true;
@@ -130,9 +130,9 @@ static enum gz_err write_signature_line(struct grid *g, struct bytes line)
 }
 
 /* The position of a closing line: above, inside or below the block reserved for the seal. */
-enum closing_line_position { END_ABOVE, END_SEAL, END_BELOW, END_PARTS };
+enum position_relative_to_seal_area { END_ABOVE, END_SEAL, END_BELOW, END_PARTS };
 
-static enum closing_line_position position_of_closing_line(struct bytes line)
+static enum position_relative_to_seal_area position_of_line_relative_to_seal(struct bytes line)
 {
     if (court_pdf_is_signature_line(line) || bytes_starts(line, BYTES_LIT("日期：")))
         return END_SEAL;
@@ -170,9 +170,9 @@ static enum gz_err write_indented_paragraph(struct grid *g, struct bytes line,
     return grid_add_text(g, &p);
 }
 
-static enum gz_err write_closing_lines_in_position(struct grid *g, struct bytes lines,
-                                                   enum text_style            style,
-                                                   enum closing_line_position position)
+static enum gz_err write_closing_lines_of_one_position(struct grid *g, struct bytes lines,
+                                                       enum text_style                     style,
+                                                       enum position_relative_to_seal_area position)
 {
     static const struct grid_row_style row_styles[END_PARTS] = {
         [END_ABOVE] = {.space_above = MM_10(30), .keep_with_next = true},
@@ -183,8 +183,9 @@ static enum gz_err write_closing_lines_in_position(struct grid *g, struct bytes 
     bool                 is_address = false, is_begun = false;
     for (struct bytes line; court_pdf_take_text_line(&lines, &line);) {
         if (line.n == 0) continue;
-        if (((size_t)(line.p - start) < closing ? END_ABOVE : position_of_closing_line(line)) !=
-            position)
+        if (((size_t)(line.p - start) < closing
+                 ? END_ABOVE
+                 : position_of_line_relative_to_seal(line)) != position)
             continue;
         if (!is_begun) {
             TRY(grid_add_row(g, &row_styles[position]));
@@ -201,7 +202,7 @@ static enum gz_err write_closing_lines_in_position(struct grid *g, struct bytes 
 
 enum gz_err court_pdf_write_closing_lines(struct grid *g, struct bytes lines, enum text_style style)
 {
-    for (enum closing_line_position part = 0; part < END_PARTS; part++)
-        TRY(write_closing_lines_in_position(g, lines, style, part));
+    for (enum position_relative_to_seal_area part = 0; part < END_PARTS; part++)
+        TRY(write_closing_lines_of_one_position(g, lines, style, part));
     return GZ_OK;
 }

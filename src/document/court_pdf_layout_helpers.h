@@ -1,4 +1,4 @@
-/* Layout helpers shared by the court documents of court_document_pdf.h. */
+/* Helpers for laying out titles, paragraphs and signature lines in the PDFs of court documents. */
 #pragma once
 #include "document/pdf_grid_layout.h"
 #include "litigation/court_document_rows.h"

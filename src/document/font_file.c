@@ -26,7 +26,7 @@ static pthread_mutex_t   lock = PTHREAD_MUTEX_INITIALIZER;
 static FT_Library        library;
 static struct font_file *opened;
 
-static cairo_scaled_font_t *pin_font_in_cairo(const char *path)
+static cairo_scaled_font_t *keep_font_file_open_in_cairo(const char *path)
 {
     cairo_matrix_t one;
     FcPattern     *pattern =
@@ -51,7 +51,7 @@ static struct font_file *open_and_cache_font_file(const char *path)
     if (library == NULL && FT_Init_FreeType(&library) != 0) return NULL;
     if (FT_New_Face(library, path, 0, &asked) != 0) return NULL;
     struct font_file *f = malloc(sizeof *f + size);
-    if (f != NULL) *f = (struct font_file){opened, asked, pin_font_in_cairo(path)};
+    if (f != NULL) *f = (struct font_file){opened, asked, keep_font_file_open_in_cairo(path)};
     if (f == NULL || f->pinned_font == NULL) {
         (void)FT_Done_Face(asked);
         free(f);

@@ -25,7 +25,7 @@ struct glyphs;
 /* Creates a glyph cache for the font files in `folder`, a copy of data/fonts. With NULL it uses the
  * installed fonts, and returns GZ_MISSING if there are none. */
 enum gz_err glyphs_new(const char *folder, struct glyphs **out);
-void        glyphs_free(struct glyphs **g); /* Use with DEFER. */
+void        glyphs_free(struct glyphs **g); /* Frees the glyph cache. Use with DEFER. */
 /* Finds a character's glyph. Returns GZ_MISSING if the character must not be shown
  * (text_is_hidden_rune) or no font has it. */
 enum gz_err glyphs_find(struct glyphs *g, enum typeface face, uint32_t rune, struct glyph *out);

@@ -10,7 +10,7 @@ static bool record_field_equals(const struct voucher *v, const struct voucher_re
     return bytes_eq(voucher_value(v, r, field).text, bytes_str(text));
 }
 
-static bool is_check_at_contract_signing(const struct voucher *v, const struct voucher_record *r)
+static bool was_identity_checked_at_signing(const struct voucher *v, const struct voucher_record *r)
 {
     return record_field_equals(v, r, "occasion", "签署借款合同");
 }
@@ -49,7 +49,7 @@ bool identity_check_is_of_person(const struct voucher *v, const struct voucher_r
            !voucher_is_replaced(v, r);
 }
 
-bool identity_check_is_first_for_person(const struct voucher *v, const struct voucher_record *r)
+bool identity_check_is_first_of_its_person(const struct voucher *v, const struct voucher_record *r)
 {
     if (!bytes_eq(r->kind, BYTES_LIT("identity.check"))) return false;
     const struct bytes           number = voucher_value(v, r, "subject.id_number").text;
@@ -69,7 +69,7 @@ struct identity_check_summary identity_checks_summarise(const struct voucher *v,
             !record_field_equals(v, r, "result", "通过"))
             continue;
         if (is_later_identity_check(v, r, last_pass)) last_pass = r;
-        if (is_check_at_contract_signing(v, r) && is_later_identity_check(v, r, found.passed))
+        if (was_identity_checked_at_signing(v, r) && is_later_identity_check(v, r, found.passed))
             found.passed = r;
     }
     for (const struct voucher_record *r = v->records; r < end; r++) {
@@ -77,7 +77,7 @@ struct identity_check_summary identity_checks_summarise(const struct voucher *v,
             continue;
         found.has_failure = true;
         if (is_later_identity_check(
-                v, r, is_check_at_contract_signing(v, r) ? found.passed : last_pass) &&
+                v, r, was_identity_checked_at_signing(v, r) ? found.passed : last_pass) &&
             is_later_identity_check(v, r, found.failed))
             found.failed = r;
     }

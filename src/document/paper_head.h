@@ -42,5 +42,5 @@ enum gz_err write_labelled_text_row(struct writing *w, const char *label, struct
 /* Writes a notice that readers must not miss, on a tinted background below the QR code and its
  * caption. */
 enum gz_err write_banner(struct writing *w, struct bytes text);
-/* Starts a new page with the annex's title. */
+/* Starts a new PDF page with the title "Annex: technical information". */
 enum gz_err write_annex_title(struct writing *w);

@@ -124,7 +124,8 @@ static bool is_space_rune(uint32_t rune)
 /* Returns how far character `i` moves left, in the line that starts at character `from`. Two
  * adjacent punctuation marks share one em, and an opening mark at the start of a line is flush
  * left. */
-static int punctuation_overlap_before(const struct paragraph_characters *w, size_t from, size_t i)
+static int kerning_before_punctuation_mark(const struct paragraph_characters *w, size_t from,
+                                           size_t i)
 {
     const enum wide_punctuation_kind mark = w->slots[i].mark;
     const enum wide_punctuation_kind before = i == from ? MARK_OPENING : w->slots[i - 1].mark;
@@ -144,7 +145,7 @@ static size_t find_end_of_line(const struct paragraph_characters *w, size_t from
         const struct measured_character *s = &w->slots[i];
         if (i > from && w->runes[i - 1] == WIDE_BLANK && w->runes[i] != WIDE_BLANK) field = i;
         if (i > from && !w->no_break_before[i - w->body_start]) best = i;
-        x += s->advance - punctuation_overlap_before(w, from, i);
+        x += s->advance - kerning_before_punctuation_mark(w, from, i);
         const int least = s->mark == MARK_CLOSING ? x - s->advance / 2 : x;
         if (is_space_rune(w->runes[i]) || least <= width) continue;
         if (field > 0) return field;
@@ -159,7 +160,7 @@ static enum gz_err place_glyphs(struct text_lines *t, const struct paragraph_cha
 {
     for (size_t i = from; i < to; i++) {
         const struct measured_character *s = &w->slots[i];
-        *x -= punctuation_overlap_before(w, from, i);
+        *x -= kerning_before_punctuation_mark(w, from, i);
         const struct text_glyph g = {
             .index = s->glyph.index, .x = *x + s->margin, .font = s->glyph.font, .bytes = s->bytes};
         TRY(buf_add(&t->placed_glyphs, (struct bytes){(const uint8_t *)&g, sizeof g}));

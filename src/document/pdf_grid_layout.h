@@ -28,7 +28,7 @@ enum grid_vertical_align { GRID_TOP, GRID_MIDDLE };
 struct grid;
 
 enum gz_err grid_new(const struct fonts *fonts, struct grid **out);
-void        grid_free(struct grid **g); /* Use with DEFER. */
+void        grid_free(struct grid **g); /* Frees the table layout. Use with DEFER. */
 /* grid_begin_document and grid_set_orientation make the next row start a new page.
  * grid_begin_document also starts a new document with its own page numbers; grid_set_orientation
  * continues the current document. */

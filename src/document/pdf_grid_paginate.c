@@ -157,8 +157,8 @@ static bool fit_row_slice_on_page(const struct pagination_cursor *c, const struc
 {
     const int  room = c->bottom - c->y, rest = remaining_row_height(c->g, row, slice->from);
     const bool is_too_long = c->y == c->top && rest > room;
-    /* Keep the height for this page below what the row still needs, so that part of the row moves
-     * to the next page. */
+    /* Offer less height than the rest of the table row needs, to force part of the row onto the
+     * next page. */
     const int  part = rest <= room ? rest - 1 : room;
     if ((may_split_row(c, row) || is_too_long) &&
         fit_row_lines_in_height(c->g, row, slice->from, part, BETWEEN_PARAGRAPHS, slice->to))

@@ -209,7 +209,7 @@ void pdf_join_list_fini(struct pdf_join_list *s)
     free(s->pdfs);
 }
 
-enum gz_err pdf_join_list_add(struct pdf_join_list *s, struct buf **pdf)
+enum gz_err pdf_join_list_add_empty_buffer(struct pdf_join_list *s, struct buf **pdf)
 {
     struct buf *pdfs = reallocarray(s->pdfs, s->n + 1, sizeof *pdfs);
     if (pdfs == NULL) return GZ_MEMORY;

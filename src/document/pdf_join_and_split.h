@@ -22,9 +22,11 @@ struct pdf_join_list {
     size_t      n;
     struct buf *pdfs;
 };
-void        pdf_join_list_fini(struct pdf_join_list *s); /* Use with DEFER. */
-/* Adds an empty buffer and returns it in *pdf. Fill it before the next call. */
-enum gz_err pdf_join_list_add(struct pdf_join_list *s, struct buf **pdf);
+/* Frees the listed PDFs. Use with DEFER. */
+void        pdf_join_list_fini(struct pdf_join_list *s);
+/* Adds an empty buffer for one more PDF to the list, and returns it in *pdf. Fill it before the
+ * next call. */
+enum gz_err pdf_join_list_add_empty_buffer(struct pdf_join_list *s, struct buf **pdf);
 /* Appends one PDF with the pages of all files in `s`. A single file is copied byte for byte, which
  * keeps its signature valid. */
 enum gz_err pdf_join_list_merge(const struct pdf_join_list *s, struct buf *out);

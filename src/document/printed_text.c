@@ -61,7 +61,7 @@ static uint32_t next_rune_merging_crlf(struct bytes text, size_t *at)
     return rune;
 }
 
-bool printed_text_take_line(struct bytes *rest, struct bytes *line)
+bool take_first_terminated_line(struct bytes *rest, struct bytes *line)
 {
     for (size_t at = 0, before = 0; at < rest->n; before = at) {
         if (printed_text_normalise_rune(next_rune_merging_crlf(*rest, &at)) != '\n') continue;
@@ -94,13 +94,13 @@ static enum gz_err append_rune_as_utf8(uint32_t rune, struct buf *out)
     return buf_add(out, (struct bytes){utf8, text_put_rune(rune, utf8)});
 }
 
-enum gz_err printed_text_add_char_or_code_point(uint32_t rune, struct buf *out)
+enum gz_err append_char_or_code_point_if_invisible(uint32_t rune, struct buf *out)
 {
     return text_is_hidden_rune(rune) ? buf_addf(out, "U+%04X", (unsigned)rune)
                                      : append_rune_as_utf8(rune, out);
 }
 
-static uint32_t line_end_replacement(const struct repertoire *r, enum printed_line_end_mode mode)
+static uint32_t line_end_replacement(const struct repertoire *r, enum line_end_printing_mode mode)
 {
     if (mode == PRINTED_MULTILINE) return '\n';
     const bool has_arrow =
@@ -109,7 +109,7 @@ static uint32_t line_end_replacement(const struct repertoire *r, enum printed_li
 }
 
 enum gz_err printed_text_add(const struct repertoire *r, struct bytes text,
-                             enum printed_line_end_mode as, struct buf *out)
+                             enum line_end_printing_mode as, struct buf *out)
 {
     bool is_in_run = false;
     for (size_t at = 0; at < text.n;) {
@@ -128,7 +128,7 @@ enum gz_err printed_text_add(const struct repertoire *r, struct bytes text,
     return is_in_run ? buf_add_str(out, "〕") : GZ_OK;
 }
 
-enum gz_err printed_text_add_user_input(struct fonts *f, struct bytes text, struct buf *out)
+enum gz_err append_user_text_made_printable(struct fonts *f, struct bytes text, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0};
     TRY(printed_text_add(NULL, text, PRINTED_MULTILINE, &plain));

@@ -7,7 +7,7 @@
 struct fonts;
 struct glyphs;
 
-enum printed_line_end_mode {
+enum line_end_printing_mode {
     PRINTED_MULTILINE,   /* Every kind of line end becomes LF. */
     PRINTED_SINGLE_LINE, /* A line end becomes a full-width space. */
     /* For printing evidence, where nothing may be hidden. A line end becomes ↵, and other invisible
@@ -28,15 +28,15 @@ uint32_t    printed_text_normalise_rune(uint32_t rune);
 /* Appends `text` with unprintable characters replaced. If the font check `r` is NULL, every visible
  * character is kept. */
 enum gz_err printed_text_add(const struct repertoire *r, struct bytes text,
-                             enum printed_line_end_mode as, struct buf *out);
+                             enum line_end_printing_mode as, struct buf *out);
 /* Appends user-entered text, prepared for a table cell in a PDF: each line end becomes LF, and
  * characters that the fonts lack are replaced. */
-enum gz_err printed_text_add_user_input(struct fonts *f, struct bytes text, struct buf *out);
+enum gz_err append_user_text_made_printable(struct fonts *f, struct bytes text, struct buf *out);
 /* Takes the first line and its line end off *rest. Returns false if *rest has no line end. */
-bool        printed_text_take_line(struct bytes *rest, struct bytes *line);
+bool        take_first_terminated_line(struct bytes *rest, struct bytes *line);
 
 /* Returns true if the fonts lack this visible character, so that a placeholder must be printed
  * instead. */
 bool        printed_text_lacks_glyph(const struct repertoire *r, uint32_t rune);
 /* Appends the character for use in a message, or its U+ code if it is invisible. */
-enum gz_err printed_text_add_char_or_code_point(uint32_t rune, struct buf *out);
+enum gz_err append_char_or_code_point_if_invisible(uint32_t rune, struct buf *out);

@@ -15,13 +15,15 @@
 enum gz_err ocr_fields_encode(const json_t *fields, size_t characters_max, size_t bytes_max,
                               struct buf *out);
 
-/* Each function below returns a new reference to a {name: text} object, in document order. */
+/* The parsers below return a new JSON object that maps each OCR field's name to its text, in
+ * document order. */
 
 /* Parses OCR values that are stored as a JSON object. Returns NULL for any other text, which
  * callers show unchanged. */
 json_t *read_fields_rows(struct bytes text);
-/* Parses the OCR values in one field of an evidence certificate, whose value is `json`. Returns
- * NULL unless the field is `read.fields`, or the new value in a correction record. */
+/* Parses the OCR results stored in one field of an evidence certificate. `json` is the field's
+ * value. Returns NULL unless this is the field for OCR results (`read.fields`), or the new value in
+ * a correction of an earlier record. */
 json_t *read_fields_disclosed(struct bytes kind, struct bytes name, struct bytes json);
 /* Parses OCR values that are stored as a JSON object or, in older records, as "name：value；…".
  * Returns NULL if out of memory. */

@@ -38,7 +38,7 @@ static bool is_han_rune(uint32_t rune)
 
 /* --- Preparing a text for comparison ---------------------------------------------------------- */
 
-void comparable_text_fini(struct comparable_text *t)
+void comparable_text_fini(struct normalised_text_for_comparison *t)
 {
     wiped_buf_fini(&t->with_markers);
     wiped_buf_fini(&t->without_markers);
@@ -68,10 +68,11 @@ static int compare_character_pairs(const void *a, const void *b)
     return memcmp(a, b, 2 * sizeof(uint32_t));
 }
 
-enum gz_err comparable_text_prepare(struct bytes lines, struct comparable_text *out)
+enum gz_err normalise_text_for_comparison(struct bytes                           lines,
+                                          struct normalised_text_for_comparison *out)
 {
-    DEFER(comparable_text_fini) struct comparable_text t = {0};
-    uint32_t                                           before = LINE_END;
+    DEFER(comparable_text_fini) struct normalised_text_for_comparison t = {0};
+    uint32_t                                                          before = LINE_END;
     if (!text_is_utf8(lines)) return GZ_MALFORMED;
     for (size_t at = 0; at < lines.n;) {
         const uint32_t given = text_next_rune(lines, &at), rune = fold_lookalike_rune(given);
@@ -91,19 +92,19 @@ enum gz_err comparable_text_prepare(struct bytes lines, struct comparable_text *
     if (t.character_pairs.n > 0)
         qsort(t.character_pairs.p, t.character_pairs.n / size, size, compare_character_pairs);
     *out = t;
-    t = (struct comparable_text){0};
+    t = (struct normalised_text_for_comparison){0};
     return GZ_OK;
 }
 
-bool comparable_text_is_blank(const struct comparable_text *t)
+bool comparable_text_is_blank(const struct normalised_text_for_comparison *t)
 {
     return buffer_as_code_points(&t->without_markers).n < SHEET_WRITTEN_MIN;
 }
 
 /* --- Comparing two texts ---------------------------------------------------------------------- */
 
-unsigned comparable_text_similarity(const struct comparable_text *a,
-                                    const struct comparable_text *b)
+unsigned comparable_text_similarity(const struct normalised_text_for_comparison *a,
+                                    const struct normalised_text_for_comparison *b)
 {
     const struct code_point_span x = buffer_as_code_points(&a->character_pairs),
                                  y = buffer_as_code_points(&b->character_pairs);
@@ -117,7 +118,8 @@ unsigned comparable_text_similarity(const struct comparable_text *a,
     return both == 0 ? 0 : (unsigned)(both * SHEET_SAME / (x.n + y.n));
 }
 
-static bool contains_rune_sequence(const struct comparable_text *t, const uint32_t *p, size_t n)
+static bool contains_rune_sequence(const struct normalised_text_for_comparison *t,
+                                   const uint32_t *p, size_t n)
 {
     return t->without_markers.n > 0 &&
            memmem(t->without_markers.p, t->without_markers.n, p, n * sizeof *p) != NULL;
@@ -127,9 +129,9 @@ static bool contains_rune_sequence(const struct comparable_text *t, const uint32
  * `other`. A short number is compared together with a neighbouring character, so that 6日 (the 6th)
  * differs from 7日. Digits mixed with letters, as in a hash, are skipped here, except for an
  * identity number that ends in X. */
-static struct code_point_span find_number_missing_in_other(const struct comparable_text *t,
-                                                           const struct comparable_text *other,
-                                                           size_t                        digits_min)
+static struct code_point_span find_number_missing_from_other_text(
+    const struct normalised_text_for_comparison *t,
+    const struct normalised_text_for_comparison *other, size_t digits_min)
 {
     const struct code_point_span r = buffer_as_code_points(&t->with_markers);
     for (size_t from = 0, to = 0; from < r.n; from = to + 1) {
@@ -161,7 +163,7 @@ static bool is_unreadable_by_ocr(uint32_t rune)
  * neighbour as in `r`. If OCR can read neither neighbour, the character may occur anywhere in
  * `other`. */
 static bool is_character_in_other_text(struct code_point_span r, size_t at,
-                                       const struct comparable_text *other)
+                                       const struct normalised_text_for_comparison *other)
 {
     size_t left = at, right = at + 1;
     while (left > 0 && r.p[left - 1] == GAP) left--;
@@ -175,9 +177,9 @@ static bool is_character_in_other_text(struct code_point_span r, size_t at,
 
 /* Returns the first run of at least `length_min` consecutive characters of `t` that `other`
  * lacks. */
-static struct code_point_span find_text_missing_in_other(const struct comparable_text *t,
-                                                         const struct comparable_text *other,
-                                                         size_t                        length_min)
+static struct code_point_span find_passage_missing_from_other_text(
+    const struct normalised_text_for_comparison *t,
+    const struct normalised_text_for_comparison *other, size_t length_min)
 {
     const struct code_point_span r = buffer_as_code_points(&t->with_markers);
     size_t                       from = 0, lost = 0;
@@ -191,7 +193,8 @@ static struct code_point_span find_text_missing_in_other(const struct comparable
     return (struct code_point_span){0};
 }
 
-static uint32_t count_character_pair(const struct comparable_text *t, const uint32_t *pair)
+static uint32_t count_occurrences_of_character_pair(const struct normalised_text_for_comparison *t,
+                                                    const uint32_t *pair)
 {
     const struct code_point_span r = buffer_as_code_points(&t->without_markers);
     uint32_t                     n = 0;
@@ -201,29 +204,30 @@ static uint32_t count_character_pair(const struct comparable_text *t, const uint
 
 /* Stores each change in printed->changed_pairs as three numbers: two adjacent characters, and how
  * often that pair occurs in the previous version. */
-enum gz_err comparable_text_mark_changes(struct comparable_text       *printed,
-                                         const struct comparable_text *previous_version)
+enum gz_err mark_text_changed_since_previous_version(
+    struct normalised_text_for_comparison       *printed,
+    const struct normalised_text_for_comparison *previous_version)
 {
     const struct code_point_span r = buffer_as_code_points(&printed->character_pairs);
     for (size_t i = 0; i < r.n; i += 2) {
         const uint32_t change[] = {r.p[i], r.p[i + 1],
-                                   count_character_pair(previous_version, r.p + i)};
-        if (count_character_pair(printed, change) <= change[2]) continue;
+                                   count_occurrences_of_character_pair(previous_version, r.p + i)};
+        if (count_occurrences_of_character_pair(printed, change) <= change[2]) continue;
         TRY(buf_add(&printed->changed_pairs,
                     (struct bytes){(const uint8_t *)change, sizeof change}));
     }
     return GZ_OK;
 }
 
-static struct code_point_span find_change_missing_from_scan(const struct comparable_text *printed,
-                                                            const struct comparable_text *ocr_texts,
-                                                            size_t                        n)
+static struct code_point_span find_revised_text_missing_from_scan(
+    const struct normalised_text_for_comparison *printed,
+    const struct normalised_text_for_comparison *ocr_texts, size_t n)
 {
     const struct code_point_span r = buffer_as_code_points(&printed->changed_pairs);
     for (size_t at = 0; at < r.n; at += 3) {
         bool is_read = false;
         for (size_t i = 0; i < n; i++)
-            is_read |= count_character_pair(&ocr_texts[i], r.p + at) > r.p[at + 2];
+            is_read |= count_occurrences_of_character_pair(&ocr_texts[i], r.p + at) > r.p[at + 2];
         if (!is_read) return (struct code_point_span){r.p + at, 2};
     }
     return (struct code_point_span){0};
@@ -242,21 +246,22 @@ static enum gz_err describe_text_difference(const char *prefix, struct code_poin
     return GZ_MISMATCH;
 }
 
-enum gz_err scan_compare_with_printed_text(const struct comparable_text *printed,
-                                           const struct comparable_text *ocr_texts, size_t n,
-                                           struct buf *difference)
+enum gz_err scan_compare_with_printed_text(const struct normalised_text_for_comparison *printed,
+                                           const struct normalised_text_for_comparison *ocr_texts,
+                                           size_t n, struct buf *difference)
 {
-    DEFER(comparable_text_fini) struct comparable_text all = {0};
+    DEFER(comparable_text_fini) struct normalised_text_for_comparison all = {0};
     for (size_t i = 0; i < n; i++)
         TRY(buf_add(&all.without_markers, buf_bytes(&ocr_texts[i].without_markers)));
-    struct code_point_span r = find_number_missing_in_other(printed, &all, 1);
-    if (r.n == 0) r = find_text_missing_in_other(printed, &all, SHEET_LOST_MIN);
+    struct code_point_span r = find_number_missing_from_other_text(printed, &all, 1);
+    if (r.n == 0) r = find_passage_missing_from_other_text(printed, &all, SHEET_LOST_MIN);
     if (r.n > 0) return describe_text_difference("未识别到", r, difference);
-    r = find_change_missing_from_scan(printed, ocr_texts, n);
+    r = find_revised_text_missing_from_scan(printed, ocr_texts, n);
     if (r.n > 0) return describe_text_difference("可能是上一版，未识别到修改后的", r, difference);
     for (size_t i = 0; i < n; i++) {
-        r = find_number_missing_in_other(&ocr_texts[i], printed, ADDED_DIGITS_MIN);
-        if (r.n == 0) r = find_text_missing_in_other(&ocr_texts[i], printed, SHEET_ADDED_MIN);
+        r = find_number_missing_from_other_text(&ocr_texts[i], printed, ADDED_DIGITS_MIN);
+        if (r.n == 0)
+            r = find_passage_missing_from_other_text(&ocr_texts[i], printed, SHEET_ADDED_MIN);
         if (r.n == 0) return GZ_OK;
     }
     return describe_text_difference("多出", r, difference);

@@ -18,7 +18,7 @@ enum {
 
 /* A page's text, normalised for comparing a scan with a printout. The buffers hold Unicode code
  * points. {0} is an empty text. */
-struct comparable_text {
+struct normalised_text_for_comparison {
     struct buf with_markers;    /* The text, with markers for line ends and omitted characters. */
     struct buf without_markers; /* The text without markers for line ends or omissions. */
     struct buf character_pairs; /* The pairs of adjacent characters within lines, sorted. */
@@ -26,21 +26,23 @@ struct comparable_text {
     struct buf changed_pairs;
 };
 void comparable_text_fini(
-    struct comparable_text *t); /* Wipes and frees the text. Use with DEFER. */
+    struct normalised_text_for_comparison *t); /* Wipes and frees the text. Use with DEFER. */
 /* Prepares LF-separated `lines` for comparison. Returns GZ_MALFORMED for invalid UTF-8. */
-enum gz_err comparable_text_prepare(struct bytes lines, struct comparable_text *out);
-bool        comparable_text_is_blank(const struct comparable_text *t);
+enum gz_err normalise_text_for_comparison(struct bytes                           lines,
+                                          struct normalised_text_for_comparison *out);
+bool        comparable_text_is_blank(const struct normalised_text_for_comparison *t);
 /* Records how a printed page differs from the text of all pages of the document's previous version.
  * A scan must then show the changed text exactly, so that a printout of the old version is not
  * accepted. */
-enum gz_err comparable_text_mark_changes(struct comparable_text       *printed,
-                                         const struct comparable_text *previous_version);
+enum gz_err mark_text_changed_since_previous_version(
+    struct normalised_text_for_comparison       *printed,
+    const struct normalised_text_for_comparison *previous_version);
 /* Returns the share of character pairs that both texts have, from 0 to SHEET_SAME. */
-unsigned    comparable_text_similarity(const struct comparable_text *a,
-                                       const struct comparable_text *b);
+unsigned    comparable_text_similarity(const struct normalised_text_for_comparison *a,
+                                       const struct normalised_text_for_comparison *b);
 /* Compares a page's printed text with `n` OCR results for its scan. Text counts as missing only if
  * all results lack it, and as added only if every result has some extra text. On GZ_MISMATCH, a
  * Chinese description of the first difference is appended to `difference`. */
-enum gz_err scan_compare_with_printed_text(const struct comparable_text *printed,
-                                           const struct comparable_text *ocr_texts, size_t n,
-                                           struct buf *difference);
+enum gz_err scan_compare_with_printed_text(const struct normalised_text_for_comparison *printed,
+                                           const struct normalised_text_for_comparison *ocr_texts,
+                                           size_t n, struct buf *difference);

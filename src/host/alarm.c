@@ -127,7 +127,7 @@ static enum alarm_transition apply_alarm_event(struct alarm *a, struct alarm_eve
     return move;
 }
 
-static enum alarm_transition report_alarm_cause_level(struct alarm *a, enum alarm_level level)
+static enum alarm_transition set_severity_of_alarm_cause(struct alarm *a, enum alarm_level level)
 {
     return apply_alarm_event(a, (struct alarm_event){.kind = ALARM_CAUSE, .level = level});
 }
@@ -135,12 +135,12 @@ static enum alarm_transition report_alarm_cause_level(struct alarm *a, enum alar
 /* Records that the alarm's cause is present, and clears the cause at once if `is_momentary`. Alarms
  * with the catch-all subject "others" are treated as momentary too, because no caller ever clears
  * them. */
-static enum alarm_transition record_alarm_cause(struct alarm *a, enum alarm_level level,
-                                                bool is_momentary)
+static enum alarm_transition activate_alarm_at_level(struct alarm *a, enum alarm_level level,
+                                                     bool is_momentary)
 {
-    const enum alarm_transition move = report_alarm_cause_level(a, level);
+    const enum alarm_transition move = set_severity_of_alarm_cause(a, level);
     if ((is_momentary || strcmp(a->subject, others) == 0) && !alarm_survives_restart(a))
-        (void)report_alarm_cause_level(a, ALARM_NONE);
+        (void)set_severity_of_alarm_cause(a, ALARM_NONE);
     return move;
 }
 
@@ -169,8 +169,8 @@ static const char *raise_alarm_and_format_log_fields(enum alarm_code code, const
     char word[ALARM_SUBJECT_SIZE];
     sanitise_alarm_subject(subject, word);
     lock_alarm_state();
-    (void)record_alarm_cause(find_or_add_alarm(code, word), default_alarm_level(code),
-                             is_momentary);
+    (void)activate_alarm_at_level(find_or_add_alarm(code, word), default_alarm_level(code),
+                                  is_momentary);
     unlock_alarm_state();
     return format_alarm_log_fields(code, word, members);
 }
@@ -208,7 +208,7 @@ void alarm_clear(enum alarm_code code, const char *subject)
     for (size_t i = 0; i < state.codes[code].n; i++) {
         struct alarm *a = &state.codes[code].alarms[i];
         if (!a->is_relayed && (subject == NULL || strcmp(a->subject, word) == 0))
-            (void)report_alarm_cause_level(a, ALARM_NONE);
+            (void)set_severity_of_alarm_cause(a, ALARM_NONE);
     }
     unlock_alarm_state();
 }
@@ -223,7 +223,7 @@ void alarm_set_level(enum alarm_code code, const char *subject, enum alarm_level
     sanitise_alarm_subject(subject, word);
     lock_alarm_state();
     struct alarm *a = find_or_add_alarm(code, word);
-    log_alarm_transition(a, record_alarm_cause(a, level, false));
+    log_alarm_transition(a, activate_alarm_at_level(a, level, false));
     unlock_alarm_state();
 }
 
@@ -232,7 +232,8 @@ void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause)
     alarm_set_level(code, subject, has_cause ? default_alarm_level(code) : ALARM_NONE);
 }
 
-void alarm_replace_active_subjects(enum alarm_code code, const char *const *subjects, size_t n)
+void alarm_raise_for_subjects_and_clear_others(enum alarm_code code, const char *const *subjects,
+                                               size_t n)
 {
     bool has_cause[SLOTS] = {0};
     lock_alarm_state();
@@ -242,11 +243,11 @@ void alarm_replace_active_subjects(enum alarm_code code, const char *const *subj
         sanitise_alarm_subject(subjects[i], word);
         struct alarm *a = find_or_add_alarm(code, word);
         has_cause[a - all] = true;
-        log_alarm_transition(a, report_alarm_cause_level(a, default_alarm_level(code)));
+        log_alarm_transition(a, set_severity_of_alarm_cause(a, default_alarm_level(code)));
     }
     for (size_t i = 0; i < state.codes[code].n; i++)
         if (!has_cause[i] && !all[i].is_relayed)
-            (void)report_alarm_cause_level(&all[i], ALARM_NONE);
+            (void)set_severity_of_alarm_cause(&all[i], ALARM_NONE);
     unlock_alarm_state();
 }
 
@@ -303,14 +304,14 @@ struct alarm_transition_counts alarm_get_transition_counts(enum alarm_code code)
 
 /* --- Expiring, acknowledging, restoring and importing alarms ---------------------------------- */
 
-void alarm_end_those_with_cause_gone(int64_t cause_gone_ms)
+void alarm_end_resolved_alarms(int64_t cause_gone_ms)
 {
     const struct alarm_event tick = {.kind = ALARM_TICK, .quiet_ms = cause_gone_ms};
     const uint64_t           withheld = log_withheld_count();
     lock_alarm_state();
     if (withheld != state.withheld) {
         struct alarm *a = find_or_add_alarm(ALARM_SECRET_REFUSED, "log");
-        log_alarm_transition(a, report_alarm_cause_level(a, default_alarm_level(a->code)));
+        log_alarm_transition(a, set_severity_of_alarm_cause(a, default_alarm_level(a->code)));
     }
     state.withheld = withheld;
     for (enum alarm_code c = 0; c < ALARM_CODES; c++) {
@@ -323,7 +324,7 @@ void alarm_end_those_with_cause_gone(int64_t cause_gone_ms)
     unlock_alarm_state();
 }
 
-struct time alarm_last_expiry_check_time(void)
+struct time alarm_time_of_last_expiry_check(void)
 {
     lock_alarm_state();
     const struct time ticked = state.ticked;
@@ -363,14 +364,14 @@ static bool is_alarm_in_list(const struct alarm_list *list, const struct alarm *
     return false;
 }
 
-void alarm_import_from_node_process(const struct alarm_list *peer_alarms)
+void alarm_import_from_chain_node_process(const struct alarm_list *peer_alarms)
 {
     lock_alarm_state();
     for (size_t c = 0; c < ALARM_CODES; c++)
         for (size_t i = 0; i < state.codes[c].n; i++) {
             struct alarm *a = &state.codes[c].alarms[i];
             if (a->is_relayed && !is_alarm_in_list(peer_alarms, a))
-                (void)report_alarm_cause_level(a, ALARM_NONE);
+                (void)set_severity_of_alarm_cause(a, ALARM_NONE);
         }
     for (const struct alarm *b = peer_alarms->alarms; b < peer_alarms->alarms + peer_alarms->n;
          b++) {
@@ -381,13 +382,13 @@ void alarm_import_from_node_process(const struct alarm_list *peer_alarms)
          * that reported it. */
         const bool    is_new = a->level == ALARM_NONE;
         a->is_relayed |= is_new;
-        if (is_new) log_alarm_transition(a, report_alarm_cause_level(a, b->level));
-        log_alarm_transition(a, report_alarm_cause_level(a, b->cause));
+        if (is_new) log_alarm_transition(a, set_severity_of_alarm_cause(a, b->level));
+        log_alarm_transition(a, set_severity_of_alarm_cause(a, b->cause));
     }
     unlock_alarm_state();
 }
 
-void alarm_mark_evidence_files_saved(enum alarm_code code)
+void alarm_mark_as_having_supporting_files(enum alarm_code code)
 {
     lock_alarm_state();
     for (size_t i = 0; i < state.codes[code].n; i++) {

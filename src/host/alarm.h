@@ -34,7 +34,8 @@ void alarm_set_level(enum alarm_code code, const char *subject, enum alarm_level
 void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause);
 /* Raises the alarm at its code's default level for the `n` subjects, and reports its cause as gone
  * for all other subjects. */
-void alarm_replace_active_subjects(enum alarm_code code, const char *const *subjects, size_t n);
+void alarm_raise_for_subjects_and_clear_others(enum alarm_code code, const char *const *subjects,
+                                               size_t n);
 
 /* --- Listing and counting the active alarms --------------------------------------------------- */
 
@@ -56,18 +57,18 @@ struct alarm_transition_counts alarm_get_transition_counts(enum alarm_code code)
 /* --- Expiring, acknowledging, restoring and importing alarms ---------------------------------- */
 
 /* Ends the alarms whose cause has been gone for cause_gone_ms. Call it periodically. */
-void        alarm_end_those_with_cause_gone(int64_t cause_gone_ms);
-struct time alarm_last_expiry_check_time(void);
+void        alarm_end_resolved_alarms(int64_t cause_gone_ms);
+struct time alarm_time_of_last_expiry_check(void);
 /* Marks an alarm as acknowledged by an operator; some alarm codes end when acknowledged. To store
  * the operator's text too, use alarm_acknowledge_with_note. GZ_MISSING: no such alarm is active. */
 enum gz_err alarm_mark_acknowledged(enum alarm_code code, const char *subject, const char *by);
 /* Reinstates an alarm that was saved before the restart. */
 void        alarm_restore(const struct alarm *saved);
-/* Imports the current alarms of this server's companion process (its chain node or witness). If an
- * alarm imported earlier is missing from `peer_alarms`, its cause counts as gone. */
-void        alarm_import_from_node_process(const struct alarm_list *peer_alarms);
+/* Imports the current alarms of the chain node or witness process that runs beside this server. An
+ * alarm that was imported earlier but is missing from `peer_alarms` counts as resolved. */
+void        alarm_import_from_chain_node_process(const struct alarm_list *peer_alarms);
 /* Marks each active alarm with this code as having supporting files in the `evidence` folder. */
-void        alarm_mark_evidence_files_saved(enum alarm_code code);
+void        alarm_mark_as_having_supporting_files(enum alarm_code code);
 /* Registers the callback that saves the alarms which survive a restart. It runs after they change,
  * without the state's lock held. */
 void        alarm_set_save_callback(void (*save)(void));

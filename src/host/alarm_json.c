@@ -53,8 +53,8 @@ enum gz_err alarm_decode(const json_t *object, struct alarm *out)
 {
     struct alarm a = {.since = decode_time_field(object, "since_ms"),
                       .noted_at = decode_time_field(object, "noted_at_ms"),
-                      .is_relayed = json_member_flag(object, "relayed"),
-                      .has_evidence = json_member_flag(object, "has_evidence")};
+                      .is_relayed = json_member_bool(object, "relayed"),
+                      .has_evidence = json_member_bool(object, "has_evidence")};
     TRY(alarm_code_decode(json_member_bytes(object, "code"), &a.code));
     TRY(alarm_level_decode(json_member_bytes(object, "level"), &a.level));
     TRY(alarm_level_decode(json_member_bytes(object, "cause"), &a.cause));

@@ -1,6 +1,6 @@
 /* Sends a text to a group chat of the bank, through the webhook of the group's bot. */
 #pragma once
-#include "host/notification_connection.h"
+#include "host/mail_and_chat_curl_connection.h"
 
 /* The longest message in bytes, which is the limit of the chat service WeCom (企业微信). */
 enum { CHAT_TEXT_MAX = 2048 };

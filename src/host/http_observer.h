@@ -7,8 +7,9 @@ struct http_observer {
      * after it. *state is the observer's own data for the request, and starts as NULL. */
     enum gz_err (*enter)(void **state);
     void (*leave)(void);
-    /* Called once, before the reply is sent. A returned error replaces the reply. The callback must
-     * not block if the request is an upload whose reply is deferred. */
+    /* Called once per request, before the HTTP response is sent. If it returns an error, the client
+     * gets that error instead. It must not block for an upload that the server answers
+     * asynchronously. */
     enum gz_err (*answered)(void *state, const struct http_request *r,
                             const struct http_reply *reply);
     void (*release)(void *state);

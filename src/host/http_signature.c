@@ -319,7 +319,7 @@ const char *http_signature_error_title(const struct http_signature_result *s)
                                               : bars[s->block_reason].title;
 }
 
-const char *http_signature_key_block_reason(const struct http_signature_result *s)
+const char *http_signature_key_rejection_reason(const struct http_signature_result *s)
 {
     return bars[s->block_reason].state;
 }
@@ -426,11 +426,11 @@ static enum gz_err verify_signature_value(const struct http_signature_verifier *
     return refuse_request(s, HTTP_SIGNATURE_WRONG, "");
 }
 
-static enum http_key_block_reason find_key_block_reason(const struct http_signature_verifier *j,
-                                                        const struct http_signing_key        *k)
+static enum signing_key_rejection_reason find_reason_to_reject_signing_key(
+    const struct http_signature_verifier *j, const struct http_signing_key *k)
 {
     const int64_t today = date_to_days(date_in_beijing((struct time){j->now_s, 0}));
-    const enum http_key_block_reason bar =
+    const enum signing_key_rejection_reason bar =
         j->find_block_reason == NULL ? HTTP_BLOCK_NONE : j->find_block_reason(j->ctx);
     if (bar != HTTP_BLOCK_NONE) return bar;
     if (today < date_to_days(k->valid_from)) return HTTP_BLOCK_KEY_EARLY;
@@ -453,7 +453,7 @@ static enum gz_err verify_key_and_signature(const struct http_signature_verifier
     enum gz_err             e = j->find_key(j->ctx, g->keyid, &k);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_MISSING || k.key.purpose != KEY_HTTP) return refuse_unknown_key(s);
-    const enum http_key_block_reason block_reason = find_key_block_reason(j, &k);
+    const enum signing_key_rejection_reason block_reason = find_reason_to_reject_signing_key(j, &k);
     s->key = k.key;
     e = check_signature_created_time(j, g, s);
     if (e == GZ_OK) e = verify_signature_value(j, c, g, s);

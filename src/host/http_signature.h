@@ -5,7 +5,7 @@
  * rewrite. */
 #pragma once
 #include "base/date.h"
-#include "host/http_key_block_reason.h"
+#include "host/signing_key_rejection_reason.h"
 #include "host/http_message.h"
 #include "host/signer.h"
 
@@ -88,25 +88,25 @@ struct http_signature_verifier {
                           const uint8_t signature[KEY_SIGNATURE_SIZE]);
     /* Returns why the key that was just looked up is blocked. If this callback is NULL, only the
      * key's validity dates are checked. */
-    enum http_key_block_reason (*find_block_reason)(void *ctx);
+    enum signing_key_rejection_reason (*find_block_reason)(void *ctx);
 };
 struct http_signature_result {
     enum http_signature_check_rule
         failed_rule; /* The first rule that failed, or HTTP_SIGNATURE_FITS. */
     /* Why the key is blocked, if the request was rejected although its signature is valid. */
-    enum http_key_block_reason block_reason;
+    enum signing_key_rejection_reason block_reason;
     /* The explanation of a rejection, for the client. If the signature did not verify, it includes
      * the text that should have been signed. */
-    struct buf                 detail;
+    struct buf                        detail;
     /* The signer's public key. Its `name` is the signer's organisation. */
-    struct key                 key;
+    struct key                        key;
     /* The Content-Digest header, borrowed from the request. Its pointer is NULL if there is no
      * body. */
-    struct bytes               digest;
+    struct bytes                      digest;
 };
 void        http_signature_fini(struct http_signature_result *s);
 const char *http_signature_error_title(const struct http_signature_result *s);
-const char *http_signature_key_block_reason(
+const char *http_signature_key_rejection_reason(
     const struct http_signature_result *s); /* NULL if the signer's key is not blocked. */
 /* Verifies a request's signature, apart from the body's digest. Call it before reading the body. On
  * GZ_DENIED, *out says which rule failed. The caller frees *out in either case. */

@@ -32,10 +32,10 @@ static inline const json_t *json_member_as_const(const json_t *object, const cha
 #define PUT_IF(condition, name, value)                                                             \
     {(name), (condition) ? JSON_OF(value) : NULL, ABSENT_IS_LEFT_OUT}
 
-/* --- internals of the macros above ------------------------------------------------------------ */
+/* --- internal macros that convert C values to JSON for JSON_OBJECT_OF ------------------------- */
 
 #define JSON_OF(value) _Generic((value),                                                           \
-    json_t *: json_identity, const json_t *: json_incref_const,                              \
+    json_t *: json_pass_through, const json_t *: json_incref_const,                              \
     char *: json_string, const char *: json_string, struct bytes: json_of_bytes,                   \
     bool: json_of_bool, unsigned: json_integer, long: json_integer, unsigned long: json_integer,   \
     long long: json_integer, struct date: json_of_date, struct time: json_of_time,                 \
@@ -49,7 +49,7 @@ struct json_object_member_spec {
 };
 json_t *json_object_from_members(const struct json_object_member_spec *entries);
 
-static inline json_t *json_identity(json_t *value)
+static inline json_t *json_pass_through(json_t *value)
 {
     return value;
 }

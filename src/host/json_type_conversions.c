@@ -8,7 +8,7 @@ json_int_t json_member_int(const json_t *object, const char *name)
     return json_integer_value(json_object_get(object, name));
 }
 
-bool json_member_flag(const json_t *object, const char *name)
+bool json_member_bool(const json_t *object, const char *name)
 {
     return json_is_true(json_object_get(object, name));
 }
@@ -88,12 +88,12 @@ json_t *json_of_epoch_ms_or_null(int64_t ms)
     return json_of_time((struct time){ms / 1000, (int32_t)(ms % 1000) * 1000000});
 }
 
-json_t *json_of_bytes_if_any(struct bytes text)
+json_t *json_of_bytes_unless_empty(struct bytes text)
 {
     return text.n == 0 ? NULL : json_of_bytes(text);
 }
 
-json_t *json_of_date_if_any(struct date day)
+json_t *json_of_date_unless_unset(struct date day)
 {
     return day.year == 0 ? NULL : json_of_date(day);
 }

@@ -10,7 +10,7 @@
  * field reads as 0, false, the year 0 or 0.00. To distinguish that from a real value, use the
  * type's own decoder. */
 json_int_t   json_member_int(const json_t *object, const char *name);
-bool         json_member_flag(const json_t *object, const char *name);
+bool         json_member_bool(const json_t *object, const char *name);
 struct date  json_member_date(const json_t *object, const char *name);
 struct money json_member_money(const json_t *object, const char *name);
 
@@ -48,9 +48,10 @@ json_t *json_of_hash(struct hash digest);   /* A hexadecimal string. */
 json_t *json_of_bytes_or_null(struct bytes text);
 json_t *json_of_date_or_null(struct date day);
 json_t *json_of_epoch_ms_or_null(int64_t ms); /* An RFC 3339 string in Beijing time. */
-/* The *_if_any functions return NULL for an absent value, so that an optional field is omitted. */
-json_t *json_of_bytes_if_any(struct bytes text);
-json_t *json_of_date_if_any(struct date day);
+/* These two functions return NULL for an empty text or an unset date (year 0), so that an optional
+ * JSON field is omitted. */
+json_t *json_of_bytes_unless_empty(struct bytes text);
+json_t *json_of_date_unless_unset(struct date day);
 
 /* json_append and json_put take ownership of `value`, even if they fail. They return GZ_MEMORY if
  * `value` is NULL. */

@@ -88,7 +88,7 @@ enum gz_err unwrap_key_open(const char *path, struct unwrap_key **out)
     return GZ_OK;
 }
 
-enum gz_err private_unwrap_key_from_scalar(const uint8_t       scalar[UNWRAP_SCALAR_SIZE],
+enum gz_err unwrap_key_from_private_scalar(const uint8_t       scalar[UNWRAP_SCALAR_SIZE],
                                            struct unwrap_key **out)
 {
     /* Builds a DER ECPrivateKey (RFC 5915) on the SM2 curve. OpenSSL derives the public key. */

@@ -19,7 +19,7 @@ static void update_load_metric_and_alarm(struct metric_window *window, enum metr
     set_load_metric(m, ppm);
     if (no_alarms != NULL && strcmp(no_alarms, "1") == 0) return;
     alarm_set_level(metric_definition_of(m)->alarm, "",
-                    metric_sustained_alarm_level(window, m, ppm, elapsed_ms, now_ms));
+                    metric_record_gauge_and_get_alarm_level(window, m, ppm, elapsed_ms, now_ms));
 }
 
 void load_monitor_poll(struct load_monitor *w, const char *root, int64_t now_ms)

@@ -128,7 +128,7 @@ void metric_add(enum metric m, const char *label, const char *second_label, uint
     add_to_series(m, label, second_label, value, 1);
 }
 
-void metric_add_repeated(enum metric m, uint64_t value, uint64_t times)
+void metric_add_histogram_value_n_times(enum metric m, uint64_t value, uint64_t times)
 {
     add_to_series(m, "", "", value, times);
 }
@@ -239,7 +239,7 @@ static enum gz_err write_prometheus_alarms(struct buf *out)
     TRY(write_help_and_type_lines("alarms_timestamp_seconds", "最近一次计算告警的时间", "gauge",
                                   out));
     return buf_addf(out, "guzheng_alarms_timestamp_seconds %" PRId64 "\n",
-                    alarm_last_expiry_check_time().s);
+                    alarm_time_of_last_expiry_check().s);
 }
 
 enum gz_err metric_write_all_prometheus(struct buf *out)

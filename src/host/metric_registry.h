@@ -19,7 +19,7 @@ void metric_unset(enum metric m, const char *label); /* A NULL label removes eve
  * share one alarm. */
 void metric_add(enum metric m, const char *label, const char *second_label, uint64_t value);
 /* Records the same value `times` times in a histogram without labels. */
-void metric_add_repeated(enum metric m, uint64_t value, uint64_t times);
+void metric_add_histogram_value_n_times(enum metric m, uint64_t value, uint64_t times);
 
 /* Compares each metric with its thresholds and raises or clears its alarm. Display-only metrics
  * (METRIC_FIGURE) are skipped. An alarm's subject is the metric's name, followed by ":" and the

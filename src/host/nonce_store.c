@@ -19,13 +19,13 @@ struct nonce_set {
 };
 /* The nonces of one period of NONCE_KEPT_S seconds. The file holds the period's number and then the
  * digests, each as eight big-endian bytes. */
-struct nonces_of_period {
+struct nonces_of_time_window {
     uint64_t         period_number, file_size;
     int              fd;
     struct nonce_set set;
 };
 struct nonce_store {
-    struct nonces_of_period alternating_periods[2];
+    struct nonces_of_time_window alternating_periods[2];
 };
 
 static uint64_t *find_nonce_slot(const struct nonce_set *s, uint64_t digest)
@@ -59,7 +59,7 @@ static enum gz_err add_to_nonce_set(struct nonce_set *s, uint64_t digest)
     return GZ_OK;
 }
 
-static enum gz_err append_u64_to_nonce_file(struct nonces_of_period *p, uint64_t word)
+static enum gz_err append_u64_to_nonce_file(struct nonces_of_time_window *p, uint64_t word)
 {
     uint8_t bytes[NONCE_WORD];
     write_be64(bytes, word);
@@ -68,8 +68,8 @@ static enum gz_err append_u64_to_nonce_file(struct nonces_of_period *p, uint64_t
     return GZ_OK;
 }
 
-static enum gz_err load_nonces_of_period(const char *folder, const char *name,
-                                         struct nonces_of_period *p)
+static enum gz_err load_nonces_of_time_window(const char *folder, const char *name,
+                                              struct nonces_of_time_window *p)
 {
     DEFER(buf_fini) struct buf content = {0};
     char                       path[PATH_MAX];
@@ -88,8 +88,8 @@ enum gz_err nonce_store_open(const char *folder, struct nonce_store **out)
     DEFER(nonce_store_close) struct nonce_store *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     s->alternating_periods[0].fd = s->alternating_periods[1].fd = -1;
-    TRY(load_nonces_of_period(folder, "nonces-0", &s->alternating_periods[0]));
-    TRY(load_nonces_of_period(folder, "nonces-1", &s->alternating_periods[1]));
+    TRY(load_nonces_of_time_window(folder, "nonces-0", &s->alternating_periods[0]));
+    TRY(load_nonces_of_time_window(folder, "nonces-1", &s->alternating_periods[1]));
     *out = s;
     s = NULL;
     return GZ_OK;
@@ -127,12 +127,13 @@ bool nonce_store_has(const struct nonce_store *s, uint64_t digest)
 
 enum gz_err nonce_store_add(struct nonce_store *s, uint64_t digest, int64_t now_s)
 {
-    const uint64_t           number = (uint64_t)now_s / NONCE_KEPT_S;
-    struct nonces_of_period *p = &s->alternating_periods[number % COUNT_OF(s->alternating_periods)];
+    const uint64_t                number = (uint64_t)now_s / NONCE_KEPT_S;
+    struct nonces_of_time_window *p =
+        &s->alternating_periods[number % COUNT_OF(s->alternating_periods)];
     if (p->period_number != number) {
         TRY(file_truncate(p->fd, 0));
         free(p->set.slots);
-        *p = (struct nonces_of_period){.fd = p->fd};
+        *p = (struct nonces_of_time_window){.fd = p->fd};
         TRY(append_u64_to_nonce_file(p, number));
         p->period_number = number;
     }

@@ -11,7 +11,8 @@ struct parallel_work_state {
     pthread_mutex_t             lock; /* Protects the members below. */
     size_t                      pieces_begun, pieces_ended;
     size_t current_pieces[PARALLEL_THREADS_MAX]; /* Each thread's current piece, or SIZE_MAX. */
-    bool   is_in_ordered_step; /* A thread is running a piece's final, in-order step. */
+    /* A thread is running the final step, which pieces of work must pass one at a time. */
+    bool   is_in_ordered_step;
 };
 struct worker_thread {
     struct parallel_work_state *shared;
@@ -27,24 +28,24 @@ size_t parallel_work_choose_thread_count(size_t pieces)
     return pieces < most ? pieces : most;
 }
 
-static bool can_run_next_ordered_step(const struct parallel_work_state *w)
+static bool is_next_piece_ready_for_sequential_step(const struct parallel_work_state *w)
 {
     for (size_t i = 0; i < PARALLEL_THREADS_MAX; i++)
         if (w->current_pieces[i] == w->pieces_ended) return false;
     return !w->is_in_ordered_step && w->pieces_ended < w->pieces_begun;
 }
 
-static void run_step_without_lock(const struct worker_thread *h, parallel_work_step step,
-                                  size_t piece)
+static void unlock_run_step_and_relock(const struct worker_thread *h, parallel_work_step work_step,
+                                       size_t piece)
 {
     pthread_mutex_unlock(&h->shared->lock);
-    step(h->shared->work->ctx, h->thread_index, piece);
+    work_step(h->shared->work->ctx, h->thread_index, piece);
     pthread_mutex_lock(&h->shared->lock);
 }
 
-/* The loop of one worker thread. It never waits for another thread: if a piece's ordered step
- * cannot run yet because earlier pieces are unfinished, a thread that is still working runs that
- * step later. */
+/* The loop of one worker thread. Each piece of work has a parallel step and an optional final step,
+ * and the final steps must run in the pieces' order. A thread never waits for that: it leaves its
+ * final step to a thread that is still working on an earlier piece. */
 static void *run_work_thread(void *ctx)
 {
     const struct worker_thread *h = ctx;
@@ -52,11 +53,11 @@ static void *run_work_thread(void *ctx)
     pthread_mutex_lock(&w->lock);
     while (w->pieces_begun < w->work->piece_count) {
         w->current_pieces[h->thread_index] = w->pieces_begun++;
-        run_step_without_lock(h, w->work->parallel_step, w->current_pieces[h->thread_index]);
+        unlock_run_step_and_relock(h, w->work->parallel_step, w->current_pieces[h->thread_index]);
         w->current_pieces[h->thread_index] = SIZE_MAX;
-        while (w->work->ordered_step != NULL && can_run_next_ordered_step(w)) {
+        while (w->work->ordered_step != NULL && is_next_piece_ready_for_sequential_step(w)) {
             w->is_in_ordered_step = true;
-            run_step_without_lock(h, w->work->ordered_step, w->pieces_ended);
+            unlock_run_step_and_relock(h, w->work->ordered_step, w->pieces_ended);
             w->is_in_ordered_step = false;
             w->pieces_ended++;
         }

@@ -1,6 +1,6 @@
 /* Sends a plain-text mail to one recipient by SMTP. */
 #pragma once
-#include "host/notification_connection.h"
+#include "host/mail_and_chat_curl_connection.h"
 
 enum { MAIL_ADDRESS_MAX = 254 };
 

@@ -236,12 +236,12 @@ static struct yaml_source_line parse_yaml_source_line(struct bytes text, struct 
 /* For each indentation level, whether the last line and the last list item at that level looked
  * like "key: value". A level is forgotten when its YAML block ends. The file is scanned once
  * downwards and once upwards. */
-struct yaml_sibling_line_kinds {
+struct last_yaml_line_kinds_by_indent {
     enum yaml_line_kind members[COLUMNS_MAX], items[COLUMNS_MAX];
 };
 
-static void reset_deeper_indent_levels(struct yaml_sibling_line_kinds *siblings,
-                                       unsigned                        from_column)
+static void forget_lines_at_deeper_indents(struct last_yaml_line_kinds_by_indent *siblings,
+                                           unsigned                               from_column)
 {
     for (unsigned i = from_column; i < COLUMNS_MAX; i++)
         siblings->members[i] = siblings->items[i] = LINE_OTHER;
@@ -250,29 +250,29 @@ static void reset_deeper_indent_levels(struct yaml_sibling_line_kinds *siblings,
 /* Decides whether a line that looks like a mistyped "key: value" really is a YAML map entry, and
  * sets its `is_confirmed_entry`. It is one if it is at the top level, if its sibling lines are map
  * entries, or if it begins a list item whose sibling items are maps. */
-static void confirm_map_entry_by_siblings(struct yaml_sibling_line_kinds *siblings,
-                                          struct yaml_source_line *l, bool is_upwards)
+static void confirm_key_value_line_by_sibling_lines(struct last_yaml_line_kinds_by_indent *siblings,
+                                                    struct yaml_source_line *l, bool is_upwards)
 {
     const bool     is_item = l->dash_column < COLUMNS_MAX;
     const unsigned column = l->column;
     if (l->indent_length == l->text.n || column >= COLUMNS_MAX) return;
-    if (is_item && !is_upwards) reset_deeper_indent_levels(siblings, l->dash_column + 1);
-    else reset_deeper_indent_levels(siblings, column + 1);
+    if (is_item && !is_upwards) forget_lines_at_deeper_indents(siblings, l->dash_column + 1);
+    else forget_lines_at_deeper_indents(siblings, column + 1);
     if (l->kind == LINE_MISTYPED_MAP_ENTRY)
         l->is_confirmed_entry |= siblings->members[column] != LINE_OTHER ||
                                  (column == 0 && !is_item) ||
                                  (is_item && siblings->items[l->dash_column] == LINE_MAP_ENTRY);
     siblings->members[column] = l->kind;
     if (!is_item) return;
-    if (is_upwards) reset_deeper_indent_levels(siblings, l->dash_column + 1);
+    if (is_upwards) forget_lines_at_deeper_indents(siblings, l->dash_column + 1);
     siblings->items[l->dash_column] = l->kind;
 }
 
-static void confirm_mistyped_map_entries(struct yaml_source_line *lines, size_t n)
+static void mark_mistyped_key_value_lines_for_repair(struct yaml_source_line *lines, size_t n)
 {
-    struct yaml_sibling_line_kinds down = {0}, up = {0};
-    for (size_t i = 0; i < n; i++) confirm_map_entry_by_siblings(&down, &lines[i], false);
-    for (size_t i = n; i-- > 0;) confirm_map_entry_by_siblings(&up, &lines[i], true);
+    struct last_yaml_line_kinds_by_indent down = {0}, up = {0};
+    for (size_t i = 0; i < n; i++) confirm_key_value_line_by_sibling_lines(&down, &lines[i], false);
+    for (size_t i = n; i-- > 0;) confirm_key_value_line_by_sibling_lines(&up, &lines[i], true);
 }
 
 /* --- repairing a YAML line's indentation and colon -------------------------------------------- */
@@ -343,7 +343,7 @@ enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct
         has_tabs |= lines[i].kind != LINE_OTHER && lines[i].has_tab;
     }
     *is_mixed = has_blanks && has_tabs;
-    confirm_mistyped_map_entries(lines, n);
+    mark_mistyped_key_value_lines_for_repair(lines, n);
     for (size_t i = 0; i < n; i++) {
         TRY(append_repaired_yaml_line(&lines[i], out));
         if (i + 1 < n) TRY(buf_add_byte(out, '\n'));
@@ -353,8 +353,9 @@ enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct
 
 /* --- repairing punctuation inside brackets ---------------------------------------------------- */
 
-static enum gz_err add_with_ascii_punctuation(struct bytes line, struct yaml_value_scanner s,
-                                              enum yaml_marks marks, struct buf *out)
+static enum gz_err append_line_with_ascii_punctuation(struct bytes              line,
+                                                      struct yaml_value_scanner s,
+                                                      enum yaml_marks marks, struct buf *out)
 {
     const bool is_inside = s.bracket_depth > 0 || s.quote != 0;
     size_t     from = 0;
@@ -398,13 +399,13 @@ enum gz_err yaml_mend_marks(struct bytes text, unsigned line, enum yaml_marks ma
     }
     TRY(buf_add(out, bytes_slice(text, 0, text.n - rest.n)));
     const size_t end = bytes_find(rest, '\n');
-    TRY(add_with_ascii_punctuation(bytes_slice(rest, 0, end), s, marks, out));
+    TRY(append_line_with_ascii_punctuation(bytes_slice(rest, 0, end), s, marks, out));
     return buf_add(out, bytes_slice(rest, end, rest.n));
 }
 
 /* --- explaining each YAML repair to the user -------------------------------------------------- */
 
-static const char *describe_repair(struct bytes typed, struct bytes repaired)
+static const char *describe_yaml_syntax_repair(struct bytes typed, struct bytes repaired)
 {
     size_t i = 0;
     while (i < typed.n && i < repaired.n && typed.p[i] == repaired.p[i]) i++;
@@ -425,7 +426,8 @@ enum gz_err yaml_mend_tell(struct bytes typed, struct bytes repaired, struct buf
         if (!bytes_take_line(&repaired, &b)) b = repaired, repaired.n = 0;
         if (a.n > 0 && a.p[a.n - 1] == '\r') a.n--;
         if (b.n > 0 && b.p[b.n - 1] == '\r') b.n--;
-        if (!bytes_eq(a, b)) TRY(buf_addf(out, "line %zu: %s\n", line, describe_repair(a, b)));
+        if (!bytes_eq(a, b))
+            TRY(buf_addf(out, "line %zu: %s\n", line, describe_yaml_syntax_repair(a, b)));
     }
     return GZ_OK;
 }

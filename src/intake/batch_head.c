@@ -21,7 +21,8 @@ struct header_search {
     struct charset_decoder     *decoder;
     /* The current and the previous row; the two slots swap roles after each row. */
     struct header_candidate_row rows[2];
-    /* The best header row so far has another expected header besides that of the row ID column. */
+    /* True if the best candidate for the header row contains an expected column header in addition
+     * to that of the row ID column. */
     bool                        found_other_column;
 };
 
@@ -77,10 +78,10 @@ static struct bytes find_unknown_column_header(const struct mapping             
     return (struct bytes){0};
 }
 
-static void store_header_row_candidate(const struct header_search        *s,
-                                       const struct header_candidate_row *row,
-                                       struct batch_header_location       head,
-                                       struct batch_header_location      *out)
+static void store_row_as_header_location(const struct header_search        *s,
+                                         const struct header_candidate_row *row,
+                                         struct batch_header_location       head,
+                                         struct batch_header_location      *out)
 {
     struct batch_header        header;
     struct batch_header_defect wrong = batch_header_match(s->m, row->cells, row->cells_n, &header);
@@ -111,9 +112,9 @@ static bool is_two_line_header(const struct header_search        *s,
            batch_header_match(s->m, cells, n, &header).what == CELL_NONE;
 }
 
-/* Stores a row as a possible header row if one of its cells is the header of the row ID column.
- * Sets *is_found if the row also has another expected header. A row with only the row ID header is
- * used only if no better row is found. */
+/* Remembers a row as a possible header row if it contains the header of the column with the rows'
+ * unique IDs. Sets *is_found if it also contains another expected header; otherwise it is used only
+ * if no better row is found. */
 static void consider_row_as_header(struct header_search *s, const struct header_candidate_row *row,
                                    struct batch_header_location  head,
                                    struct batch_header_location *out, bool *is_found)
@@ -123,7 +124,7 @@ static void consider_row_as_header(struct header_search *s, const struct header_
     *is_found = batch_header_has_column(s->m, row->cells, kept);
     if (*is_found && !s->found_other_column) out->line = 0;
     s->found_other_column |= *is_found;
-    store_header_row_candidate(s, row, head, out);
+    store_row_as_header_location(s, row, head, out);
 }
 
 static enum gz_err search_rows_for_header(struct header_search *s, struct bytes content,
@@ -200,8 +201,9 @@ enum gz_err batch_head_find_header_row(const struct mapping *m, struct bytes con
     return find_header_trying_delimiters(m, content, batch_delimiters, out);
 }
 
-enum gz_err batch_head_find_with_mapping_delimiter(const struct mapping *m, struct bytes content,
-                                                   struct batch_header_location *out)
+enum gz_err batch_head_find_using_configured_delimiter(const struct mapping         *m,
+                                                       struct bytes                  content,
+                                                       struct batch_header_location *out)
 {
     return find_header_trying_delimiters(m, content, "", out);
 }

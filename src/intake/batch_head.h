@@ -7,8 +7,8 @@
 extern const char batch_delimiters[];
 
 struct batch_header_location {
-    /* The header row's line number; 0 if none of the file's first rows has the header of the row ID
-     * column. */
+    /* The header row's line number. It is 0 if the header of the column with the rows' unique IDs
+     * was not found near the top of the file. */
     unsigned         line;
     size_t           rows_above; /* The number of rows above the header. */
     /* The header has 1 row, or 2 if merged group names are above the column names. */
@@ -20,14 +20,16 @@ struct batch_header_location {
     enum cell_defect defect;     /* The header's error; CELL_NONE if it is valid. */
     size_t           error_cell; /* The position of the header cell that has the error. */
     char             error_column[MAPPING_HEADER_MAX + 1]; /* The header that the error concerns. */
-    /* For CELL_HEADER_MISSING: the first header that the mapping does not know. May be empty. */
+    /* If a required column is missing (CELL_HEADER_MISSING): the first header that the column
+     * mapping does not know. May be empty. */
     char             unknown_column[MAPPING_HEADER_MAX + 1];
 };
 enum gz_err batch_head_find_header_row(const struct mapping *m, struct bytes content,
                                        struct batch_header_location *out);
 /* Finds the header row, trying only the delimiter that the mapping configures. */
-enum gz_err batch_head_find_with_mapping_delimiter(const struct mapping *m, struct bytes content,
-                                                   struct batch_header_location *out);
+enum gz_err batch_head_find_using_configured_delimiter(const struct mapping         *m,
+                                                       struct bytes                  content,
+                                                       struct batch_header_location *out);
 /* Removes the title rows above the header (m->titles of them) from the start of *rest, and advances
  * the line number *line. */
 void        batch_head_skip(const struct mapping *m, struct bytes *rest, unsigned *line);

@@ -58,7 +58,7 @@ static const struct {
     {NAME_ENDS, ".swp", BATCH_NAME_BACKUP},
     {NAME_ENDS, ".ctl", BATCH_NAME_BESIDE},
     {NAME_ENDS, ".ok", BATCH_NAME_BESIDE},
-    {NAME_ENDS, ".ok.txt", BATCH_NAME_BESIDE}, /* a .ok marker saved with Notepad */
+    {NAME_ENDS, ".ok.txt", BATCH_NAME_BESIDE}, /* a .ok flag file that Notepad saved as .txt */
     {NAME_ENDS, ".result.csv", BATCH_NAME_BESIDE},
 };
 

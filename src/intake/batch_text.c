@@ -134,7 +134,7 @@ static enum gz_err convert_cr_line_ends(struct batch_text *t)
 
 /* --- preparing files that were saved from a spreadsheet --------------------------------------- */
 
-static enum gz_err adapt_columns_to_spreadsheet(struct batch_text *t)
+static enum gz_err allow_hand_typed_values_in_columns(struct batch_text *t)
 {
     struct mapping *m = &t->mapping;
     t->columns = calloc(m->columns_n, sizeof t->columns[0]);
@@ -143,7 +143,7 @@ static enum gz_err adapt_columns_to_spreadsheet(struct batch_text *t)
         const struct kind_field *f = mapping_field(m, i);
         struct conversion       *c = &t->columns[i].conversion;
         t->columns[i] = m->columns[i];
-        typed_cell_configure_conversion(f, c);
+        typed_cell_enable_lenient_parsing(f, c);
         if (m->columns[i].has_clock) c->sheet = SHEET_DAY;
         if (f->type == FIELD_MONEY && m->has_places) c->sheet = SHEET_TEXT;
     }
@@ -175,8 +175,8 @@ static enum gz_err convert_workbook_to_csv(struct batch_text *t, struct batch_re
 /* Rejects a workbook that states a unit and also scales numbers by their cell format, such as
  * 230000 shown as 23.0 under 单位：万元 ("unit: 10,000 yuan"). It is unclear whether the unit
  * applies to the stored or the displayed number. */
-static enum gz_err reject_doubly_scaled_amounts(const struct batch_text *t,
-                                                struct batch_refusal    *why)
+static enum gz_err reject_amounts_scaled_by_unit_and_format(const struct batch_text *t,
+                                                            struct batch_refusal    *why)
 {
     bool is_scaled = false;
     for (size_t i = 0; i < t->mapping.columns_n; i++)
@@ -204,9 +204,9 @@ static enum gz_err detect_header_and_currency_units(struct batch_text *t, struct
     TRY(spreadsheet_header_parse(m, t->rows, &where, &t->head));
     m->titles = t->head->above + t->head->rows;
     m->head = t->head;
-    TRY(spreadsheet_header_apply_units(m, t->rows, bytes_str(t->sheet.name), t->head, t->columns,
-                                       why));
-    return reject_doubly_scaled_amounts(t, why);
+    TRY(spreadsheet_header_apply_currency_units(m, t->rows, bytes_str(t->sheet.name), t->head,
+                                                t->columns, why));
+    return reject_amounts_scaled_by_unit_and_format(t, why);
 }
 
 static enum gz_err count_cells_in_first_row(const struct mapping *m, struct bytes rows, size_t *n)
@@ -261,7 +261,7 @@ enum gz_err batch_text_open(const struct mapping *m, struct bytes content, struc
                                                    : validate_and_normalise_text_file(out, why));
     out->rows = row_cut_end(&out->mapping, out->rows);
     if (!m->spreadsheet || out->rows.n == 0) return GZ_OK;
-    TRY(adapt_columns_to_spreadsheet(out));
+    TRY(allow_hand_typed_values_in_columns(out));
     TRY(m->positions_n > 0 ? pick_delimiter_by_first_row(out)
                            : detect_header_and_currency_units(out, why));
     /* Removes trailing lines that are empty or hold only delimiters, now that the delimiter is

@@ -24,10 +24,11 @@ enum {
      * Chinese text. */
     COST_FOREIGN = 30,
     COST_BROKEN = 100,
-    /* The text is scored for rare characters twice, as UTF-8 and as GB 18030. The declared charset
-     * is overruled only if the other one scores lower by at least the other's margin below. UTF-8
-     * text misread as GB 18030 always has more and rarer characters, so a small MARGIN_UTF8
-     * suffices. MARGIN_GB18030 is larger, to protect foreign names such as José. */
+    /* The text gets a score for rare characters when read as UTF-8, and another when read as GB
+     * 18030. A charset overrules the declared one only if its score is lower by at least its
+     * MARGIN_ value. UTF-8 text misread as GB 18030 always has more and rarer characters, so a
+     * small MARGIN_UTF8 suffices. MARGIN_GB18030 is larger, to protect foreign names such as
+     * José. */
     MARGIN_UTF8 = 7,
     MARGIN_GB18030 = 12,
     /* Text counts as ordinary Chinese if its characters' average rarity score (the COST_ values) is
@@ -56,7 +57,7 @@ static size_t score_two_byte_char_rarity(uint8_t first_byte, uint8_t second_byte
 
 /* Returns true for the no-break space, ¥ and ², which may occur in every row. Their UTF-8 bytes are
  * also valid Chinese characters in GB 18030, so they say nothing about the charset. */
-static bool is_charset_neutral_symbol(const uint8_t *p)
+static bool is_symbol_valid_in_utf8_and_gb18030(const uint8_t *p)
 {
     static const char signs[][5] = {"\x81\x30\x84\x32", "\x81\x30\x84\x36", "\x81\x30\x85\x35"};
     for (size_t i = 0; i < COUNT_OF(signs); i++)
@@ -72,7 +73,7 @@ static size_t score_four_byte_char_rarity(const uint8_t *p)
     /* These GB 18030 codes are the Latin letters Â to ÿ. */
     const bool is_latin = p[0] == 0x81 && p[1] == '0' && p[2] >= 0x87 && p[2] <= 0x8b;
     if (is_latin) return COST_LETTER;
-    if (is_charset_neutral_symbol(p)) return COST_FREQUENT;
+    if (is_symbol_valid_in_utf8_and_gb18030(p)) return COST_FREQUENT;
     return is_late ? COST_OUTSIDE : COST_FOREIGN;
 }
 

@@ -9,7 +9,7 @@
 #include "intake/field_value.h"
 #include "intake/header_text.h"
 #include "intake/kind_file.h"
-#include "intake/column_header_score.h"
+#include "intake/header_to_field_match_score.h"
 
 enum {
     /* The draft mapping quotes a sample value only if it has at most this many bytes, which is too
@@ -22,15 +22,15 @@ enum {
 #define TEXT(b) (int)(b).n, (b).n == 0 ? "" : (const char *)(b).p
 
 struct mapping_draft_writer {
-    const struct sample                *s;
-    const struct mapping_guess         *g;
-    const struct mapping_draft_options *o;
-    struct buf                         *out;
-    size_t                              review_comments_n;
-    struct column_fit_options           fit_options;
+    const struct sample                 *s;
+    const struct guessed_column_mapping *g;
+    const struct mapping_draft_options  *o;
+    struct buf                          *out;
+    size_t                               review_comments_n;
+    struct column_value_test_options     fit_options;
 };
 
-__attribute__((format(printf, 3, 4))) static enum gz_err add_review_comment(
+__attribute__((format(printf, 3, 4))) static enum gz_err add_comment_asking_user_to_check(
     struct mapping_draft_writer *d, const char *indent, const char *format, ...)
 {
     char    sentence[SENTENCE_SIZE];
@@ -71,7 +71,8 @@ static enum gz_err append_yaml_map_entry(struct buf *out, const char *name, stru
 
 /* Returns a column's header as the draft mapping file should spell it. For spreadsheet files,
  * asterisks and currency units are left out, because the importer strips them itself. */
-static struct bytes column_header_for_mapping(const struct mapping_draft_writer *d, size_t column)
+static struct bytes header_as_spelled_in_mapping_file(const struct mapping_draft_writer *d,
+                                                      size_t                             column)
 {
     const struct bytes header = d->s->headers[column];
     return d->fit_options.is_spreadsheet ? header_text_read(header).name : header;
@@ -84,7 +85,7 @@ static bool is_delimited_sample(const struct sample *s)
     return s->format == ROWS_CSV || s->format == ROWS_DELIMITED;
 }
 
-static bool is_amount_column(const struct mapping_guess *g, size_t column)
+static bool is_amount_column(const struct guessed_column_mapping *g, size_t column)
 {
     return g->columns[column].field != NULL && g->columns[column].field->type == FIELD_MONEY;
 }
@@ -96,14 +97,15 @@ static bool has_decimal_places(struct bytes cell)
     return bytes_find(cell, '.') < cell.n || (cell.n > 3 && cell.p[cell.n - 3] == ',');
 }
 
-static struct column_fit_options choose_column_parse_options(const struct mapping_draft_writer *d)
+static struct column_value_test_options choose_options_for_parsing_sample_cells(
+    const struct mapping_draft_writer *d)
 {
-    const struct sample      *s = d->s;
+    const struct sample             *s = d->s;
     /* The draft mapping always sets `spreadsheet: true` (lenient parsing) for delimited text.
      * However clean this sample is, a later file may have a title row or another column order. */
-    struct column_fit_options how = {.now = d->o->now,
-                                     .is_spreadsheet = is_delimited_sample(s),
-                                     .amounts_may_be_fen = !s->is_saved};
+    struct column_value_test_options how = {.now = d->o->now,
+                                            .is_spreadsheet = is_delimited_sample(s),
+                                            .amounts_may_be_fen = !s->is_saved};
     for (size_t column = 0; column < s->columns_n; column++) {
         if (!is_amount_column(d->g, column)) continue;
         const struct sheet_unit unit = header_text_read(s->headers[column]).unit;
@@ -122,8 +124,8 @@ static enum gz_err write_file_format_settings(struct mapping_draft_writer *d)
                                           [ROWS_XML] = "xml"};
     const struct sample     *s = d->s;
     if (s->is_ascii)
-        TRY(add_review_comment(d, "",
-                               "样本中无汉字，无法判断编码；系统使用 GBK 的，请改为 gb18030"));
+        TRY(add_comment_asking_user_to_check(
+            d, "", "样本中无汉字，无法判断编码；系统使用 GBK 的，请改为 gb18030"));
     TRY(buf_add_all(d->out, "charset: ", s->charset == CHARSET_UTF8 ? "utf-8" : "gb18030",
                     "\nformat: ", formats[s->format], "\n"));
     if (bytes_eq(s->delimiter, BYTES_LIT("\t"))) TRY(buf_add_str(d->out, "delimiter: \"\\t\"\n"));
@@ -164,7 +166,8 @@ static enum gz_err write_row_id_column_list(struct mapping_draft_writer *d)
                                  ? zero_padded_column_width(d->s, key->column_indexes[i])
                                  : 0;
         TRY(buf_add_all(d->out, i == 0 ? "" : ", ", width > 0 ? "{column: " : ""));
-        TRY(append_yaml_scalar(d->out, column_header_for_mapping(d, key->column_indexes[i])));
+        TRY(append_yaml_scalar(d->out,
+                               header_as_spelled_in_mapping_file(d, key->column_indexes[i])));
         if (width > 0) TRY(buf_addf(d->out, ", digits: %zu}", width));
     }
     return buf_add_str(d->out, "]\n");
@@ -174,7 +177,7 @@ static enum gz_err write_row_id_setting(struct mapping_draft_writer *d)
 {
     const struct guessed_row_id_columns *key = &d->g->key;
     if (key->columns_n == 0) {
-        TRY(add_review_comment(
+        TRY(add_comment_asking_user_to_check(
             d, "",
             "未找到每行唯一、永不重用的编号：请填写一列，或多列的组合，如 [交易日期, 流水号]；"
             "不能单用序号、日期或客户号"));
@@ -182,19 +185,20 @@ static enum gz_err write_row_id_setting(struct mapping_draft_writer *d)
     }
     const char *key_description = key->columns_n > 1 ? "这些列的组合" : "该列";
     if (!key->is_unique)
-        TRY(add_review_comment(d, "", "%s在样本中有重复或空白，而每个编号只登记一条",
-                               key_description));
+        TRY(add_comment_asking_user_to_check(d, "", "%s在样本中有重复或空白，而每个编号只登记一条",
+                                             key_description));
     else if (!key->is_named_by_header)
-        TRY(add_review_comment(d, "", "%s须在所有文件中唯一、永不重用", key_description));
-    return key->needs_list_form
-               ? write_row_id_column_list(d)
-               : append_yaml_map_entry(d->out, "event_number",
-                                       column_header_for_mapping(d, key->column_indexes[0]));
+        TRY(add_comment_asking_user_to_check(d, "", "%s须在所有文件中唯一、永不重用",
+                                             key_description));
+    return key->needs_list_form ? write_row_id_column_list(d)
+                                : append_yaml_map_entry(
+                                      d->out, "event_number",
+                                      header_as_spelled_in_mapping_file(d, key->column_indexes[0]));
 }
 
 /* Returns the name of the field that groups the records of one loan: the record type's first
  * required text field, normally the contract number. */
-static struct bytes find_loan_grouping_field(const struct kind *k)
+static struct bytes find_field_that_identifies_loan(const struct kind *k)
 {
     for (size_t i = 0; i < k->fields_n; i++)
         if (k->fields[i].required && k->fields[i].type == FIELD_TEXT) return k->fields[i].name;
@@ -209,8 +213,8 @@ static enum gz_err write_top_level_settings(struct mapping_draft_writer *d)
         "# %.*s：由 guzheng init-mapping 从样本推测。各项的说明：docs/api/batch-files.md。\n",
         TEXT(k->label)));
     if (other != NULL)
-        TRY(add_review_comment(d, "", "也可能是%.*s (--kind %.*s)", TEXT(other->label),
-                               TEXT(other->name)));
+        TRY(add_comment_asking_user_to_check(d, "", "也可能是%.*s (--kind %.*s)",
+                                             TEXT(other->label), TEXT(other->name)));
     TRY(buf_addf(d->out, "kind: %.*s\n", TEXT(k->name)));
     TRY(buf_addf(d->out, "file: %s   # 受理名称以 %s_ 开头的文件\n", d->o->file_name_prefix,
                  d->o->file_name_prefix));
@@ -219,7 +223,7 @@ static enum gz_err write_top_level_settings(struct mapping_draft_writer *d)
                  d->o->source_system_code));
     TRY(write_file_format_settings(d));
     TRY(write_row_id_setting(d));
-    const struct bytes matter = find_loan_grouping_field(k);
+    const struct bytes matter = find_field_that_identifies_loan(k);
     TRY(buf_addf(d->out, "matter: %.*s\n", TEXT(matter)));
     if (kind_find(k, BYTES_LIT("corrects")) < k->fields_n)
         TRY(buf_add_str(d->out, "corrects: corrects\n"));
@@ -238,11 +242,13 @@ static enum gz_err append_allowed_values_comment(struct buf *out, const struct k
     return buf_add_byte(out, '\n');
 }
 
-static enum gz_err write_enum_codes_template(struct mapping_draft_writer *d, size_t column)
+static enum gz_err write_template_for_mapping_enum_codes(struct mapping_draft_writer *d,
+                                                         size_t                       column)
 {
     struct bytes seen[CODES_SHOWN];
     size_t       n = 0;
-    TRY(add_review_comment(d, "  ", "部分值不在可选范围内：请添加 codes，写明各代码的含义"));
+    TRY(add_comment_asking_user_to_check(d, "  ",
+                                         "部分值不在可选范围内：请添加 codes，写明各代码的含义"));
     TRY(append_allowed_values_comment(d->out, d->g->columns[column].field));
     for (size_t i = 0; i < d->s->rows_n && n < CODES_SHOWN; i++) {
         const struct bytes code = d->s->cells[i][column];
@@ -256,8 +262,9 @@ static enum gz_err write_enum_codes_template(struct mapping_draft_writer *d, siz
     return n == 0 ? GZ_OK : buf_add_str(d->out, "}\n");
 }
 
-static enum gz_err write_column_review_comments(struct mapping_draft_writer *d, size_t column,
-                                                const struct column_field_fit *fit)
+static enum gz_err write_warnings_about_guessed_column(struct mapping_draft_writer *d,
+                                                       size_t                       column,
+                                                       const struct column_value_test_result *fit)
 {
     static const char *const sentences[] = {
         [FIT_FEN_OR_YUAN] = "金额都是整数，按“分”读（12000 是 120.00 元）；是“元”的，删去 fen",
@@ -267,42 +274,45 @@ static enum gz_err write_column_review_comments(struct mapping_draft_writer *d, 
         [FIT_DATE_WITHOUT_TIME] = "仅有日期，而该项须精确到时刻：请为时刻所在的列加上 time: hhmmss",
         [FIT_TIME_FORMAT] = "时刻至多四位，按时、分读（930 是 09:30）；含秒的，改为 time: hhmmss",
     };
-    const struct guessed_column *c = &d->g->columns[column];
+    const struct field_guess_for_column *c = &d->g->columns[column];
     if (c->score < NAME_SYNONYM)
-        TRY(add_review_comment(d, "  ", "%s，疑似“%.*s”",
-                               c->score > 0       ? "根据列名判断"
-                               : d->s->has_header ? "仅根据内容判断"
-                                                  : "仅根据内容和顺序判断",
-                               TEXT(c->field->label)));
+        TRY(add_comment_asking_user_to_check(d, "  ", "%s，疑似“%.*s”",
+                                             c->score > 0       ? "根据列名判断"
+                                             : d->s->has_header ? "仅根据内容判断"
+                                                                : "仅根据内容和顺序判断",
+                                             TEXT(c->field->label)));
     if (c->has_alternative)
-        TRY(add_review_comment(d, "  ", "“%.*s”一列也可能是“%.*s”：请确认应登记哪一列",
-                               TEXT(column_header_for_mapping(d, c->alternative_column)),
-                               TEXT(c->field->label)));
-    if (fit->ambiguity == FIT_UNKNOWN_CODES) return write_enum_codes_template(d, column);
+        TRY(add_comment_asking_user_to_check(
+            d, "  ", "“%.*s”一列也可能是“%.*s”：请确认应登记哪一列",
+            TEXT(header_as_spelled_in_mapping_file(d, c->alternative_column)),
+            TEXT(c->field->label)));
+    if (fit->ambiguity == FIT_UNKNOWN_CODES)
+        return write_template_for_mapping_enum_codes(d, column);
     if (fit->ambiguity != FIT_SURE)
-        return add_review_comment(d, "  ", "%s", sentences[fit->ambiguity]);
-    if (column_fit_is_good(fit)) return GZ_OK;
-    return add_review_comment(d, "  ", "%zu 个值中仅有 %zu 个符合“%.*s”的格式", fit->filled_cells,
-                              fit->valid_cells, TEXT(c->field->label));
+        return add_comment_asking_user_to_check(d, "  ", "%s", sentences[fit->ambiguity]);
+    if (column_values_mostly_fit_field(fit)) return GZ_OK;
+    return add_comment_asking_user_to_check(d, "  ", "%zu 个值中仅有 %zu 个符合“%.*s”的格式",
+                                            fit->filled_cells, fit->valid_cells,
+                                            TEXT(c->field->label));
 }
 
-static enum gz_err guess_column_conversion(const struct mapping_draft_writer *d, size_t column,
-                                           struct column_field_fit *out)
+static enum gz_err guess_value_format_of_column(const struct mapping_draft_writer *d, size_t column,
+                                                struct column_value_test_result *out)
 {
-    const struct guessed_column *c = &d->g->columns[column];
-    struct kind_field            field = *c->field;
-    if (c->is_time_of_day) return column_fit_test_as_time_of_day(d->s, column, out);
-    if (guess_lookup_time_of_day_column(d->g, c->field) != GUESS_NONE) field.type = FIELD_DATE;
-    return column_fit_test_against_field(d->s, column, &field, d->fit_options, out);
+    const struct field_guess_for_column *c = &d->g->columns[column];
+    struct kind_field                    field = *c->field;
+    if (c->is_time_of_day) return column_test_values_as_times_of_day(d->s, column, out);
+    if (mapping_guess_get_time_of_day_column(d->g, c->field) != GUESS_NONE) field.type = FIELD_DATE;
+    return column_test_values_against_field(d->s, column, &field, d->fit_options, out);
 }
 
 static enum gz_err write_column_mapping(struct mapping_draft_writer *d, size_t column)
 {
-    DEFER(buf_fini) struct buf steps = {0};
-    const struct kind_field   *f = d->g->columns[column].field;
-    struct column_field_fit    fit;
-    TRY(guess_column_conversion(d, column, &fit));
-    TRY(write_column_review_comments(d, column, &fit));
+    DEFER(buf_fini) struct buf      steps = {0};
+    const struct kind_field        *f = d->g->columns[column].field;
+    struct column_value_test_result fit;
+    TRY(guess_value_format_of_column(d, column, &fit));
+    TRY(write_warnings_about_guessed_column(d, column, &fit));
     const struct conversion *c = &fit.conversion;
     TRY(buf_add_all(&steps, c->trim ? ", trim: true" : "",
                     c->half_width ? ", half_width: true" : "",
@@ -311,23 +321,23 @@ static enum gz_err write_column_mapping(struct mapping_draft_writer *d, size_t c
     if (c->date.n > 0) TRY(buf_addf(&steps, ", date: '%.*s'", TEXT(c->date)));
     if (c->clock != CLOCK_NONE) TRY(buf_addf(&steps, ", time: '%s'", clock_form_names[c->clock]));
     TRY(buf_add_str(d->out, "  "));
-    TRY(append_yaml_scalar(d->out, column_header_for_mapping(d, column)));
+    TRY(append_yaml_scalar(d->out, header_as_spelled_in_mapping_file(d, column)));
     if (steps.n == 0) TRY(buf_addf(d->out, ": %.*s", TEXT(f->name)));
     else TRY(buf_addf(d->out, ": {field: %.*s%.*s}", TEXT(f->name), TEXT(steps)));
-    if (!bytes_eq(column_header_for_mapping(d, column), f->label))
+    if (!bytes_eq(header_as_spelled_in_mapping_file(d, column), f->label))
         TRY(buf_addf(d->out, "   # %.*s", TEXT(f->label)));
     return buf_add_byte(d->out, '\n');
 }
 
-static enum gz_err write_missing_field_comment(struct mapping_draft_writer *d,
-                                               const struct kind_field     *f)
+static enum gz_err write_comment_on_unmapped_required_field(struct mapping_draft_writer *d,
+                                                            const struct kind_field     *f)
 {
     const bool may_be_constant =
         f->type == FIELD_ENUM ||
-        (f->type == FIELD_TEXT && !bytes_eq(f->name, find_loan_grouping_field(d->g->kind)));
-    TRY(add_review_comment(d, "  ", "必填的“%.*s”未找到：请填写其对应的列%s", TEXT(f->label),
-                           may_be_constant ? "；各行相同的，填写在 constants 中"
-                                           : "，或由系统导出"));
+        (f->type == FIELD_TEXT && !bytes_eq(f->name, find_field_that_identifies_loan(d->g->kind)));
+    TRY(add_comment_asking_user_to_check(
+        d, "  ", "必填的“%.*s”未找到：请填写其对应的列%s", TEXT(f->label),
+        may_be_constant ? "；各行相同的，填写在 constants 中" : "，或由系统导出"));
     if (f->type == FIELD_ENUM) TRY(append_allowed_values_comment(d->out, f));
     const struct kind *k = d->g->kind;
     const bool         may_be_day = kind_day_field(k, (size_t)(f - k->fields)) < k->fields_n;
@@ -342,8 +352,8 @@ static enum gz_err write_column_mappings(struct mapping_draft_writer *d)
     for (size_t i = 0; i < d->s->columns_n; i++)
         if (d->g->columns[i].field != NULL) TRY(write_column_mapping(d, i));
     for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
-        if (f->required && !guess_has_column_for_field(d->g, f))
-            TRY(write_missing_field_comment(d, f));
+        if (f->required && !mapping_guess_has_column_for_field(d->g, f))
+            TRY(write_comment_on_unmapped_required_field(d, f));
     return GZ_OK;
 }
 
@@ -361,12 +371,13 @@ static enum gz_err write_ignored_column(struct mapping_draft_writer *d, struct b
                                    : "   # 密码、验证码等一律不予接收：请勿导出\n");
 }
 
-static enum gz_err write_unused_fields_comment(struct mapping_draft_writer *d)
+static enum gz_err write_comment_listing_unmapped_fields(struct mapping_draft_writer *d)
 {
     const struct kind *k = d->g->kind;
     TRY(buf_add_str(d->out, "# 还可以对应的字段：\n"));
     for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
-        if (!f->required && !f->derived && guess_lookup_field_column(d->g, f) == GUESS_NONE &&
+        if (!f->required && !f->derived &&
+            mapping_guess_get_column_of_field(d->g, f) == GUESS_NONE &&
             !bytes_eq(f->name, BYTES_LIT("occurred_on")))
             TRY(buf_addf(d->out, "#   %.*s: %.*s\n", TEXT(f->label), TEXT(f->name)));
     return GZ_OK;
@@ -376,12 +387,12 @@ static enum gz_err write_ignored_columns(struct mapping_draft_writer *d)
 {
     size_t n = 0;
     for (size_t i = 0; i < d->s->columns_n; i++)
-        if (d->g->columns[i].field == NULL && !guess_is_row_id_column(d->g, i) &&
-            column_header_for_mapping(d, i).n > 0)
-            TRY(write_ignored_column(d, column_header_for_mapping(d, i), &n));
+        if (d->g->columns[i].field == NULL && !mapping_guess_is_row_id_column(d->g, i) &&
+            header_as_spelled_in_mapping_file(d, i).n > 0)
+            TRY(write_ignored_column(d, header_as_spelled_in_mapping_file(d, i), &n));
     const bool has_unplaced = n > 0;
     for (size_t i = 0; i < d->s->beside_n; i++) TRY(write_ignored_column(d, d->s->beside[i], &n));
-    return has_unplaced ? write_unused_fields_comment(d) : GZ_OK;
+    return has_unplaced ? write_comment_listing_unmapped_fields(d) : GZ_OK;
 }
 
 static enum gz_err write_headerless_column_list(struct mapping_draft_writer *d)
@@ -417,21 +428,22 @@ static enum gz_err write_control_total_settings(struct mapping_draft_writer *d)
             summed = column;
     }
     if (s->trailer_sum.n > 0 && summed == GUESS_NONE)
-        TRY(add_review_comment(d, "", "无法判断末行合计对应的列：请加上 sum: 列名"));
+        TRY(add_comment_asking_user_to_check(d, "", "无法判断末行合计对应的列：请加上 sum: 列名"));
     TRY(buf_add_str(d->out,
                     "control:   # 末行的笔数或合计不符，整个文件不予接收\n  from: trailer\n"));
     TRY(append_yaml_map_entry(d->out, "  mark", s->trailer_mark));
     return summed == GUESS_NONE
                ? GZ_OK
-               : append_yaml_map_entry(d->out, "  sum", column_header_for_mapping(d, summed));
+               : append_yaml_map_entry(d->out, "  sum",
+                                       header_as_spelled_in_mapping_file(d, summed));
 }
 
-enum gz_err mapping_draft_write(const struct sample *s, const struct mapping_guess *g,
+enum gz_err mapping_draft_write(const struct sample *s, const struct guessed_column_mapping *g,
                                 const struct mapping_draft_options *o, struct buf *out,
                                 size_t *review_comments_n)
 {
     struct mapping_draft_writer d = {.s = s, .g = g, .o = o, .out = out};
-    d.fit_options = choose_column_parse_options(&d);
+    d.fit_options = choose_options_for_parsing_sample_cells(&d);
     TRY(write_top_level_settings(&d));
     TRY(write_headerless_column_list(&d));
     TRY(write_control_total_settings(&d));

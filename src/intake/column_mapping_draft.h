@@ -15,6 +15,6 @@ struct mapping_draft_options {
 };
 /* Appends a draft mapping file to *out, and sets *review_comments_n to the number of comments in it
  * that ask a person to confirm or fill in something. */
-enum gz_err mapping_draft_write(const struct sample *s, const struct mapping_guess *g,
+enum gz_err mapping_draft_write(const struct sample *s, const struct guessed_column_mapping *g,
                                 const struct mapping_draft_options *o, struct buf *out,
                                 size_t *review_comments_n);

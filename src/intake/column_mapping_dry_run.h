@@ -1,7 +1,7 @@
 /* A dry run of a mapping on a batch file, which records nothing. Checks that need the database are
  * skipped: duplicate events, consents, and matching records to loans. */
 #pragma once
-#include "intake/batch_file_refusal.h"
+#include "intake/batch_file_rejection_errors.h"
 #include "intake/intake_item.h"
 
 /* The most validation errors that are listed. Errors with the same column and code are listed

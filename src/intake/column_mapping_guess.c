@@ -5,24 +5,26 @@
 #include "compliance/tripwire.h"
 #include "intake/header_text.h"
 #include "intake/kind_file.h"
-#include "intake/column_header_score.h"
+#include "intake/header_to_field_match_score.h"
 #include "litigation/loan_chain.h"
 
 enum {
-    /* A guess loses this many points for each required field that has no column. */
+    /* When guessing a sample file's record type, a candidate type loses this many points for each
+     * required field that has no column. */
     LACKING_WEIGHT = 60,
-    /* Two record kinds fit a sample about equally if their scores differ by less than this. */
+    /* Two record types count as equally good guesses for a sample file if their scores differ by
+     * less than this. */
     NEAR_WEIGHT = 50,
 };
 
 struct column_guess_context {
-    const struct sample  *sample;
-    struct time           now;
-    struct mapping_guess *guess;
+    const struct sample           *sample;
+    struct time                    now;
+    struct guessed_column_mapping *guess;
 };
 
-static size_t find_column_of_field(const struct mapping_guess *g, const struct kind_field *f,
-                                   bool is_time_of_day)
+static size_t find_column_of_field(const struct guessed_column_mapping *g,
+                                   const struct kind_field *f, bool is_time_of_day)
 {
     size_t i = 0;
     while (i < GUESS_NONE &&
@@ -31,63 +33,68 @@ static size_t find_column_of_field(const struct mapping_guess *g, const struct k
     return i;
 }
 
-size_t guess_lookup_field_column(const struct mapping_guess *g, const struct kind_field *f)
+size_t mapping_guess_get_column_of_field(const struct guessed_column_mapping *g,
+                                         const struct kind_field             *f)
 {
     return find_column_of_field(g, f, false);
 }
 
-size_t guess_lookup_time_of_day_column(const struct mapping_guess *g, const struct kind_field *f)
+size_t mapping_guess_get_time_of_day_column(const struct guessed_column_mapping *g,
+                                            const struct kind_field             *f)
 {
     return find_column_of_field(g, f, true);
 }
 
 /* Returns the date-only field that a record of kind `k` may have instead of the time field `f`, or
  * NULL if there is none. */
-static const struct kind_field *find_date_only_alternative(const struct kind       *k,
-                                                           const struct kind_field *f)
+static const struct kind_field *find_date_only_variant_of_time_field(const struct kind       *k,
+                                                                     const struct kind_field *f)
 {
     const size_t day = kind_day_field(k, (size_t)(f - k->fields));
     return day < k->fields_n ? &k->fields[day] : NULL;
 }
 
-bool guess_has_column_for_field(const struct mapping_guess *g, const struct kind_field *f)
+bool mapping_guess_has_column_for_field(const struct guessed_column_mapping *g,
+                                        const struct kind_field             *f)
 {
-    const struct kind_field *day = find_date_only_alternative(g->kind, f);
-    return guess_lookup_field_column(g, f) != GUESS_NONE ||
-           (day != NULL && guess_lookup_field_column(g, day) != GUESS_NONE);
+    const struct kind_field *day = find_date_only_variant_of_time_field(g->kind, f);
+    return mapping_guess_get_column_of_field(g, f) != GUESS_NONE ||
+           (day != NULL && mapping_guess_get_column_of_field(g, day) != GUESS_NONE);
 }
 
-bool guess_is_column_unassigned(const struct sample *s, const struct mapping_guess *g,
-                                size_t column)
+bool mapping_guess_is_column_unassigned(const struct sample                 *s,
+                                        const struct guessed_column_mapping *g, size_t column)
 {
     const struct bytes header = s->headers[column];
-    return !guess_is_row_id_column(g, column) && g->columns[column].field == NULL && header.n > 0 &&
-           tripwire_name(header) == TRIPWIRE_NONE && !header_text_counts_rows(header);
+    return !mapping_guess_is_row_id_column(g, column) && g->columns[column].field == NULL &&
+           header.n > 0 && tripwire_name(header) == TRIPWIRE_NONE &&
+           !header_text_counts_rows(header);
 }
 
 static bool is_unassigned_column(const struct column_guess_context *t, size_t column)
 {
-    return guess_is_column_unassigned(t->sample, t->guess, column);
+    return mapping_guess_is_column_unassigned(t->sample, t->guess, column);
 }
 
 /* Returns true if no column is assigned to the field yet and one should be. The date-only field
  * `occurred_on` is excluded: it is assigned later, if the column chosen for the timestamp
  * `occurred_at` turns out to hold only dates. */
-static bool field_needs_column(const struct mapping_guess *g, const struct kind_field *f)
+static bool field_needs_column(const struct guessed_column_mapping *g, const struct kind_field *f)
 {
-    return !f->derived && guess_lookup_field_column(g, f) == GUESS_NONE &&
+    return !f->derived && mapping_guess_get_column_of_field(g, f) == GUESS_NONE &&
            !bytes_eq(f->name, BYTES_LIT("occurred_on"));
 }
 
 /* --- assigning columns to fields by their headers --------------------------------------------- */
 
-static enum gz_err test_column_fit_leniently(const struct column_guess_context *t, size_t column,
-                                             const struct kind_field *f,
-                                             struct column_field_fit *out)
+static enum gz_err test_column_values_with_lenient_parsing(const struct column_guess_context *t,
+                                                           size_t                           column,
+                                                           const struct kind_field         *f,
+                                                           struct column_value_test_result *out)
 {
-    return column_fit_test_against_field(
-        t->sample, column, f, (struct column_fit_options){.now = t->now, .is_spreadsheet = true},
-        out);
+    return column_test_values_against_field(
+        t->sample, column, f,
+        (struct column_value_test_options){.now = t->now, .is_spreadsheet = true}, out);
 }
 
 struct column_field_match {
@@ -120,7 +127,7 @@ static enum gz_err list_column_field_matches(const struct column_guess_context *
 /* Assigns columns to fields by header, best score first. A partial match is weak evidence: 应还本金
  * (principal due) is not the principal repaid. So a partial match is used only for required fields,
  * and only if the values fit. */
-static enum gz_err assign_columns_by_header(const struct column_guess_context *t)
+static enum gz_err assign_columns_to_fields_by_header(const struct column_guess_context *t)
 {
     DEFER(buf_fini) struct buf list = {0};
     TRY(list_column_field_matches(t, &list));
@@ -128,34 +135,37 @@ static enum gz_err assign_columns_by_header(const struct column_guess_context *t
     const size_t               n = list.n / sizeof *all;
     if (n > 0) qsort(all, n, sizeof *all, compare_column_matches);
     for (size_t i = 0; i < n; i++) {
-        const struct kind_field *f = &t->guess->kind->fields[all[i].field];
-        struct column_field_fit  fit = {0};
+        const struct kind_field        *f = &t->guess->kind->fields[all[i].field];
+        struct column_value_test_result fit = {0};
         if (!is_unassigned_column(t, all[i].column) || !field_needs_column(t->guess, f)) continue;
         if (all[i].score < NAME_PINYIN_INITIALS && !f->required) continue;
-        if (all[i].score < NAME_SYNONYM) TRY(test_column_fit_leniently(t, all[i].column, f, &fit));
-        if (column_fit_is_good(&fit) || fit.ambiguity == FIT_UNKNOWN_CODES)
+        if (all[i].score < NAME_SYNONYM)
+            TRY(test_column_values_with_lenient_parsing(t, all[i].column, f, &fit));
+        if (column_values_mostly_fit_field(&fit) || fit.ambiguity == FIT_UNKNOWN_CODES)
             t->guess->columns[all[i].column] =
-                (struct guessed_column){.field = f, .score = all[i].score};
+                (struct field_guess_for_column){.field = f, .score = all[i].score};
     }
     return GZ_OK;
 }
 
 /* --- assigning columns to fields by their values ---------------------------------------------- */
 
-/* Returns true for field types whose values are distinctive enough to identify a column. */
-static bool field_type_is_distinctive(const struct kind_field *f)
+/* Returns true if a column can be recognised as this field from its values alone, as with phone or
+ * identity numbers. */
+static bool field_is_recognisable_by_its_values(const struct kind_field *f)
 {
     return f->type == FIELD_ID_NUMBER || f->type == FIELD_CREDIT_CODE || f->type == FIELD_PHONE ||
            f->type == FIELD_FILE || f->type == FIELD_ENUM || f->type == FIELD_TIME;
 }
 
-static enum gz_err assign_first_fitting_column(const struct column_guess_context *t,
-                                               const struct kind_field           *f)
+static enum gz_err assign_first_valid_column_to_field(const struct column_guess_context *t,
+                                                      const struct kind_field           *f)
 {
     for (size_t column = 0; column < t->sample->columns_n && field_needs_column(t->guess, f);
          column++) {
-        struct column_field_fit fit = {0};
-        if (is_unassigned_column(t, column)) TRY(test_column_fit_leniently(t, column, f, &fit));
+        struct column_value_test_result fit = {0};
+        if (is_unassigned_column(t, column))
+            TRY(test_column_values_with_lenient_parsing(t, column, f, &fit));
         if (fit.valid_cells > 0 && 10 * fit.valid_cells >= 9 * fit.filled_cells)
             t->guess->columns[column].field = f;
     }
@@ -166,16 +176,17 @@ static enum gz_err assign_first_fitting_column(const struct column_guess_context
  * Normally only easily recognised types, such as phone numbers, are assigned this way. In a file
  * without headers, dates, amounts and other types are assigned too, in column order. Text fields
  * come last, because any cell is valid text. */
-static enum gz_err assign_columns_by_values(const struct column_guess_context *t)
+static enum gz_err assign_columns_to_fields_by_values(const struct column_guess_context *t)
 {
     static const enum field_type order[] = {FIELD_DATE, FIELD_ACCOUNT, FIELD_MONEY, FIELD_RATE,
                                             FIELD_TEXT};
     const struct kind           *k = t->guess->kind;
     for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
-        if (f->required && field_type_is_distinctive(f)) TRY(assign_first_fitting_column(t, f));
+        if (f->required && field_is_recognisable_by_its_values(f))
+            TRY(assign_first_valid_column_to_field(t, f));
     for (size_t i = 0; i < COUNT_OF(order) && !t->sample->has_header; i++)
         for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
-            if (f->required && f->type == order[i]) TRY(assign_first_fitting_column(t, f));
+            if (f->required && f->type == order[i]) TRY(assign_first_valid_column_to_field(t, f));
     return GZ_OK;
 }
 
@@ -184,9 +195,9 @@ static enum gz_err assign_columns_by_values(const struct column_guess_context *t
 static enum gz_err holds_times_of_day(const struct column_guess_context *t, size_t column,
                                       bool *out)
 {
-    struct column_field_fit fit;
-    TRY(column_fit_test_as_time_of_day(t->sample, column, &fit));
-    *out = fit.filled_cells > 0 && column_fit_is_good(&fit);
+    struct column_value_test_result fit;
+    TRY(column_test_values_as_times_of_day(t->sample, column, &fit));
+    *out = fit.filled_cells > 0 && column_values_mostly_fit_field(&fit);
     return GZ_OK;
 }
 
@@ -196,9 +207,9 @@ static enum gz_err holds_times_of_day(const struct column_guess_context *t, size
 static enum gz_err pair_date_and_time_columns(const struct column_guess_context *t, size_t column,
                                               bool is_date_column)
 {
-    struct guessed_column *own = &t->guess->columns[column];
-    size_t                 best = GUESS_NONE;
-    bool                   is_matched = false;
+    struct field_guess_for_column *own = &t->guess->columns[column];
+    size_t                         best = GUESS_NONE;
+    bool                           is_matched = false;
     for (size_t i = 0; i < t->sample->columns_n && !is_matched; i++) {
         const struct bytes a = t->sample->headers[column], b = t->sample->headers[i];
         const bool         matches = is_date_column ? headers_are_time_and_date_pair(b, a)
@@ -214,59 +225,64 @@ static enum gz_err pair_date_and_time_columns(const struct column_guess_context 
     }
     if (best == GUESS_NONE) return GZ_OK;
     t->guess->columns[best] =
-        (struct guessed_column){.field = own->field,
-                                .score = is_matched ? own->score : NAME_PARTIAL,
-                                .is_time_of_day = is_date_column};
+        (struct field_guess_for_column){.field = own->field,
+                                        .score = is_matched ? own->score : NAME_PARTIAL,
+                                        .is_time_of_day = is_date_column};
     own->is_time_of_day = !is_date_column;
     return GZ_OK;
 }
 
-/* Handles a time field whose date and time of day are in two columns, or whose source has only the
- * date. */
-static enum gz_err resolve_date_and_time_columns(const struct column_guess_context *t,
-                                                 const struct kind_field           *f)
+/* If a timestamp field's column holds only dates or only times of day, looks for the column with
+ * the other half. If the file has only the date, assigns the column to the record's date-only field
+ * instead, if there is one. */
+static enum gz_err map_timestamp_field_to_date_and_time_columns(
+    const struct column_guess_context *t, const struct kind_field *f)
 {
-    const size_t column = guess_lookup_field_column(t->guess, f);
+    const size_t column = mapping_guess_get_column_of_field(t->guess, f);
     bool         is_day = false, is_clock = false;
     if (f->type != FIELD_TIME || column == GUESS_NONE) return GZ_OK;
     TRY(column_holds_only_dates(t->sample, column, t->now, &is_day));
     TRY(holds_times_of_day(t, column, &is_clock));
     if (is_day || is_clock) TRY(pair_date_and_time_columns(t, column, is_day));
-    const struct kind_field *day = find_date_only_alternative(t->guess->kind, f);
-    if (is_day && day != NULL && guess_lookup_time_of_day_column(t->guess, f) == GUESS_NONE)
+    const struct kind_field *day = find_date_only_variant_of_time_field(t->guess->kind, f);
+    if (is_day && day != NULL && mapping_guess_get_time_of_day_column(t->guess, f) == GUESS_NONE)
         t->guess->columns[column].field = day;
     return GZ_OK;
 }
 
 /* --- finding other columns that could hold the same field ------------------------------------- */
 
-/* Field `f` is assigned to `column`. Returns true if the header of `other_column` could mean that
- * field too. For an amount or date, it is enough that only `other_column` is headed as an actual
- * value, such as "actually repaid". */
-static bool other_header_matches_field(const struct column_guess_context *t, size_t column,
-                                       size_t other_column, const struct kind_field *f)
+/* Field `f` has been assigned to `column`. Returns true if the header of `other_column` could also
+ * mean that field. For an amount or a date, it also returns true if the other header has a prefix
+ * such as "actual" and the assigned header does not. */
+static bool other_column_header_also_matches_field(const struct column_guess_context *t,
+                                                   size_t column, size_t other_column,
+                                                   const struct kind_field *f)
 {
     const struct bytes header = t->sample->headers[other_column];
     const bool         may_be_due =
         f->type == FIELD_MONEY || f->type == FIELD_TIME || f->type == FIELD_DATE;
     return header_score_for_field(t->guess->kind, f, header) > NAME_NONE ||
-           (may_be_due && header_means_actual_not_planned(header) &&
-            !header_means_actual_not_planned(t->sample->headers[column]));
+           (may_be_due && header_names_actual_not_scheduled_value(header) &&
+            !header_names_actual_not_scheduled_value(t->sample->headers[column]));
 }
 
-static enum gz_err find_alternative_field_column(const struct column_guess_context *t,
-                                                 const struct kind_field           *f)
+static enum gz_err find_second_candidate_column_for_field(const struct column_guess_context *t,
+                                                          const struct kind_field           *f)
 {
-    const struct kind_field *day = find_date_only_alternative(t->guess->kind, f);
-    size_t                   column = guess_lookup_field_column(t->guess, f);
-    if (column == GUESS_NONE && day != NULL) column = guess_lookup_field_column(t->guess, day);
+    const struct kind_field *day = find_date_only_variant_of_time_field(t->guess->kind, f);
+    size_t                   column = mapping_guess_get_column_of_field(t->guess, f);
+    if (column == GUESS_NONE && day != NULL)
+        column = mapping_guess_get_column_of_field(t->guess, day);
     if (column == GUESS_NONE) return GZ_OK;
-    struct guessed_column *own = &t->guess->columns[column];
+    struct field_guess_for_column *own = &t->guess->columns[column];
     for (size_t i = 0; i < t->sample->columns_n && !own->has_alternative; i++) {
-        struct column_field_fit fit;
-        if (!is_unassigned_column(t, i) || !other_header_matches_field(t, column, i, f)) continue;
-        TRY(test_column_fit_leniently(t, i, f, &fit));
-        own->has_alternative = column_fit_is_good(&fit) || fit.ambiguity == FIT_UNKNOWN_CODES;
+        struct column_value_test_result fit;
+        if (!is_unassigned_column(t, i) || !other_column_header_also_matches_field(t, column, i, f))
+            continue;
+        TRY(test_column_values_with_lenient_parsing(t, i, f, &fit));
+        own->has_alternative =
+            column_values_mostly_fit_field(&fit) || fit.ambiguity == FIT_UNKNOWN_CODES;
         own->alternative_column = i;
     }
     return GZ_OK;
@@ -274,12 +290,12 @@ static enum gz_err find_alternative_field_column(const struct column_guess_conte
 
 /* --- guessing all columns and the record type ------------------------------------------------- */
 
-static long score_mapping_guess(const struct mapping_guess *g)
+static long score_mapping_guess(const struct guessed_column_mapping *g)
 {
     long weight = 0;
     for (const struct kind_field *f = g->kind->fields; f < g->kind->fields + g->kind->fields_n;
          f++) {
-        const size_t column = guess_lookup_field_column(g, f);
+        const size_t column = mapping_guess_get_column_of_field(g, f);
         if (column != GUESS_NONE) weight += g->columns[column].score;
         else if (f->required) weight -= LACKING_WEIGHT;
     }
@@ -287,23 +303,25 @@ static long score_mapping_guess(const struct mapping_guess *g)
 }
 
 enum gz_err guess_fields_of_columns(const struct sample *s, const struct kind *k, struct time now,
-                                    struct mapping_guess *out)
+                                    struct guessed_column_mapping *out)
 {
     const struct column_guess_context t = {s, now, out};
-    *out = (struct mapping_guess){.kind = k};
+    *out = (struct guessed_column_mapping){.kind = k};
     TRY(guess_row_id_column_by_header(s, now, out));
-    if (s->has_header) TRY(assign_columns_by_header(&t));
-    TRY(assign_columns_by_values(&t));
+    if (s->has_header) TRY(assign_columns_to_fields_by_header(&t));
+    TRY(assign_columns_to_fields_by_values(&t));
     out->weight = score_mapping_guess(out);
-    for (size_t i = 0; i < k->fields_n; i++) TRY(resolve_date_and_time_columns(&t, &k->fields[i]));
-    for (size_t i = 0; i < k->fields_n; i++) TRY(find_alternative_field_column(&t, &k->fields[i]));
+    for (size_t i = 0; i < k->fields_n; i++)
+        TRY(map_timestamp_field_to_date_and_time_columns(&t, &k->fields[i]));
+    for (size_t i = 0; i < k->fields_n; i++)
+        TRY(find_second_candidate_column_for_field(&t, &k->fields[i]));
     return guess_fallback_row_id_columns(s, now, out);
 }
 
 enum gz_err guess_record_kind(const struct sample *s, const struct catalog *c, struct time now,
-                              struct mapping_guess *out, const struct kind **runner_up)
+                              struct guessed_column_mapping *out, const struct kind **runner_up)
 {
-    struct mapping_guess other, next = {0};
+    struct guessed_column_mapping other, next = {0};
     *out = next;
     for (size_t i = 0; i < catalog_count_kinds(c) && s->has_header; i++) {
         const struct kind *kind = catalog_kind_at(c, i);

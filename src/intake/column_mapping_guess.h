@@ -1,11 +1,11 @@
 /* Guesses which record field each column of a sample file holds, first from the column's header and
  * then from its values. */
 #pragma once
-#include "intake/column_field_fit.h"
+#include "intake/column_value_validity_test.h"
 
 enum { GUESS_NONE = CATALOG_COLUMNS_MAX };
 
-struct mapping_guess {
+struct guessed_column_mapping {
     const struct kind *kind;
     struct guessed_row_id_columns {
         /* The columns that together identify a row; columns_n is 0 if none were found. */
@@ -17,9 +17,10 @@ struct mapping_guess {
                                     ID). */
         bool is_unique;          /* No two rows of the sample have the same key. */
     } key;
-    struct guessed_column {
+    struct field_guess_for_column {
         const struct kind_field *field; /* NULL if the column matches no field. */
-        /* How well the header matches the field's names; 0 if only the values match. */
+        /* How well the column's header matches the field's names; 0 if the field was guessed from
+         * the column's values alone. */
         unsigned                 score;
         /* The column holds only the field's time of day; another column has the date. */
         bool                     is_time_of_day;
@@ -29,32 +30,35 @@ struct mapping_guess {
     long weight; /* A score for how well the sample fits the guessed record kind. */
 };
 enum gz_err guess_fields_of_columns(const struct sample *s, const struct kind *k, struct time now,
-                                    struct mapping_guess *out);
-/* Returns the field's column, or GUESS_NONE. */
-size_t      guess_lookup_field_column(const struct mapping_guess *g, const struct kind_field *f);
+                                    struct guessed_column_mapping *out);
+/* Returns the index of the column that was guessed to hold field `f`, or GUESS_NONE. */
+size_t      mapping_guess_get_column_of_field(const struct guessed_column_mapping *g,
+                                              const struct kind_field             *f);
 /* Returns the column that holds the time of day of a timestamp field whose date is in another
  * column, or GUESS_NONE. */
-size_t guess_lookup_time_of_day_column(const struct mapping_guess *g, const struct kind_field *f);
+size_t      mapping_guess_get_time_of_day_column(const struct guessed_column_mapping *g,
+                                                 const struct kind_field             *f);
 /* Returns true if a column was assigned to the field. For the event time (occurred_at), a column
  * assigned to the event date (occurred_on) counts too. */
-bool   guess_has_column_for_field(const struct mapping_guess *g, const struct kind_field *f);
-bool   guess_is_row_id_column(const struct mapping_guess *g, size_t column);
+bool        mapping_guess_has_column_for_field(const struct guessed_column_mapping *g,
+                                               const struct kind_field             *f);
+bool        mapping_guess_is_row_id_column(const struct guessed_column_mapping *g, size_t column);
 /* Returns true if the column can still be assigned to a field or to the key that identifies
  * rows. */
-bool   guess_is_column_unassigned(const struct sample *s, const struct mapping_guess *g,
-                                  size_t column);
+bool        mapping_guess_is_column_unassigned(const struct sample                 *s,
+                                               const struct guessed_column_mapping *g, size_t column);
 
 /* These two functions guess which columns hold each row's unique ID. guess_row_id_column_by_header
  * runs before columns are assigned to fields, and looks for a header that means an ID.
  * guess_fallback_row_id_columns runs afterwards, and tries a combination of columns or any suitable
  * unused column. */
 enum gz_err guess_row_id_column_by_header(const struct sample *s, struct time now,
-                                          struct mapping_guess *g);
+                                          struct guessed_column_mapping *g);
 enum gz_err guess_fallback_row_id_columns(const struct sample *s, struct time now,
-                                          struct mapping_guess *g);
+                                          struct guessed_column_mapping *g);
 
 /* Finds the record kind that fits the sample best, and assigns the columns to its fields.
  * *runner_up receives a kind that fits nearly as well, or NULL. Returns GZ_MISSING if no kind fits.
  */
 enum gz_err guess_record_kind(const struct sample *s, const struct catalog *c, struct time now,
-                              struct mapping_guess *out, const struct kind **runner_up);
+                              struct guessed_column_mapping *out, const struct kind **runner_up);

@@ -124,7 +124,7 @@ static size_t find_currency_unit_after_slash(struct bytes text, struct bytes *un
 /* Finds a currency unit that directly follows an amount's name in a column header, as in
  * 还本金额万元 ("principal repaid 10,000 yuan"). The unit is often on a second line. Returns its
  * offset, or text.n. */
-static size_t find_bare_currency_unit_suffix(struct bytes text, struct bytes *unit)
+static size_t find_unbracketed_currency_unit_at_end(struct bytes text, struct bytes *unit)
 {
     static const char *const amounts[] = {"额", "息", "金", "费", "款"};
     size_t                   at = text.n;
@@ -150,7 +150,7 @@ struct header_text header_text_read(struct bytes cell)
         struct bytes inside;
         size_t       at = find_trailing_brackets(out.name, &inside);
         if (at == out.name.n) at = find_currency_unit_after_slash(out.name, &inside);
-        if (at == out.name.n) at = find_bare_currency_unit_suffix(out.name, &inside);
+        if (at == out.name.n) at = find_unbracketed_currency_unit_at_end(out.name, &inside);
         if (at == out.name.n || at == 0 || !parse_header_remark(inside, &out)) return out;
         out.name = trim_spaces_and_characters(bytes_slice(out.name, 0, at), marks);
     }

@@ -34,8 +34,9 @@ static void *allocate_memory_for_kind_file(struct kind_file *k, size_t size)
 
 /* Maps a field index in the built-in record type `built_in_kind` to the index in the bank's version
  * `k`. Returns -1 if `k` has no field of that name and type. */
-static int find_built_in_field_in_kind(const struct kind *k, const struct kind *built_in_kind,
-                                       int built_in_index)
+static int find_built_in_field_in_bank_record_kind(const struct kind *k,
+                                                   const struct kind *built_in_kind,
+                                                   int                built_in_index)
 {
     if (built_in_index < 0) return -1;
     const size_t i = kind_find(k, built_in_kind->fields[built_in_index].name);
@@ -58,15 +59,16 @@ static bool choice_list_contains(struct bytes choices, struct bytes choice)
 /* Handles a new allowed value of a field on which other fields' requirements depend. For example,
  * when "passport" becomes an allowed ID type, the ID number becomes required for passports too. No
  * record with the new value was accepted before, so existing submitters are unaffected. */
-static enum gz_err extend_conditional_requirements(struct kind_file  *k,
-                                                   const struct kind *built_in_kind, int field,
-                                                   struct bytes new_choice)
+static enum gz_err require_dependent_fields_for_new_choice(struct kind_file  *k,
+                                                           const struct kind *built_in_kind,
+                                                           int field, struct bytes new_choice)
 {
     for (size_t i = 0; i < built_in_kind->fields_n; i++) {
         const struct kind_field *its = &built_in_kind->fields[i];
-        const int asked = find_built_in_field_in_kind(&k->kind, built_in_kind, (int)i);
+        const int asked = find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, (int)i);
         if (asked < 0 || k->fields[asked].when_field != field ||
-            find_built_in_field_in_kind(&k->kind, built_in_kind, its->when_field) != field ||
+            find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, its->when_field) !=
+                field ||
             !choice_list_contains(its->when_choices, new_choice))
             continue;
         struct bytes *when = &k->fields[asked].when_choices;
@@ -91,11 +93,12 @@ static enum gz_err add_allowed_value_to_field(struct kind_file *k, struct kind_f
     return GZ_OK;
 }
 
-static enum gz_err upgrade_field_from_built_in(struct kind_file  *k,
-                                               const struct kind *built_in_kind, size_t index)
+static enum gz_err upgrade_field_to_built_in_definition(struct kind_file  *k,
+                                                        const struct kind *built_in_kind,
+                                                        size_t             index)
 {
     const struct kind_field *its = &built_in_kind->fields[index];
-    const int                at = find_built_in_field_in_kind(&k->kind, built_in_kind, (int)index);
+    const int at = find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, (int)index);
     /* The bank's record type has a field of this name but of another data type. Leave that field
      * unchanged. */
     if (at < 0) return GZ_OK;
@@ -108,21 +111,21 @@ static enum gz_err upgrade_field_from_built_in(struct kind_file  *k,
     for (size_t i = 0; i < its->choices_n; i++) {
         if (kind_field_has_choice(own, its->choices[i])) continue;
         TRY(add_allowed_value_to_field(k, own, its->choices[i]));
-        TRY(extend_conditional_requirements(k, built_in_kind, at, its->choices[i]));
+        TRY(require_dependent_fields_for_new_choice(k, built_in_kind, at, its->choices[i]));
     }
     return GZ_OK;
 }
 
 /* --- adding the built-in fields that a record type lacks -------------------------------------- */
 
-static bool kind_has_room_for_field(const struct kind *k, enum field_type type)
+static bool record_kind_has_room_for_field(const struct kind *k, enum field_type type)
 {
     size_t files = 0;
     for (size_t i = 0; i < k->fields_n; i++) files += k->fields[i].type == FIELD_FILE;
     return k->fields_n < CATALOG_FIELDS_MAX && (type != FIELD_FILE || files < KIND_FILES_MAX);
 }
 
-static bool kind_has_field_with_label(const struct kind *k, struct bytes label)
+static bool record_kind_has_field_labelled(const struct kind *k, struct bytes label)
 {
     for (size_t i = 0; i < k->fields_n; i++)
         if (bytes_eq(k->fields[i].label, label)) return true;
@@ -151,8 +154,9 @@ static enum gz_err add_missing_built_in_field(struct kind_file *k, const struct 
                                               size_t index)
 {
     struct kind_field field = built_in_kind->fields[index];
-    const int         before = find_built_in_field_in_kind(&k->kind, built_in_kind, (int)index - 1);
-    if (!kind_has_room_for_field(&k->kind, field.type)) {
+    const int         before =
+        find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, (int)index - 1);
+    if (!record_kind_has_room_for_field(&k->kind, field.type)) {
         log_line(LOG_WARNING, "intake", "a kind has no room for a field kind=%.*s field=%.*s",
                  (int)k->kind.name.n, (const char *)k->kind.name.p, (int)field.name.n,
                  (const char *)field.name.p);
@@ -160,13 +164,14 @@ static enum gz_err add_missing_built_in_field(struct kind_file *k, const struct 
     }
     field.required = false;
     field.when_field = -1;
-    field.not_before = find_built_in_field_in_kind(&k->kind, built_in_kind, field.not_before);
-    field.document = find_built_in_field_in_kind(&k->kind, built_in_kind, field.document);
-    /* Labels must stay unambiguous, because recorded corrections may refer to a field by its label.
-     * So if the label is already in use, the new field takes its name as its label. The fields that
-     * all record types share (their `built_in_kind` has no name) come last and need no such
-     * care. */
-    if (built_in_kind->name.n > 0 && kind_has_field_with_label(&k->kind, field.label))
+    field.not_before =
+        find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.not_before);
+    field.document =
+        find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.document);
+    /* If another field already has this label, use the new field's name as its label, because
+     * stored corrections may refer to a field by label. The fields that all record types share are
+     * exempt, because they come last; for them `built_in_kind` has no name. */
+    if (built_in_kind->name.n > 0 && record_kind_has_field_labelled(&k->kind, field.label))
         field.label = field.name;
     return insert_field(k, before < 0 ? k->kind.fields_n : (size_t)before + 1, &field);
 }
@@ -176,7 +181,7 @@ enum gz_err kind_complete(struct kind_file *k, const struct kind *known)
     assert(k->usable);
     for (size_t i = 0; i < known->fields_n; i++) {
         const bool is_there = kind_find(&k->kind, known->fields[i].name) < k->kind.fields_n;
-        TRY(is_there ? upgrade_field_from_built_in(k, known, i)
+        TRY(is_there ? upgrade_field_to_built_in_definition(k, known, i)
                      : add_missing_built_in_field(k, known, i));
     }
     return GZ_OK;

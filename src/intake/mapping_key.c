@@ -43,8 +43,8 @@ enum gz_err mapping_key_read(struct yaml_form *f, const struct yaml_node *root, 
     return GZ_OK;
 }
 
-static const char *validate_row_id_column(const struct mapping *m, struct bytes header,
-                                          size_t column)
+static const char *why_column_unusable_as_row_id(const struct mapping *m, struct bytes header,
+                                                 size_t column)
 {
     if (!mapping_is_header(m, header)) return "cannot be a header: blanks or the delimiter";
     if (tripwire_name(header) != TRIPWIRE_NONE)
@@ -61,7 +61,7 @@ static enum gz_err add_row_id_column(struct yaml_form *f, unsigned line,
 {
     struct mapping *m = &out->mapping;
     const size_t    column = mapping_find_column(m, part->header);
-    const char     *defect = validate_row_id_column(m, part->header, column);
+    const char     *defect = why_column_unusable_as_row_id(m, part->header, column);
     if (defect != NULL) return yaml_form_say(f, line, member, defect);
     if (column == m->columns_n) out->columns[m->columns_n++] = *part;
     struct conversion *c = &out->columns[column].conversion;

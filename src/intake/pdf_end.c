@@ -11,7 +11,7 @@ enum {
     DICTIONARY_MAX = 1024,       /* How far before "stream" to search for /Length. */
     START_WITHIN = 256,          /* How far before %%EOF to search for startxref. */
     NUMBER_MAX = 18,             /* The most digits that are read of a number. */
-    /* The most bytes searched while checking stream lengths, beyond the file's own size. */
+    /* Checking a PDF's stream lengths may search at most the file's size plus this many bytes. */
     SEARCHED_MAX = 256 * 1024 * 1024,
 };
 
@@ -90,8 +90,8 @@ static bool has_wrong_stream_length(struct original_reader *r, uint64_t end_offs
     for (uint64_t from = 0;
          left > ORIGINAL_PIECE && original_file_find_bytes(r, from, end_offset, word, &at);
          from = at + word.n) {
-        /* Examining this PDF stream may read another ORIGINAL_PIECE bytes, so deduct them from the
-         * bytes that may still be searched. */
+        /* The search for wrong stream lengths may read only a limited number of bytes. Checking
+         * this stream may reload the read buffer, so count the buffer's size against that limit. */
         left -= ORIGINAL_PIECE;
         const struct bytes around = original_bytes(r, at - 1, word.n + 3);
         if (around.n < word.n + 3 || around.p[0] == 'd') continue; /* Skip "endstream". */
@@ -128,8 +128,8 @@ static bool read_signature_byte_range(struct original_reader *r, struct signatur
            parse_next_integer(&text, &out->second_length) && out->second_offset > 0;
 }
 
-static bool range_surrounds_signature(struct original_reader            *r,
-                                      const struct signature_byte_range *s)
+static bool byte_range_gap_is_hex_string(struct original_reader            *r,
+                                         const struct signature_byte_range *s)
 {
     return bytes_eq(original_bytes(r, s->first_length, 1), BYTES_LIT("<")) &&
            bytes_eq(original_bytes(r, s->second_offset - 1, 1), BYTES_LIT(">"));
@@ -138,13 +138,13 @@ static bool range_surrounds_signature(struct original_reader            *r,
 static bool is_signature_offset_wrong(struct original_reader *r)
 {
     struct signature_byte_range s;
-    return read_signature_byte_range(r, &s) && !range_surrounds_signature(r, &s);
+    return read_signature_byte_range(r, &s) && !byte_range_gap_is_hex_string(r, &s);
 }
 
 static bool is_shorter_than_signed_range(struct original_reader *r)
 {
     struct signature_byte_range s;
-    return read_signature_byte_range(r, &s) && range_surrounds_signature(r, &s) &&
+    return read_signature_byte_range(r, &s) && byte_range_gap_is_hex_string(r, &s) &&
            s.second_length > r->from.size - s.second_offset;
 }
 

@@ -1,10 +1,10 @@
-/* Guesses which columns of a sample identify its rows. */
+/* Guesses which columns of a sample export file hold each row's unique ID. */
 #include "base/check_digit.h"
 #include "base/text.h"
 #include "intake/header_text.h"
 #include "intake/item_builder.h"
 #include "intake/column_mapping_guess.h"
-#include "intake/column_header_score.h"
+#include "intake/header_to_field_match_score.h"
 #include "intake/masked_text.h"
 
 /* A serial number with at most this many digits may restart from 1 every day. A longer one usually
@@ -22,7 +22,7 @@ static const struct {
     {"loan.repayment_plan", {"note_no", "plan_version", "instalment"}},
 };
 
-bool guess_is_row_id_column(const struct mapping_guess *g, size_t column)
+bool mapping_guess_is_row_id_column(const struct guessed_column_mapping *g, size_t column)
 {
     for (size_t i = 0; i < g->key.columns_n; i++)
         if (g->key.column_indexes[i] == column) return true;
@@ -65,24 +65,24 @@ static enum gz_err could_hold_row_ids(const struct sample *s, size_t column, str
     static const enum field_type others[] = {FIELD_DATE, FIELD_TIME, FIELD_ID_NUMBER,
                                              FIELD_CREDIT_CODE, FIELD_PHONE};
     const struct bytes           header = s->headers[column], first = s->cells[0][column];
-    *out = !header_rules_out_row_id(header) && !header_text_counts_rows(header) &&
+    *out = !header_is_unsuitable_for_row_id(header) && !header_text_counts_rows(header) &&
            bytes_find(first, '.') == first.n;
     for (size_t i = 0; i < COUNT_OF(others) && *out; i++) {
-        const struct kind_field field = {.type = others[i], .document = -1};
-        struct column_field_fit fit;
-        TRY(column_fit_test_against_field(
-            s, column, &field, (struct column_fit_options){.now = now, .is_spreadsheet = true},
-            &fit));
+        const struct kind_field         field = {.type = others[i], .document = -1};
+        struct column_value_test_result fit;
+        TRY(column_test_values_against_field(
+            s, column, &field,
+            (struct column_value_test_options){.now = now, .is_spreadsheet = true}, &fit));
         /* Treat the column as identity numbers only if its values have the full length of one.
          * Otherwise a serial number such as T20250001 would be mistaken for a passport number. */
         if (others[i] != FIELD_ID_NUMBER || first.n == ID_NUMBER_SIZE)
-            *out = !column_fit_is_good(&fit);
+            *out = !column_values_mostly_fit_field(&fit);
     }
     return GZ_OK;
 }
 
 enum gz_err guess_row_id_column_by_header(const struct sample *s, struct time now,
-                                          struct mapping_guess *g)
+                                          struct guessed_column_mapping *g)
 {
     unsigned best = NAME_NONE;
     if (!s->has_header) {
@@ -105,10 +105,10 @@ enum gz_err guess_row_id_column_by_header(const struct sample *s, struct time no
     return GZ_OK;
 }
 
-static size_t find_column_by_field_name(const struct mapping_guess *g, const char *name)
+static size_t find_column_by_field_name(const struct guessed_column_mapping *g, const char *name)
 {
     const struct kind_field *field = kind_field_named(g->kind, bytes_str(name));
-    return field == NULL ? GUESS_NONE : guess_lookup_field_column(g, field);
+    return field == NULL ? GUESS_NONE : mapping_guess_get_column_of_field(g, field);
 }
 
 static bool holds_short_serial_numbers(const struct sample *s, size_t column)
@@ -122,9 +122,9 @@ static bool holds_short_serial_numbers(const struct sample *s, size_t column)
     return true;
 }
 
-/* Adds the date to a key that is only a serial number, because many core banking systems restart
- * their serial numbers every day. */
-static void add_date_column_to_serial_id(const struct sample *s, struct mapping_guess *g)
+/* If the guessed row ID is only a serial number, adds the date column to it, because many core
+ * banking systems restart their serial numbers every day. */
+static void add_date_column_to_row_id(const struct sample *s, struct guessed_column_mapping *g)
 {
     const size_t serial = g->key.column_indexes[0],
                  time = find_column_by_field_name(g, "occurred_at");
@@ -137,7 +137,7 @@ static void add_date_column_to_serial_id(const struct sample *s, struct mapping_
         .columns_n = 2, .column_indexes = {day, serial}, .needs_list_form = true};
 }
 
-static void choose_natural_key_columns(struct mapping_guess *g)
+static void choose_natural_key_as_row_id(struct guessed_column_mapping *g)
 {
     size_t k = 0;
     while (k < COUNT_OF(natural_keys) && !bytes_eq(g->kind->name, bytes_str(natural_keys[k].kind)))
@@ -155,11 +155,11 @@ static void choose_natural_key_columns(struct mapping_guess *g)
 
 /* Takes as the row key the first unassigned column whose values are unique and could be row IDs. */
 static enum gz_err choose_unique_column_as_row_id(const struct sample *s, struct time now,
-                                                  struct mapping_guess *g)
+                                                  struct guessed_column_mapping *g)
 {
     for (size_t i = 0; i < s->columns_n && g->key.columns_n == 0; i++) {
         bool may = false;
-        if (guess_is_column_unassigned(s, g, i) && item_is_event_number(s->cells[0][i]))
+        if (mapping_guess_is_column_unassigned(s, g, i) && item_is_event_number(s->cells[0][i]))
             TRY(could_hold_row_ids(s, i, now, &may));
         if (may && make_row_id_from_column(s, i).is_unique) g->key = make_row_id_from_column(s, i);
     }
@@ -167,12 +167,12 @@ static enum gz_err choose_unique_column_as_row_id(const struct sample *s, struct
 }
 
 enum gz_err guess_fallback_row_id_columns(const struct sample *s, struct time now,
-                                          struct mapping_guess *g)
+                                          struct guessed_column_mapping *g)
 {
-    if (g->key.columns_n == 0) choose_natural_key_columns(g);
+    if (g->key.columns_n == 0) choose_natural_key_as_row_id(g);
     if (g->key.columns_n == 0) TRY(choose_unique_column_as_row_id(s, now, g));
     if (g->key.columns_n == 0) return GZ_OK;
-    if (!g->key.needs_list_form) add_date_column_to_serial_id(s, g);
+    if (!g->key.needs_list_form) add_date_column_to_row_id(s, g);
     /* A row ID with Chinese characters is accepted only if the mapping writes its row ID setting
      * (`event_number`) as a YAML list. */
     for (size_t row = 0; row < s->rows_n; row++)

@@ -25,7 +25,8 @@ static enum gz_err read_sample_workbook(struct bytes content, struct sample *s, 
     const struct workbook_read_options wish = {.mapping = &any};
     enum cell_defect                   defect = CELL_NONE;
     enum gz_err                        e = workbook_read(content, &wish, &s->text, &defect);
-    /* A header that no sheet has, so that the second read below skips the check for merged rows. */
+    /* Expect a column header that no sheet has. If the workbook is read again below, this turns off
+     * the rejection of cells merged across rows. */
     any.event_header = BYTES_LIT("\x01");
     /* A two-line header with merged cells can be mistaken for merged data rows, which are rejected.
      * In that case, read the workbook again while expecting a header that no sheet has, which turns

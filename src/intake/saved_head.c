@@ -76,8 +76,8 @@ static bool row_has_only_currency_units(const struct spreadsheet_row_reader *r)
     return has_unit;
 }
 
-static void apply_currency_units_row(const struct spreadsheet_row_reader *r, size_t columns_n,
-                                     struct saved_head *h)
+static void read_currency_units_from_row_below_header(const struct spreadsheet_row_reader *r,
+                                                      size_t columns_n, struct saved_head *h)
 {
     if (!row_has_only_currency_units(r)) return;
     for (size_t i = 0; i < columns_n && i < r->n; i++)
@@ -104,7 +104,7 @@ static enum gz_err parse_header_rows(struct spreadsheet_row_reader *r, struct by
         n = batch_head_merge_two_rows(upper, upper_n, lower, r->n, h->names);
     }
     read_currency_units_of_headers(upper, upper_n, where->header_rows > 1 ? lower : NULL, n, h);
-    if (read_next_spreadsheet_row(r, &rest)) apply_currency_units_row(r, n, h);
+    if (read_next_spreadsheet_row(r, &rest)) read_currency_units_from_row_below_header(r, n, h);
     return batch_header_match(r->m, h->names, n, &h->header).what == CELL_NONE ? GZ_OK
                                                                                : GZ_MALFORMED;
 }
@@ -153,7 +153,7 @@ static void merge_stated_currency_unit(struct stated_currency_unit *stated, stru
 }
 
 static void find_currency_unit_in_text(struct stated_currency_unit *stated, struct bytes text,
-                                       enum sheet_unit_kind min_kind, unsigned row)
+                                       enum currency_unit_parse_status min_kind, unsigned row)
 {
     const struct sheet_unit one = sheet_unit_stated(text);
     if (one.says >= min_kind) merge_stated_currency_unit(stated, one, text, row);
@@ -223,9 +223,10 @@ static struct bytes last_lines_of_table(struct bytes rows)
     return bytes_slice(rows, from, rows.n);
 }
 
-static void find_currency_units_around_data(struct spreadsheet_row_reader *r, struct bytes rows,
-                                            const struct saved_head     *h,
-                                            struct stated_currency_unit *stated)
+static void find_currency_units_in_first_and_last_rows(struct spreadsheet_row_reader *r,
+                                                       struct bytes                   rows,
+                                                       const struct saved_head       *h,
+                                                       struct stated_currency_unit   *stated)
 {
     const size_t used = r->arena->n;
     for (size_t i = 0; i < h->above + h->rows && read_next_spreadsheet_row(r, &rows); i++)
@@ -320,11 +321,9 @@ static enum gz_err apply_currency_unit_to_column(const struct mapping *m, size_t
 /* Rejects the file if a currency unit written below or beside the table differs from the unit used
  * for its amounts. A unit in that position is never applied, because it is easily overlooked and
  * may belong to another table. */
-static enum gz_err check_currency_units_around_data(const struct mapping              *m,
-                                                    const struct saved_head           *h,
-                                                    const struct stated_currency_unit *below,
-                                                    const struct mapping_column       *columns,
-                                                    struct batch_refusal              *why)
+static enum gz_err check_footer_currency_unit_matches_columns(
+    const struct mapping *m, const struct saved_head *h, const struct stated_currency_unit *below,
+    const struct mapping_column *columns, struct batch_refusal *why)
 {
     if (below->unit.says == UNIT_UNSAID) return GZ_OK;
     for (size_t i = 0; i < m->columns_n; i++) {
@@ -372,10 +371,10 @@ static bool has_amount_columns(const struct mapping *m, const struct saved_head 
     return is_found;
 }
 
-enum gz_err spreadsheet_header_apply_units(const struct mapping *m, struct bytes rows,
-                                           struct bytes sheet_name, struct saved_head *h,
-                                           struct mapping_column *columns,
-                                           struct batch_refusal  *why)
+enum gz_err spreadsheet_header_apply_currency_units(const struct mapping *m, struct bytes rows,
+                                                    struct bytes sheet_name, struct saved_head *h,
+                                                    struct mapping_column *columns,
+                                                    struct batch_refusal  *why)
 {
     DEFER(charset_close) struct charset_decoder *decoder = NULL;
     struct stated_currency_unit                  stated = {0}, below = {0};
@@ -398,7 +397,7 @@ enum gz_err spreadsheet_header_apply_units(const struct mapping *m, struct bytes
             sheet_unit_name(stated.unit));
     h->unit = stated.unit;
     TRY(apply_currency_units_to_columns(m, h, columns, why));
-    find_currency_units_around_data(&r, rows, h, &below);
+    find_currency_units_in_first_and_last_rows(&r, rows, h, &below);
     if (below.unit.says == UNIT_UNCLEAR && stated.unit.says != UNIT_UNSAID) return GZ_OK;
-    return check_currency_units_around_data(m, h, &below, columns, why);
+    return check_footer_currency_unit_matches_columns(m, h, &below, columns, why);
 }

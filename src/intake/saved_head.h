@@ -1,9 +1,9 @@
-/* Parses the header row of a spreadsheet file once for all row readers, and finds the unit of its
- * amounts. The unit may follow a column's name, or be stated above the table or in the sheet's
+/* Parses the header row of a spreadsheet file, and finds the unit of the file's amounts, such as
+ * 10,000 yuan. The unit may follow a column's name, or be stated above the table or in the sheet's
  * name. */
 #pragma once
 #include "intake/batch_head.h"
-#include "intake/batch_file_refusal.h"
+#include "intake/batch_file_rejection_errors.h"
 #include "intake/sheet_currency_unit.h"
 
 enum {
@@ -34,7 +34,7 @@ void        spreadsheet_header_free(struct saved_head **h); /* Frees *h and sets
 /* Finds the currency units that the file states, such as 10,000 yuan, and makes the amount columns
  * in `columns` scale their values accordingly. Returns GZ_MALFORMED if the units conflict, are
  * unclear, or name a foreign currency. */
-enum gz_err spreadsheet_header_apply_units(const struct mapping *m, struct bytes rows,
-                                           struct bytes sheet_name, struct saved_head *h,
-                                           struct mapping_column *columns,
-                                           struct batch_refusal  *why);
+enum gz_err spreadsheet_header_apply_currency_units(const struct mapping *m, struct bytes rows,
+                                                    struct bytes sheet_name, struct saved_head *h,
+                                                    struct mapping_column *columns,
+                                                    struct batch_refusal  *why);

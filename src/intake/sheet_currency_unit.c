@@ -38,7 +38,7 @@ static const struct currency_unit_term of_amounts[] = {
     {"明细", 0}, {"台账", 0}, {"清单", 0}, {"流水", 0}, {"统计", 0}, {"汇总", 0},
     {"一览", 0}, {"记录", 0}, {"数据", 0}, {"情况", 0}, {NULL, 0}};
 
-static const struct currency_unit_term *consume_vocabulary_term(
+static const struct currency_unit_term *consume_term_from_list(
     struct bytes *text, const struct currency_unit_term *vocabulary)
 {
     while (vocabulary->text != NULL && !bytes_starts(*text, bytes_str(vocabulary->text)))
@@ -55,7 +55,7 @@ static void skip_blanks(struct bytes *text)
 }
 
 /* Consumes a label such as 单位 (unit) or 币种 (currency), which may be spaced out: 单 位. */
-static bool consume_unit_label(struct bytes *text)
+static bool consume_word_for_unit_or_currency(struct bytes *text)
 {
     static const char *const all[][2] = {{"单", "位"}, {"單", "位"}, {"币", "种"}, {"货", "币"}};
     for (size_t i = 0; i < COUNT_OF(all); i++) {
@@ -70,8 +70,7 @@ static bool consume_unit_label(struct bytes *text)
     return false;
 }
 
-static bool ends_with_vocabulary_term(struct bytes                     text,
-                                      const struct currency_unit_term *vocabulary)
+static bool ends_with_term_from_list(struct bytes text, const struct currency_unit_term *vocabulary)
 {
     while (vocabulary->text != NULL && !bytes_ends(text, bytes_str(vocabulary->text))) vocabulary++;
     return vocabulary->text != NULL;
@@ -110,7 +109,7 @@ static void skip_punctuation(struct bytes *text)
 {
     for (size_t at = 0; text->n > 0 && !is_alnum_or_chinese(first_code_point(*text)); at = 0) {
         /* Stop skipping at a currency symbol such as ￥. */
-        if (consume_vocabulary_term(&(struct bytes){text->p, text->n}, renminbi) != NULL) return;
+        if (consume_term_from_list(&(struct bytes){text->p, text->n}, renminbi) != NULL) return;
         (void)text_next_rune(*text, &at);
         *text = bytes_slice(*text, at, text->n);
     }
@@ -129,7 +128,7 @@ static bool is_numeral(uint32_t rune)
 }
 
 /* Returns true for the multipliers K, M and W (万), as in 单位：10K. */
-static bool is_k_m_or_w_suffix(uint32_t r)
+static bool is_multiplier_letter(uint32_t r)
 {
     return r < 0x80 && r != 0 && strchr("KkMmWw", (int)r) != NULL;
 }
@@ -156,24 +155,24 @@ static bool consume_power_of_ten(struct bytes *text, int *power)
 static struct sheet_unit consume_amount_unit(struct bytes *text, bool *has_currency)
 {
     struct bytes                     rest = *text;
-    const bool                       is_own = consume_vocabulary_term(&rest, renminbi) != NULL;
-    const struct currency_unit_term *scale = consume_vocabulary_term(&rest, scales);
-    const bool is_other = !is_own && consume_vocabulary_term(&rest, foreign) != NULL;
-    const struct currency_unit_term *coin = is_other ? NULL : consume_vocabulary_term(&rest, coins);
+    const bool                       is_own = consume_term_from_list(&rest, renminbi) != NULL;
+    const struct currency_unit_term *scale = consume_term_from_list(&rest, scales);
+    const bool is_other = !is_own && consume_term_from_list(&rest, foreign) != NULL;
+    const struct currency_unit_term *coin = is_other ? NULL : consume_term_from_list(&rest, coins);
     if (!is_other && coin == NULL && scale == NULL)
-        coin = consume_vocabulary_term(&rest, small_coins);
+        coin = consume_term_from_list(&rest, small_coins);
     if (!is_other && coin == NULL && scale == NULL) return (struct sheet_unit){0};
     *has_currency =
-        is_own || is_other || coin != NULL || consume_vocabulary_term(&rest, renminbi) != NULL;
+        is_own || is_other || coin != NULL || consume_term_from_list(&rest, renminbi) != NULL;
     *text = rest;
     if (is_other) return (struct sheet_unit){UNIT_FOREIGN, 0};
     return (struct sheet_unit){UNIT_YUAN, (scale == NULL ? 0 : scale->power_of_ten) +
                                               (coin == NULL ? 0 : coin->power_of_ten)};
 }
 
-/* Returns true if the currency unit has a standard Chinese name, such as 万元 (10,000 yuan). Only
- * such units are accepted, because the name must be added to the column headers that are shown with
- * rejected rows. */
+/* Returns true if the currency unit has a standard Chinese name, such as 万元 (10,000 yuan). Other
+ * units are not accepted, because rejected rows are shown to the user with the unit's name appended
+ * to their column headers. */
 static bool has_standard_unit_name(struct sheet_unit unit)
 {
     return unit.says != UNIT_YUAN || unit.power == 0 || strcmp(sheet_unit_name(unit), "元") != 0;
@@ -193,10 +192,10 @@ struct sheet_unit sheet_unit_parse(struct bytes text)
     return text.n == 0 && has_standard_unit_name(unit) ? unit : (struct sheet_unit){0};
 }
 
-static struct bytes text_after_unit_label(struct bytes text)
+static struct bytes skip_separators_after_word_for_unit(struct bytes text)
 {
     skip_punctuation(&text);
-    if (consume_vocabulary_term(&text, joints) != NULL) skip_punctuation(&text);
+    if (consume_term_from_list(&text, joints) != NULL) skip_punctuation(&text);
     return text;
 }
 
@@ -211,11 +210,11 @@ static struct bytes find_leading_currency_word(struct bytes text)
         {"铢", 0}, {"镑", 0}, {"块", 0}, {"RMB", 0}, {"CNY", 0}, {NULL, 0}};
     size_t end = 0, letters = 0;
     for (size_t at = 0; at < text.n; end = at) {
-        /* Stop if a second label follows the first, as in 货币单位 ("currency unit"), where each
-         * word is a label by itself. */
-        if (consume_unit_label(&(struct bytes){text.p + at, text.n - at})) break;
+        /* Stop at another word for "unit" or "currency". In 货币单位 ("currency unit"), the second
+         * word is still part of the label and not the name of a currency. */
+        if (consume_word_for_unit_or_currency(&(struct bytes){text.p + at, text.n - at})) break;
         const uint32_t r = text_next_rune(text, &at);
-        /* Symbols before the first letter count as part of a leading number, as in 10⁴. */
+        /* Before the first letter, digits and symbols are treated as one number, such as 10⁴. */
         const bool     is_in_number = letters == 0 && (is_numeral(r) || !is_alnum_or_chinese(r));
         if (!is_in_number && !is_alnum_or_chinese(r)) break;
         letters += !is_in_number;
@@ -224,9 +223,9 @@ static struct bytes find_leading_currency_word(struct bytes text)
     for (const struct currency_unit_term *use = uses; use->text != NULL; use++)
         if (bytes_ends(word, bytes_str(use->text))) word.n -= strlen(use->text);
     struct bytes own = word;
-    if (consume_vocabulary_term(&own, renminbi) != NULL && own.n == 0) return (struct bytes){0};
-    const bool is_abbreviated = letters == 1 && is_k_m_or_w_suffix(last_code_point(word));
-    return is_abbreviated || ends_with_vocabulary_term(word, endings) ? word : (struct bytes){0};
+    if (consume_term_from_list(&own, renminbi) != NULL && own.n == 0) return (struct bytes){0};
+    const bool is_abbreviated = letters == 1 && is_multiplier_letter(last_code_point(word));
+    return is_abbreviated || ends_with_term_from_list(word, endings) ? word : (struct bytes){0};
 }
 
 /* Parses the currency unit after a label such as 单位 ("unit") or 币种 ("currency"). Text that is
@@ -234,17 +233,17 @@ static struct bytes find_leading_currency_word(struct bytes text)
  * understood is never assumed to be yuan. */
 static struct sheet_unit parse_currency_unit_after_label(struct bytes before, struct bytes *text)
 {
-    const struct bytes after_label = text_after_unit_label(*text);
+    const struct bytes after_label = skip_separators_after_word_for_unit(*text);
     const bool         is_of_amounts = !is_alnum_or_chinese(last_code_point(before)) ||
-                               ends_with_vocabulary_term(before, of_amounts);
+                               ends_with_term_from_list(before, of_amounts);
     struct bytes rest = after_label;
     bool         is_whole = false;
     int          power = 0;
     (void)consume_power_of_ten(&rest, &power);
     struct sheet_unit unit = consume_amount_unit(&rest, &is_whole);
     unit.power += power;
-    while (consume_vocabulary_term(&rest, uses) != NULL ||
-           consume_vocabulary_term(&rest, renminbi) != NULL) {
+    while (consume_term_from_list(&rest, uses) != NULL ||
+           consume_term_from_list(&rest, renminbi) != NULL) {
     }
     const bool is_ended = !is_alnum_or_chinese(first_code_point(rest));
     if (unit.says != UNIT_UNSAID && is_ended && has_standard_unit_name(unit)) {
@@ -267,8 +266,9 @@ struct bytes sheet_unit_find_unrecognised(struct bytes text)
 {
     for (size_t at = 0; at < text.n; (void)text_next_rune(text, &at)) {
         struct bytes rest = bytes_slice(text, at, text.n);
-        if (consume_unit_label(&rest) && sheet_unit_labelled(rest).says == UNIT_UNKNOWN)
-            return find_leading_currency_word(text_after_unit_label(rest));
+        if (consume_word_for_unit_or_currency(&rest) &&
+            sheet_unit_labelled(rest).says == UNIT_UNKNOWN)
+            return find_leading_currency_word(skip_separators_after_word_for_unit(rest));
     }
     return (struct bytes){0};
 }
@@ -288,14 +288,14 @@ static struct sheet_unit parse_unlabelled_currency_unit(struct bytes before, str
     *text = rest;
     if (is_numeral(last)) return (struct sheet_unit){0};
     const bool is_used = last == 0x4ee5 /* 以, as in "in 10,000 yuan" */ &&
-                         consume_vocabulary_term(&rest, uses) != NULL;
-    (void)consume_vocabulary_term(&rest, uses);
+                         consume_term_from_list(&rest, uses) != NULL;
+    (void)consume_term_from_list(&rest, uses);
     if (is_used && !is_alnum_or_chinese(first_code_point(rest))) return unit;
     const bool is_apart = !is_alnum_or_chinese(last);
     while (before.n > 0 && !is_alnum_or_chinese(last_code_point(before)))
         before = drop_last_character(before);
     skip_punctuation(&rest);
-    if (is_apart && rest.n == 0 && (before.n == 0 || ends_with_vocabulary_term(before, of_amounts)))
+    if (is_apart && rest.n == 0 && (before.n == 0 || ends_with_term_from_list(before, of_amounts)))
         return unit;
     return (struct sheet_unit){UNIT_UNCLEAR, 0};
 }
@@ -335,7 +335,7 @@ struct sheet_unit sheet_unit_stated(struct bytes text)
         size_t             at = 0;
         if (has_english_scale_word(before, rest))
             all = sheet_unit_join(all, (struct sheet_unit){UNIT_UNCLEAR, 0});
-        const bool is_labelled = consume_unit_label(&rest);
+        const bool is_labelled = consume_word_for_unit_or_currency(&rest);
         all = sheet_unit_join(all, is_labelled ? parse_currency_unit_after_label(before, &rest)
                                                : parse_unlabelled_currency_unit(before, &rest));
         if (rest.n < left) continue;

@@ -4,10 +4,10 @@
 #pragma once
 #include "base/bytes.h"
 
-/* In enum sheet_unit_kind, later values take precedence: if a table states several currency units,
- * the highest value applies. */
+/* If a table states several currency units, the status that comes last in the enum below takes
+ * precedence. */
 enum { SHEET_UNIT_TEXT_MAX = 1024 /* bytes of a text that are searched for a unit */ };
-enum sheet_unit_kind {
+enum currency_unit_parse_status {
     UNIT_UNSAID,
     /* The text mentions a currency unit, but it may not apply to the table's amounts. */
     UNIT_UNCLEAR,
@@ -18,8 +18,8 @@ enum sheet_unit_kind {
     UNIT_CONFLICTING, /* The table states two units that contradict each other. */
 };
 struct sheet_unit {
-    enum sheet_unit_kind says;
-    int                  power; /* The unit is 10^power yuan: 4 for 万元, and -2 for 分 (fen). */
+    enum currency_unit_parse_status says;
+    int power; /* The unit is 10^power yuan: 4 for 万元, and -2 for 分 (fen). */
 };
 
 /* Parses a text that consists only of a currency unit, such as 万元 (10,000 yuan). Surrounding

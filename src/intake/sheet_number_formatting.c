@@ -22,7 +22,8 @@ enum {
 struct number_format_scanner {
     struct bytes code; /* The number format being scanned, in well-formed UTF-8. */
     size_t       at;
-    /* The format has a condition such as [>=10000], which selects a section. */
+    /* The number format has a condition such as [>=10000], which decides which of its sections
+     * applies to a value. */
     bool         has_condition;
     char         letter; /* The current token's format letter; 0 for a literal. */
     struct bytes literal;
@@ -109,8 +110,10 @@ static bool format_letter_m_means_minutes(const struct number_format_scanner *s,
 /* The parser's state for one semicolon-separated section of an Excel number format. */
 struct number_format_section {
     struct sheet_number_format format;
-    char                       previous_letter; /* The previous date or time letter. */
-    bool                       has_digits;      /* A digit placeholder has been seen. */
+    /* The last date or time letter seen in the format, such as h. */
+    char                       previous_letter;
+    /* The format has had a digit placeholder such as 0 or #. */
+    bool                       has_digits;
     /* So far the format is a single run of zeros, as for a zero-padded code like 000123. */
     bool                       is_zero_padded_code;
     /* The format has an escaped decimal point, as in 0\.0. Each digit after it divides the
@@ -160,8 +163,8 @@ static void apply_digit_placeholders(const struct number_format_scanner *s,
 
 /* Handles commas. Each comma after the digits divides by 1000; between digits it is a thousands
  * separator. */
-static void apply_format_commas(const struct number_format_scanner *s,
-                                struct number_format_section       *f)
+static void apply_comma_scaling_by_thousands(const struct number_format_scanner *s,
+                                             struct number_format_section       *f)
 {
     const bool parts = s->at < s->code.n && is_digit_placeholder((char)s->code.p[s->at]);
     if (f->has_digits && !parts) f->power += 3 * (unsigned)s->repeat_count;
@@ -185,7 +188,7 @@ static void apply_format_token(const struct number_format_scanner *s,
         f->is_past_escaped_point = false;
         f->is_past_decimal_point = true;
         break;
-    case ',': apply_format_commas(s, f); break;
+    case ',': apply_comma_scaling_by_thousands(s, f); break;
     case '0':
     case '#':
     case '?':
@@ -215,7 +218,7 @@ static void strip_yuan_symbols(const char *literal, char *out)
  * That holds for a yuan symbol, and for a multiplier word that only undoes the format's division by
  * 10^power. For example, 230000 shown as "23.0万" (万 is 10,000) is still 230000, but 23 shown as
  * "23万" is not 23. */
-static bool is_redundant_format_literal(const char *literal, unsigned power)
+static bool format_literal_leaves_value_unchanged(const char *literal, unsigned power)
 {
     static const struct {
         const char *name;
@@ -242,8 +245,8 @@ static struct sheet_number_format parse_format_section(struct number_format_scan
     }
     if (!f.is_zero_padded_code || format->year || format->month || format->day || format->time)
         format->zero_padded_width = 0;
-    if (is_redundant_format_literal(format->prefix, f.power)) format->prefix[0] = 0;
-    if (is_redundant_format_literal(format->suffix, f.power)) format->suffix[0] = 0;
+    if (format_literal_leaves_value_unchanged(format->prefix, f.power)) format->prefix[0] = 0;
+    if (format_literal_leaves_value_unchanged(format->suffix, f.power)) format->suffix[0] = 0;
     format->divides = f.power > 0;
     /* The displayed value cannot be reproduced if the format has literal text and either shows no
      * digits or scales the number. */
@@ -413,7 +416,7 @@ static size_t write_trailing_zeros(const struct decimal_digits      *d,
 
 static struct bytes format_number_as_displayed(struct decimal_digits             d,
                                                const struct sheet_number_format *f,
-                                               enum sheet_number_conversion conversion, char *out)
+                                               enum number_to_text_mode conversion, char *out)
 {
     const bool is_code =
         f->zero_padded_width > 0 && (int)d.digits_n <= d.point_position && !d.negative;
@@ -490,7 +493,7 @@ static struct bytes format_serial_date_time(const struct decimal_digits      *d,
 struct bytes sheet_number_format_as_text(struct bytes                      value,
                                          const struct sheet_number_format *format,
                                          enum spreadsheet_date_epoch       epoch,
-                                         enum sheet_number_conversion      conversion,
+                                         enum number_to_text_mode          conversion,
                                          char                              out[SHEET_NUMBER_SIZE])
 {
     struct decimal_digits d;

@@ -11,7 +11,7 @@ enum {
 
 /* How to convert a cell's number to text. For text fields and amounts, the displayed form wins over
  * the stored value. */
-enum sheet_number_conversion {
+enum number_to_text_mode {
     SHEET_AS_VALUE,
     SHEET_AS_TEXT,   /* Keeps displayed zeros (2026.10); integers get no decimals. */
     SHEET_AS_AMOUNT, /* Rounds as displayed: a stored 37.4583 gives 37.46. */
@@ -45,5 +45,5 @@ enum spreadsheet_date_epoch { SHEET_SINCE_1900, SHEET_SINCE_1904 };
 struct bytes sheet_number_format_as_text(struct bytes                      value,
                                          const struct sheet_number_format *format,
                                          enum spreadsheet_date_epoch       epoch,
-                                         enum sheet_number_conversion      conversion,
+                                         enum number_to_text_mode          conversion,
                                          char                              out[SHEET_NUMBER_SIZE]);

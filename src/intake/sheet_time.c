@@ -39,7 +39,7 @@ static const struct {
     {BYTES_LIT("\t"), ' '},   {BYTES_LIT("\u3000"), ' '}, {BYTES_LIT("\u00a0"), ' '},
 };
 
-static char abbreviate_next_date_word(struct bytes *text)
+static char consume_date_word_as_letter_code(struct bytes *text)
 {
     for (size_t i = 0; i < COUNT_OF(date_terms); i++)
         if (bytes_starts(*text, date_terms[i].word)) {
@@ -88,13 +88,13 @@ static size_t parse_chinese_number(struct bytes *text, char out[CHINESE_DIGITS])
     return n;
 }
 
-struct ascii_date_text {
+struct ascii_date_text_scanner {
     char   p[TEXT_MAX + 1];
     size_t n, at;
 };
 
 /* Appends a character to the normalised date text. A space is kept only between two digits. */
-static void append_date_char(struct ascii_date_text *s, char c)
+static void append_date_char(struct ascii_date_text_scanner *s, char c)
 {
     const bool behind_blank = s->n > 0 && s->p[s->n - 1] == ' ';
     if (c == ' ' && (s->n == 0 || !ascii_is_digit((uint8_t)s->p[s->n - 1]))) return;
@@ -119,15 +119,15 @@ static char consume_digit_as_ascii(struct bytes *text)
 
 /* Converts a cell's date or time to ASCII, with one letter for each Chinese word: 2026年3月5日
  * becomes 2026Y3M5D. Returns false if the cell has text that cannot be part of a date or time. */
-static bool normalise_date_to_ascii(struct bytes text, struct ascii_date_text *out)
+static bool normalise_date_to_ascii(struct bytes text, struct ascii_date_text_scanner *out)
 {
-    *out = (struct ascii_date_text){0};
+    *out = (struct ascii_date_text_scanner){0};
     if (text.n > TEXT_MAX) return false;
     while (text.n > 0) {
         char   digits[CHINESE_DIGITS];
         char   c = consume_digit_as_ascii(&text);
         size_t n = 1;
-        if (c == 0) c = abbreviate_next_date_word(&text);
+        if (c == 0) c = consume_date_word_as_letter_code(&text);
         if (c == 0) n = parse_chinese_number(&text, digits);
         if (n == 0) return false;
         if (c != 0) append_date_char(out, c);
@@ -147,14 +147,14 @@ struct parsed_date_time {
     bool        has_time, has_seconds;
 };
 
-static bool consume_expected_char(struct ascii_date_text *s, char c)
+static bool consume_expected_char(struct ascii_date_text_scanner *s, char c)
 {
     if (c == 0 || s->p[s->at] != c) return false;
     s->at++;
     return true;
 }
 
-static size_t count_digits(const struct ascii_date_text *s)
+static size_t count_digits(const struct ascii_date_text_scanner *s)
 {
     size_t n = 0;
     while (ascii_is_digit((uint8_t)s->p[s->at + n])) n++;
@@ -162,7 +162,8 @@ static size_t count_digits(const struct ascii_date_text *s)
 }
 
 /* Parses a number of `min_digits` to `max_digits` digits, leaving any further digits unread. */
-static bool parse_digits(struct ascii_date_text *s, size_t min_digits, size_t max_digits, int *out)
+static bool parse_digits(struct ascii_date_text_scanner *s, size_t min_digits, size_t max_digits,
+                         int *out)
 {
     const size_t there = count_digits(s), n = there < max_digits ? there : max_digits;
     if (there < min_digits) return false;
@@ -172,7 +173,7 @@ static bool parse_digits(struct ascii_date_text *s, size_t min_digits, size_t ma
 }
 
 /* Parses a date such as 2026/3/5, 2026-03-05, 2026.3.5, 2026Y3M5D or 20260305. */
-static bool parse_date(struct ascii_date_text *s, struct date *out)
+static bool parse_date(struct ascii_date_text_scanner *s, struct date *out)
 {
     if (!parse_digits(s, 4, 4, &out->year)) return false;
     const char mark = s->p[s->at];
@@ -189,7 +190,7 @@ static bool parse_date(struct ascii_date_text *s, struct date *out)
 
 /* Parses an optional weekday such as 星期四. Returns false if it does not match the date, since the
  * writer then meant another date. */
-static bool parse_and_check_weekday(struct ascii_date_text *s, struct date d)
+static bool parse_and_check_weekday(struct ascii_date_text_scanner *s, struct date d)
 {
     enum { WEEK = 7, MONDAY = 4 }; /* Day 4 of the epoch, 1970-01-05, is a Monday. */
     int n = 0;
@@ -200,7 +201,7 @@ static bool parse_and_check_weekday(struct ascii_date_text *s, struct date d)
     return date_is_real(d) && (date_to_days(d) - MONDAY + 1) % WEEK == n % WEEK;
 }
 
-static bool parse_second_fraction(struct ascii_date_text *s, struct parsed_date_time *m)
+static bool parse_second_fraction(struct ascii_date_text_scanner *s, struct parsed_date_time *m)
 {
     if (!consume_expected_char(s, '.')) return true;
     const size_t n = count_digits(s);
@@ -212,7 +213,8 @@ static bool parse_second_fraction(struct ascii_date_text *s, struct parsed_date_
 }
 
 /* Parses a time without separators: 093015 or 0930. */
-static bool parse_time_without_separators(struct ascii_date_text *s, struct parsed_date_time *m)
+static bool parse_time_without_separators(struct ascii_date_text_scanner *s,
+                                          struct parsed_date_time        *m)
 {
     m->has_seconds = count_digits(s) == 6;
     return parse_digits(s, 2, 2, &m->hour) && parse_digits(s, 2, 2, &m->minute) &&
@@ -221,7 +223,7 @@ static bool parse_time_without_separators(struct ascii_date_text *s, struct pars
 
 /* Parses the part of a Chinese time that follows the hour. The Chinese words have already been
  * replaced by letters: 9h30m15s, 9h30, 9hH (half past nine) or 9ho (nine sharp). */
-static bool parse_chinese_time(struct ascii_date_text *s, struct parsed_date_time *m)
+static bool parse_chinese_time(struct ascii_date_text_scanner *s, struct parsed_date_time *m)
 {
     enum { HALF = 30 };
     if (consume_expected_char(s, 'H')) m->minute = HALF;
@@ -237,7 +239,7 @@ static bool parse_chinese_time(struct ascii_date_text *s, struct parsed_date_tim
 }
 
 /* Parses a time in any supported format, such as 9:30, 9:30:15, 09:30:15.000 or 09.30.15. */
-static bool parse_time_of_day(struct ascii_date_text *s, struct parsed_date_time *m)
+static bool parse_time_of_day(struct ascii_date_text_scanner *s, struct parsed_date_time *m)
 {
     const size_t run = count_digits(s);
     m->has_time = true;
@@ -257,7 +259,7 @@ static bool parse_time_of_day(struct ascii_date_text *s, struct parsed_date_time
 /* For each word such as 下午 (afternoon): the hours that may follow the word, and the hour below
  * which 12 is added to get the 24-hour clock. Ambiguous times, such as "12:30 in the morning", are
  * not accepted. */
-static const struct day_period_hour_range {
+static const struct part_of_day_hour_range {
     char letter;
     int  first_hour, last_hour, add_12_below_hour;
 } parts_of_day[] = {
@@ -276,7 +278,7 @@ static bool convert_hour_to_24h_clock(char day_period_letter, int *hour)
         return true;
     }
     for (size_t i = 0; i < COUNT_OF(parts_of_day); i++) {
-        const struct day_period_hour_range *p = &parts_of_day[i];
+        const struct part_of_day_hour_range *p = &parts_of_day[i];
         if (p->letter != day_period_letter || *hour < p->first_hour || *hour > p->last_hour)
             continue;
         *hour += *hour < p->add_12_below_hour ? NOON : 0;
@@ -285,7 +287,7 @@ static bool convert_hour_to_24h_clock(char day_period_letter, int *hour)
     return false;
 }
 
-static char consume_day_period_letter(struct ascii_date_text *s, const char *letters)
+static char consume_part_of_day_letter_code(struct ascii_date_text_scanner *s, const char *letters)
 {
     const char c = s->p[s->at];
     if (c == 0 || strchr(letters, c) == NULL) return 0;
@@ -295,7 +297,7 @@ static char consume_day_period_letter(struct ascii_date_text *s, const char *let
 
 static bool parse_date_and_time(struct bytes text, struct parsed_date_time *m)
 {
-    struct ascii_date_text s;
+    struct ascii_date_text_scanner s;
     *m = (struct parsed_date_time){0};
     if (!normalise_date_to_ascii(text, &s) || !parse_date(&s, &m->day) ||
         !parse_and_check_weekday(&s, m->day))
@@ -303,9 +305,9 @@ static bool parse_date_and_time(struct bytes text, struct parsed_date_time *m)
     if (s.p[s.at] == 0) return true;
     (void)(consume_expected_char(&s, ' ') || consume_expected_char(&s, 'T') ||
            consume_expected_char(&s, '-'));
-    char part = consume_day_period_letter(&s, "zbanpeAP");
+    char part = consume_part_of_day_letter_code(&s, "zbanpeAP");
     if (!parse_time_of_day(&s, m)) return false;
-    if (part == 0) part = consume_day_period_letter(&s, "AP");
+    if (part == 0) part = consume_part_of_day_letter_code(&s, "AP");
     return s.p[s.at] == 0 && convert_hour_to_24h_clock(part, &m->hour);
 }
 

@@ -10,7 +10,7 @@
 
 /* --- choosing how to normalise each field's cells --------------------------------------------- */
 
-bool typed_cell_is_identifier(const struct kind_field *f)
+bool typed_cell_field_holds_identifier(const struct kind_field *f)
 {
     return f->mask == MASK_LAST6 || bytes_ends(f->name, BYTES_LIT("_no"));
 }
@@ -22,7 +22,8 @@ bool typed_cell_is_reading(const struct kind_field *f)
 
 bool typed_cell_names(const struct kind_field *f)
 {
-    return (f->mask > MASK_HIDDEN || typed_cell_is_identifier(f)) && !typed_cell_is_reading(f);
+    return (f->mask > MASK_HIDDEN || typed_cell_field_holds_identifier(f)) &&
+           !typed_cell_is_reading(f);
 }
 
 /* If an enum field allows a value that looks like a placeholder, such as 无 ("none"), its cells are
@@ -61,7 +62,7 @@ static enum sheet_cell cell_type_of_field(const struct kind_field *f)
 
 /* People often type full-width digits (１２３), so fields other than text, choices and file names
  * are converted to ASCII. */
-void typed_cell_configure_conversion(const struct kind_field *f, struct conversion *c)
+void typed_cell_enable_lenient_parsing(const struct kind_field *f, struct conversion *c)
 {
     c->half_width |= f->type != FIELD_TEXT && f->type != FIELD_ENUM && f->type != FIELD_FILE;
     c->sheet = cell_type_of_field(f);

@@ -5,7 +5,7 @@
 #include "intake/catalog.h"
 
 /* Adds to `c` the settings with which conversion_apply reads hand-typed cells of field `f`. */
-void typed_cell_configure_conversion(const struct kind_field *f, struct conversion *c);
+void typed_cell_enable_lenient_parsing(const struct kind_field *f, struct conversion *c);
 /* Returns true for a field that holds an OCR result (its name starts with "read."). Such a value is
  * recorded exactly as the document has it. */
 bool typed_cell_is_reading(const struct kind_field *f);
@@ -14,7 +14,7 @@ bool typed_cell_is_reading(const struct kind_field *f);
 bool typed_cell_names(const struct kind_field *f);
 /* Returns true for an identifier such as a contract or loan note number, which is compared in
  * normalised form (base/folded_number.h). */
-bool typed_cell_is_identifier(const struct kind_field *f);
+bool typed_cell_field_holds_identifier(const struct kind_field *f);
 /* Returns true for a short name with spaces between its characters, such as 周 梅. */
 bool typed_cell_is_spread(struct bytes name);
 

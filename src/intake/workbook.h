@@ -49,7 +49,7 @@ struct workbook_sheet_info {
 };
 /* Options for workbook_read. Headers are matched ignoring spaces and line ends. */
 struct workbook_read_options {
-    /* The mapping's header row, if any, identifies the sheet to read. */
+    /* The column mapping. The sheet that has its column headers is the one to read. */
     const struct mapping *mapping;
     struct bytes          omitted_column;     /* The header of a column to omit; empty for none. */
     struct workbook_sheet_info *chosen_sheet; /* Receives the chosen sheet; may be NULL. */

@@ -35,7 +35,7 @@ struct workbook_reader {
     struct buf                  formats, custom_formats;
     struct buf shared_strings; /* The shared strings, concatenated; `ends` has their end offsets. */
     size_t    *ends, ends_n, ends_cap;
-    /* The state of the sheet being read. */
+    /* Converts the rows of the sheet being read to CSV. */
     struct worksheet_csv_writer rows;
     struct buf                  cell;
     bool                        is_formula, has_value;
@@ -304,8 +304,8 @@ static const struct sheet_number_format *format_of_style(const struct workbook_r
 static enum gz_err format_numeric_cell(struct workbook_reader *w, const char *cell_reference,
                                        uint64_t style, struct buf *cell)
 {
-    const enum sheet_number_conversion conversion =
-        worksheet_csv_cell_conversion(&w->rows, cell_reference);
+    const enum number_to_text_mode conversion =
+        worksheet_csv_number_to_text_mode_of_cell(&w->rows, cell_reference);
     char                              text[SHEET_NUMBER_SIZE];
     const struct sheet_number_format *format = format_of_style(w, style);
     const struct bytes                formatted =
@@ -427,8 +427,8 @@ static enum gz_err read_sheet_list_and_styles(struct workbook_reader *w)
 static enum gz_err convert_best_sheet_to_csv(struct workbook_reader *w, struct buf *csv,
                                              enum cell_defect *defect)
 {
-    enum expected_table_match best_match = SHEET_NO_HEADER;
-    enum cell_defect          best_defect = CELL_NONE;
+    enum sheet_table_match_level best_match = SHEET_NO_HEADER;
+    enum cell_defect             best_defect = CELL_NONE;
     for (size_t i = 0; i < w->sheets_n; i++) {
         DEFER(wiped_buf_fini) struct buf sheet = {0};
         worksheet_csv_begin_sheet(&w->rows, &sheet);

@@ -29,8 +29,8 @@ static size_t column_of_cell_reference(const char *reference, size_t next)
     return n == 0 ? next : n - 1;
 }
 
-enum sheet_number_conversion worksheet_csv_cell_conversion(const struct worksheet_csv_writer *r,
-                                                           const char *cell_reference)
+enum number_to_text_mode worksheet_csv_number_to_text_mode_of_cell(
+    const struct worksheet_csv_writer *r, const char *cell_reference)
 {
     const size_t at = column_of_cell_reference(cell_reference, r->cells_n);
     const bool   is_below = r->match >= SHEET_HEADER && at < r->columns;
@@ -63,7 +63,7 @@ static enum gz_err append_quoted_csv_cell(struct buf *csv, struct bytes text)
     return buf_add_byte(csv, '"');
 }
 
-static enum expected_table_match header_match_of_row(const struct worksheet_csv_writer *r)
+static enum sheet_table_match_level rate_current_row_as_header(const struct worksheet_csv_writer *r)
 {
     const struct mapping *m = r->options.mapping;
     struct bytes          cells[WORKBOOK_COLUMNS_MAX];
@@ -74,8 +74,8 @@ static enum expected_table_match header_match_of_row(const struct worksheet_csv_
 
 /* Chooses how to convert the numbers in the column with this header. Amounts are rounded as
  * displayed, except in a unit such as 万元 (10,000 yuan), where rounding would lose whole yuan. */
-static enum sheet_number_conversion number_conversion_for_column(
-    const struct worksheet_csv_writer *r, struct bytes header)
+static enum number_to_text_mode number_to_text_mode_for_column(const struct worksheet_csv_writer *r,
+                                                               struct bytes header)
 {
     const struct mapping *m = r->options.mapping;
     const size_t          column = batch_header_find(m, header);
@@ -94,13 +94,13 @@ static void use_current_row_as_header(struct worksheet_csv_writer *r)
     for (size_t i = 0; i < r->cells_n; i++) {
         const struct bytes header = buf_bytes(&r->cells[i]);
         if (header.n == 0) continue;
-        r->conversions[i] = number_conversion_for_column(r, header);
+        r->conversions[i] = number_to_text_mode_for_column(r, header);
         if (r->options.omitted_column.n > 0 && header_text_is(header, r->options.omitted_column))
             r->omitted_column = i;
     }
 }
 
-static bool title_may_scale_amounts(struct bytes title)
+static bool title_may_state_amount_multiplier(struct bytes title)
 {
     const struct sheet_unit unit = sheet_unit_stated(title);
     return unit.says == UNIT_UNCLEAR || unit.power != 0;
@@ -110,11 +110,11 @@ static bool title_may_scale_amounts(struct bytes title)
  * the mapping expects no header row, the first row takes that role. */
 static void adopt_row_if_better_header(struct worksheet_csv_writer *r)
 {
-    const enum expected_table_match row_match = header_match_of_row(r);
-    const bool                      is_first =
+    const enum sheet_table_match_level row_match = rate_current_row_as_header(r);
+    const bool                         is_first =
         r->options.mapping->positions_n > 0 && r->header_line == 0 && r->cells_n > 0;
     for (size_t i = 0; i < r->cells_n && row_match < SHEET_HEADER; i++)
-        r->has_unit |= title_may_scale_amounts(buf_bytes(&r->cells[i]));
+        r->has_unit |= title_may_state_amount_multiplier(buf_bytes(&r->cells[i]));
     if (row_match <= r->match && !is_first) return;
     r->match = is_first ? SHEET_ROWS : row_match;
     r->omitted_column = WORKBOOK_COLUMNS_MAX;
@@ -141,7 +141,7 @@ static bool is_second_header_line(const struct worksheet_csv_writer *r)
 
 /* Checks the row below the header for a scaled currency unit such as 万元 (10,000 yuan). If there
  * is one, amounts are no longer rounded to two decimals. */
-static void detect_currency_units_row(struct worksheet_csv_writer *r)
+static void detect_amount_multiplier_below_header(struct worksheet_csv_writer *r)
 {
     for (size_t i = 0; i < r->cells_n && !r->has_unit; i++)
         r->has_unit = sheet_unit_parse(buf_bytes(&r->cells[i])).power != 0;
@@ -154,7 +154,8 @@ enum gz_err worksheet_csv_end_row(struct worksheet_csv_writer *r)
 {
     const size_t used = r->cells_n;
     while (r->cells_n > 0 && r->cells[r->cells_n - 1].n == 0) r->cells_n--;
-    if (r->match == SHEET_HEADER && r->header_line == r->rows_written) detect_currency_units_row(r);
+    if (r->match == SHEET_HEADER && r->header_line == r->rows_written)
+        detect_amount_multiplier_below_header(r);
     if (is_second_header_line(r)) use_current_row_as_header(r);
     else if (r->match == SHEET_HEADER && r->cells_n > 0) r->match = SHEET_ROWS;
     if (r->match < SHEET_HEADER) adopt_row_if_better_header(r);

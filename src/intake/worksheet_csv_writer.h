@@ -6,12 +6,12 @@
 
 /* How much of the expected table a sheet contains: no header, only the row ID column's header, a
  * header row, or a header row and data. The first sheet with the highest value is imported. */
-enum expected_table_match { SHEET_NO_HEADER, SHEET_EVENT_HEADER, SHEET_HEADER, SHEET_ROWS };
+enum sheet_table_match_level { SHEET_NO_HEADER, SHEET_EVENT_HEADER, SHEET_HEADER, SHEET_ROWS };
 
 struct worksheet_csv_writer {
     struct workbook_read_options options;
     struct buf                  *csv;
-    enum expected_table_match    match;
+    enum sheet_table_match_level match;
     enum cell_defect defect; /* The error that rejects the workbook if this sheet is chosen. */
     /* The number of rows written, and the header's column count (0 until the header is found). */
     size_t           rows_written, columns;
@@ -21,18 +21,18 @@ struct worksheet_csv_writer {
     /* The index of the column that the caller wants omitted from the CSV; WORKBOOK_COLUMNS_MAX if
      * there is none. */
     size_t           omitted_column;
-    enum sheet_number_conversion
+    enum number_to_text_mode
                conversions[WORKBOOK_COLUMNS_MAX]; /* How to convert each column's numbers. */
     size_t     cells_n;                           /* The cell count of the current row. */
     struct buf cells[WORKBOOK_COLUMNS_MAX];
 };
 /* Starts a new sheet, whose rows are appended to the caller's `csv`. The read options in `r` are
  * kept. */
-void worksheet_csv_begin_sheet(struct worksheet_csv_writer *r, struct buf *csv);
+void                     worksheet_csv_begin_sheet(struct worksheet_csv_writer *r, struct buf *csv);
 /* Returns how to convert a number to text in the cell at `cell_reference`, a reference such as
  * "AB12". */
-enum sheet_number_conversion worksheet_csv_cell_conversion(const struct worksheet_csv_writer *r,
-                                                           const char *cell_reference);
+enum number_to_text_mode worksheet_csv_number_to_text_mode_of_cell(
+    const struct worksheet_csv_writer *r, const char *cell_reference);
 /* Adds a cell at `cell_reference`, such as "AB12". An empty `cell_reference` means the next column.
  */
 enum gz_err worksheet_csv_add_cell(struct worksheet_csv_writer *r, const char *cell_reference,

@@ -41,7 +41,7 @@ static void flush_audit_lines_on_close(struct job *job)
     if (e != GZ_OK) log_line(LOG_WARNING, "audit", "waiting lines are lost: %s", err_name(e));
 }
 
-const struct job_kind audit_write_job = {
+const struct background_job_definition audit_write_job = {
     .run_once = write_queued_audit_lines,
     .options_size = sizeof(struct audit_write_job_options),
     .state_size = sizeof(struct audit_write_job_state),
@@ -54,7 +54,7 @@ struct audit_verification_job_state {
     int64_t retry_at_ms;
 };
 
-static int64_t day_of_latest_nightly_check(struct time t)
+static int64_t day_of_latest_nightly_audit_log_check(struct time t)
 {
     return date_to_days(date_in_beijing(time_add_s(t, -AUDIT_NIGHT_S)));
 }
@@ -63,7 +63,8 @@ static void verify_audit_log_if_due(struct audit_integrity_monitor      *watch,
                                     struct audit_verification_job_state *w)
 {
     const struct time last = audit_monitor_latest_integrity(watch).compared_at;
-    if (day_of_latest_nightly_check(last) == day_of_latest_nightly_check(clock_now())) {
+    if (day_of_latest_nightly_audit_log_check(last) ==
+        day_of_latest_nightly_audit_log_check(clock_now())) {
         alarm_clear(ALARM_COMPARE_FAILED, "audit_log");
         return;
     }
@@ -90,7 +91,7 @@ static void interrupt_audit_verification(struct job *job)
     o->watch->is_stopping = true;
 }
 
-const struct job_kind audit_watch_job = {
+const struct background_job_definition audit_watch_job = {
     .run_once = verify_audit_log_integrity,
     .options_size = sizeof(struct audit_watch_job_options),
     .state_size = sizeof(struct audit_verification_job_state),

@@ -16,14 +16,14 @@ static int64_t update_backup_metrics(struct job *job)
     return ALARM_PROBE_MS;
 }
 
-const struct job_kind backup_job = {
+const struct background_job_definition backup_job = {
     .run_once = run_due_backups,
     .options_size = sizeof(struct backup_job_options),
     .needs_no_db_session = true,
     .runs_during_outage = true,
 };
 
-const struct job_kind backup_probe_job = {
+const struct background_job_definition backup_probe_job = {
     .run_once = update_backup_metrics,
     .options_size = sizeof(struct backup_probe_job_options),
     .needs_no_db_session = true,

@@ -4,20 +4,21 @@
 
 /* Reads the batch files that staff upload in the web UI, in the order that
  * batch_upload_import_next_file chooses. Wake it after an upload. */
-extern const struct job_kind upload_job;
+extern const struct background_job_definition upload_job;
 struct upload_job_options {
     const char *root; /* The folder of uploaded files; created if missing. */
     void       *ctx;
-    void (*recorded)(void *ctx); /* Called when there may be new records to publish. */
+    /* Called when an import may have stored records that must be put on the chain. */
+    void (*recorded)(void *ctx);
 };
 
 /* The job that cleans up after batch file imports that were interrupted, because the file's sender
  * may never retry. */
-extern const struct job_kind cut_deliveries_job;
+extern const struct background_job_definition cut_deliveries_job;
 
 /* The job that finds records whose contract or loan note number matches no known loan. It runs
  * while no import is running. */
-extern const struct job_kind unmatched_records_job;
+extern const struct background_job_definition unmatched_records_job;
 struct unmatched_records_job_options {
     /* The minute of the day, in Beijing time, by which the nightly batch files should have
      * arrived. */

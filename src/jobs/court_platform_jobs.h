@@ -5,28 +5,29 @@
 #include "jobs/job.h"
 
 /* The job that notifies filers of status changes. Wake the job when a filing has changed. */
-extern const struct job_kind callback_job;
+extern const struct background_job_definition callback_job;
 struct callback_job_options {
-    struct callback_sender teller; /* Sends the notifications. The job creates its HTTP client. */
+    /* Notifies filers of status changes. The job creates its HTTP client. */
+    struct callback_sender teller;
 };
 
 /* The job that rechecks evidence awaiting confirmation on the chain, compares suits with their
  * evidence, and removes files that no filing refers to. Wake it when a filing has changed. */
-extern const struct job_kind filing_upkeep_job;
+extern const struct background_job_definition filing_upkeep_job;
 struct filing_upkeep_job_options {
     const struct court *court;
 };
 
 /* The job that updates each suit's list of case documents when the list is outdated. Wake the job
  * when a filing has changed. */
-extern const struct job_kind file_list_job;
+extern const struct background_job_definition file_list_job;
 struct file_list_job_options {
     const struct court *court;
 };
 
 /* The job that sends filings approved by clerks to the court's case management system, and stores
  * the case events that this system reports. Wake the job after an approval. */
-extern const struct job_kind case_system_job;
+extern const struct background_job_definition case_system_job;
 struct case_system_job_options {
     const struct court              *court;
     const struct case_system_config *system;
@@ -35,7 +36,7 @@ struct case_system_job_options {
 /* The job that sends files and corrections to the courts' case management system, and fetches
  * documents that the system has announced but not delivered. If no such system is configured, the
  * job leaves everything to the clerks. */
-extern const struct job_kind case_upload_job;
+extern const struct background_job_definition case_upload_job;
 struct case_upload_job_options {
     const struct court              *court;
     const struct case_system_config *system;
@@ -43,7 +44,7 @@ struct case_upload_job_options {
 
 /* The job that plays the court's part on a sandbox (test) platform, by giving each filing its
  * scripted outcome (app/court/filing/scripted_sandbox_outcomes.h). */
-extern const struct job_kind sandbox_job;
+extern const struct background_job_definition sandbox_job;
 struct sandbox_job_options {
     const struct court *court;
 };

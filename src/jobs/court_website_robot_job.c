@@ -9,8 +9,8 @@ enum { ROUND_MS = 2000, AGAIN_MS = 10 * 1000 };
 
 /* Updates a filing with the outcome of the robot task that handled it on the court's website. Once
  * the task is done, the task's copies of the documents are deleted; the filing keeps its own. */
-static enum gz_err store_robot_task_outcome(const struct court_website_job_options *o,
-                                            struct website_filing_row              *s)
+static enum gz_err update_filing_from_robot_task(const struct court_website_job_options *o,
+                                                 struct website_filing_row              *s)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
     DEFER(json_unref) json_t                *task_data = NULL;
@@ -26,12 +26,12 @@ static enum gz_err store_robot_task_outcome(const struct court_website_job_optio
 
 /* Stores the outcome of the next robot task whose status has changed, in a separate transaction.
  * Returns GZ_MISSING if no such task is left. */
-static enum gz_err store_next_robot_task_outcome(const struct court_website_job_options *o)
+static enum gz_err update_next_filing_from_robot_task(const struct court_website_job_options *o)
 {
     struct website_filing_row s;
     DB_BEGIN(o->office.db);
-    TRY(website_filing_next_with_changed_task(o->office.db, &s));
-    TRY(store_robot_task_outcome(o, &s));
+    TRY(next_website_filing_whose_robot_task_changed(o->office.db, &s));
+    TRY(update_filing_from_robot_task(o, &s));
     return db_commit(o->office.db);
 }
 
@@ -87,7 +87,7 @@ static int64_t track_court_website_filings(struct job *job)
     struct court_website_job_options *o = job->options;
     enum gz_err                       e;
     o->office.db = job->db;
-    while ((e = store_next_robot_task_outcome(o)) == GZ_OK) {
+    while ((e = update_next_filing_from_robot_task(o)) == GZ_OK) {
     }
     if (e == GZ_MISSING)
         while ((e = poll_next_website_filing(o)) == GZ_OK) {
@@ -98,7 +98,7 @@ static int64_t track_court_website_filings(struct job *job)
     return AGAIN_MS;
 }
 
-const struct job_kind court_website_job = {
+const struct background_job_definition court_website_job = {
     .run_once = track_court_website_filings,
     .options_size = sizeof(struct court_website_job_options),
 };

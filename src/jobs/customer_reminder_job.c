@@ -6,7 +6,7 @@
 /* The job pauses after each loan, to leave CPU time for importing records. */
 enum { PAUSE_MS = 20, IDLE_MS = 1000, AFTER_FAILURE_MS = 5000 };
 
-struct reminder_scan_state {
+struct customer_reminder_job_state {
     int64_t last_loan_id; /* The last loan checked for reminders. */
     /* When the next pass through the loans and the next message are due, on the monotonic clock. */
     int64_t next_scan_ms, next_send_ms;
@@ -29,10 +29,10 @@ static enum gz_err is_customer_message_due(void *job, const struct customer_mess
 static enum gz_err queue_reminders_for_next_loan(struct job *job)
 {
     const struct customer_reminder_job_options *o = job->options;
-    struct reminder_scan_state                 *pass = job->state;
+    struct customer_reminder_job_state         *pass = job->state;
     int64_t                                     id = pass->last_loan_id;
     enum gz_err                                 e =
-        o->webhook.url[0] == 0 ? GZ_MISSING : next_loan_id_with_indexed_participant(job->db, &id);
+        o->webhook.url[0] == 0 ? GZ_MISSING : next_loan_id_in_person_index(job->db, &id);
     if (e == GZ_MISSING) {
         pass->last_loan_id = 0;
         pass->next_scan_ms = clock_monotonic_ms() + o->scan_interval_ms;
@@ -52,7 +52,7 @@ static enum gz_err queue_reminders_for_next_loan(struct job *job)
 static int64_t queue_and_send_customer_reminders(struct job *job)
 {
     const struct customer_reminder_job_options *o = job->options;
-    struct reminder_scan_state                 *pass = job->state;
+    struct customer_reminder_job_state         *pass = job->state;
     int64_t                                     pause_ms = IDLE_MS;
     if (clock_monotonic_ms() >= pass->next_scan_ms && queue_reminders_for_next_loan(job) == GZ_OK)
         pause_ms = PAUSE_MS;
@@ -77,10 +77,10 @@ static void close_webhook_client(struct job *job)
     http_client_free(&o->webhook.http);
 }
 
-const struct job_kind customer_reminder_job = {
+const struct background_job_definition customer_reminder_job = {
     .run_once = queue_and_send_customer_reminders,
     .options_size = sizeof(struct customer_reminder_job_options),
-    .state_size = sizeof(struct reminder_scan_state),
+    .state_size = sizeof(struct customer_reminder_job_state),
     .prepare = open_webhook_client,
     .release = close_webhook_client,
 };

@@ -4,14 +4,13 @@
 #include "app/people/customer_message_webhook.h"
 #include "jobs/job.h"
 
-/* The job that indexes loans by person (app/loan/loan_party_roles.h) and by sub-branch
- * (app/loan/loan_access_scope.h). It first migrates the loan numbers that an earlier release
- * recorded (app/record/loan_number.h). */
-extern const struct job_kind person_index_job;
+/* The job that indexes loans by the persons involved and by the bank's sub-branch. It first merges
+ * loans that were stored separately although they have the same contract number. */
+extern const struct background_job_definition person_index_job;
 
 /* The job that looks through all loans for customers to remind, and sends their messages to the
  * bank's mobile app. If no webhook URL is configured, the job only deletes old messages. */
-extern const struct job_kind customer_reminder_job;
+extern const struct background_job_definition customer_reminder_job;
 struct customer_reminder_job_options {
     struct settings_shelf          *settings_store;
     struct customer_message_webhook webhook; /* The job creates this webhook's HTTP client. */

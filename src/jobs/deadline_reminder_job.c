@@ -25,7 +25,7 @@ static int64_t send_deadline_reminders(struct job *job)
     return s->channels.every_ms;
 }
 
-static enum gz_err prepare_reminder_channels(struct job *job)
+static enum gz_err prepare_reminder_mail_and_chat_connections(struct job *job)
 {
     struct reminder_job_options        *o = job->options;
     struct deadline_reminder_job_state *s = job->state;
@@ -36,10 +36,10 @@ static enum gz_err prepare_reminder_channels(struct job *job)
     return GZ_OK;
 }
 
-const struct job_kind reminder_job = {
+const struct background_job_definition reminder_job = {
     .run_once = send_deadline_reminders,
     .options_size = sizeof(struct reminder_job_options),
     .state_size = sizeof(struct deadline_reminder_job_state),
     .needs_no_db_session = true,
-    .prepare = prepare_reminder_channels,
+    .prepare = prepare_reminder_mail_and_chat_connections,
 };

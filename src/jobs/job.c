@@ -12,7 +12,8 @@ static void job_free(struct job **job)
     *job = NULL;
 }
 
-static enum gz_err job_new(const struct job_kind *kind, const void *options, struct job **out)
+static enum gz_err job_new(const struct background_job_definition *kind, const void *options,
+                           struct job **out)
 {
     DEFER(job_free) struct job *job = calloc(1, sizeof *job);
     if (job == NULL) return GZ_MEMORY;
@@ -37,8 +38,8 @@ static int64_t run_job_iteration(void *ctx)
     return job->kind->run_once(job);
 }
 
-enum gz_err job_open(const struct job_kind *kind, const struct bank *bank, const void *options,
-                     struct job **out)
+enum gz_err job_open(const struct background_job_definition *kind, const struct bank *bank,
+                     const void *options, struct job **out)
 {
     assert((options != NULL) == (kind->options_size > 0));
     DEFER(job_close) struct job *job = NULL;

@@ -7,19 +7,19 @@
 #include "host/worker.h"
 
 struct job {
-    const struct job_kind *kind;
-    const struct bank     *bank;
+    const struct background_job_definition *kind;
+    const struct bank                      *bank;
     /* The job's database session; NULL if this kind of job has none. */
-    struct db             *db;
+    struct db                              *db;
     /* The job's own copy of the options that it was started with. */
-    void                  *options;
-    void                  *state; /* The job's private state, which starts zeroed. */
+    void                                   *options;
+    void          *state; /* The job's private state, which starts zeroed. */
     /* Set when the job is being stopped, so that long-running work can give up. */
-    _Atomic bool           is_ending;
-    struct worker         *worker;
+    _Atomic bool   is_ending;
+    struct worker *worker;
 };
 
-struct job_kind {
+struct background_job_definition {
     /* Does the job's next piece of work, and returns how many milliseconds to sleep before the next
      * call. */
     int64_t (*run_once)(struct job *job);
@@ -41,8 +41,8 @@ struct job_kind {
 /* Starts a job. `bank`, and whatever the options point to, must outlive the job. `options` is NULL
  * for a kind of job without options. For other kinds use JOB_OPEN, which checks the options'
  * type. */
-enum gz_err job_open(const struct job_kind *kind, const struct bank *bank, const void *options,
-                     struct job **out);
+enum gz_err job_open(const struct background_job_definition *kind, const struct bank *bank,
+                     const void *options, struct job **out);
 /* Starts a job with options. The arguments after `out` initialise its `struct <kind>_options`. */
 #define JOB_OPEN(kind, bank, out, ...)                                                             \
     job_open(&(kind), (bank), &(struct kind##_options){__VA_ARGS__}, (out))

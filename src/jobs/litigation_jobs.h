@@ -4,7 +4,7 @@
 #include "app/litigation/lists/staff_deadline_reminders.h"
 #include "app/litigation/lists/suit_list_cache.h"
 #include "app/litigation/collected/ocr_stall_reason.h"
-#include "app/litigation/filing/scan_batch_queue.h"
+#include "app/litigation/filing/stamped_scan_upload_queue.h"
 #include "app/litigation/litigation_context.h"
 #include "jobs/job.h"
 
@@ -12,7 +12,7 @@
  * loan's records (loan_screening_job.h). It keeps the cached lists of loans and suits up to date.
  * If new records make a submitted suit outdated, the job withholds its documents or notifies
  * staff. */
-extern const struct job_kind screening_job;
+extern const struct background_job_definition screening_job;
 struct screening_job_options {
     /* Leave the members `db` and `settings` NULL; the job sets them. */
     struct litigation_context litigation;
@@ -23,11 +23,11 @@ struct screening_job_options {
 
 /* Maintains the index that staff use to search for loans (app/loan/find_loans.h). After an upgrade
  * it starts from the oldest record. */
-extern const struct job_kind loan_index_job;
+extern const struct background_job_definition loan_index_job;
 
 /* Runs OCR on scanned documents, one page at a time and at a lower priority than all other work.
  * The engine needs 300 MB, so the job opens it on demand and closes it after some idle minutes. */
-extern const struct job_kind recognition_job;
+extern const struct background_job_definition recognition_job;
 struct recognition_job_options {
     struct litigation_context litigation; /* Leave the member `db` NULL; the job sets it. */
     const char               *engine;     /* The folder in which the OCR engine is installed. */
@@ -40,7 +40,7 @@ struct recognition_job_options {
 };
 
 /* Sends reminders of deadlines. Closing the job aborts a message that is being sent. */
-extern const struct job_kind reminder_job;
+extern const struct background_job_definition reminder_job;
 struct reminder_job_options {
     struct staff_reminder_context reminding;
 };

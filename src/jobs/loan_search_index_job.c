@@ -32,5 +32,5 @@ static int64_t update_loan_search_index(struct job *job)
     return AGAIN_MS;
 }
 
-const struct job_kind loan_index_job = {.run_once = update_loan_search_index,
-                                        .state_size = sizeof(struct loan_index_job_state)};
+const struct background_job_definition loan_index_job = {
+    .run_once = update_loan_search_index, .state_size = sizeof(struct loan_index_job_state)};

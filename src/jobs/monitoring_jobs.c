@@ -39,8 +39,8 @@ static void update_reconciliation_metrics(const struct indicator_job_options *o,
     o->reconciliations(o->ctx, &memory);
     const uint64_t found = memory.has_differing ? memory.differing.differences : 0;
     metric_set(METRIC_DIFFERENCES, "", (int64_t)found);
-    update_reconciliation_age_metric(&m->reconciliation_file, memory.full_at_ms / 1000,
-                                     clock_now());
+    update_metric_of_time_since_reconciliation(&m->reconciliation_file, memory.full_at_ms / 1000,
+                                               clock_now());
 }
 
 static enum gz_err measure_operating_metrics(struct job *job)
@@ -49,8 +49,8 @@ static enum gz_err measure_operating_metrics(struct job *job)
     struct metrics_job_state           *m = job->state;
     update_reconciliation_metrics(o, m);
     DB_SESSION(db, job->bank->pool);
-    TRY(update_publishing_delay_metrics(db, clock_now(), &m->last_seen_published));
-    TRY(drills_update_age_metric(db, &m->drill_history_file, clock_now()));
+    TRY(update_chain_publishing_delay_metrics(db, clock_now(), &m->last_seen_published));
+    TRY(drills_update_time_since_pass_metric(db, &m->drill_history_file, clock_now()));
     TRY(compliance_update_alarms(db, o->fund_least_yuan * 100, clock_now()));
     if (restart_timer_if_due(&m->next_usage_ms, SLOW_MS))
         TRY(update_usage_metrics(db, clock_now()));
@@ -83,7 +83,7 @@ static void close_metrics_job_files(struct job *job)
     file_backed_json_close(&m->drill_history_file);
 }
 
-const struct job_kind indicator_job = {
+const struct background_job_definition indicator_job = {
     .run_once = update_operating_metrics,
     .options_size = sizeof(struct indicator_job_options),
     .state_size = sizeof(struct metrics_job_state),
@@ -93,32 +93,32 @@ const struct job_kind indicator_job = {
     .release = close_metrics_job_files,
 };
 
-struct report_job_state {
+struct periodic_report_job_state {
     struct daily_report_state report;
     bool                      is_open;
     int64_t                   next_sample_ms, next_report_ms;
 };
 
-static enum gz_err record_due_periodic_reports(struct job *job, struct report_job_state *r)
+static enum gz_err record_due_periodic_reports(struct job *job, struct periodic_report_job_state *r)
 {
     const struct report_job_options *o = job->options;
     DB_SESSION(db, job->bank->pool);
     enum gz_err e = GZ_MISSING;
     while (!job->is_ending &&
-           (e = daily_report_record_next_due(&r->report, db, clock_now())) == GZ_OK)
+           (e = daily_report_record_oldest_due_on_chain(&r->report, db, clock_now())) == GZ_OK)
         o->recorded(o->ctx);
     if (e != GZ_MISSING) return e;
     while (!job->is_ending &&
-           (e = monthly_report_record_next_due(job->bank, db, clock_now())) == GZ_OK)
+           (e = monthly_report_record_next_due_on_chain(job->bank, db, clock_now())) == GZ_OK)
         o->recorded(o->ctx);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 /* Records the daily and monthly reports only while the system clock is known to be right. A clock
  * that is days ahead would put reports for future days on the blockchain. */
-static int64_t record_reports_if_clock_trusted(struct job *job)
+static int64_t record_periodic_reports_if_clock_is_right(struct job *job)
 {
-    struct report_job_state *r = job->state;
+    struct periodic_report_job_state *r = job->state;
     if (restart_timer_if_due(&r->next_sample_ms, SLOW_MS))
         (void)!daily_report_sample_metrics(&r->report, clock_now());
     if (!witness_clock_is_trusted(job->bank->clock) ||
@@ -131,28 +131,28 @@ static int64_t record_reports_if_clock_trusted(struct job *job)
     return ALARM_PROBE_MS;
 }
 
-static enum gz_err open_report_job(struct job *job)
+static enum gz_err load_daily_report_metrics_at_start(struct job *job)
 {
-    struct report_job_state *r = job->state;
+    struct periodic_report_job_state *r = job->state;
     r->report.bank = job->bank;
-    TRY(daily_report_open(&r->report));
+    TRY(daily_report_load_saved_metrics(&r->report));
     r->is_open = true;
     return GZ_OK;
 }
 
 static void close_report_job(struct job *job)
 {
-    struct report_job_state *r = job->state;
+    struct periodic_report_job_state *r = job->state;
     if (r->is_open) (void)!daily_report_sample_metrics(&r->report, clock_now());
-    daily_report_close(&r->report);
+    daily_report_state_fini(&r->report);
 }
 
-const struct job_kind report_job = {
-    .run_once = record_reports_if_clock_trusted,
+const struct background_job_definition report_job = {
+    .run_once = record_periodic_reports_if_clock_is_right,
     .options_size = sizeof(struct report_job_options),
-    .state_size = sizeof(struct report_job_state),
+    .state_size = sizeof(struct periodic_report_job_state),
     .needs_no_db_session = true,
-    .prepare = open_report_job,
+    .prepare = load_daily_report_metrics_at_start,
     .release = close_report_job,
 };
 
@@ -169,7 +169,7 @@ static int64_t check_compliance_deadlines(struct job *job)
     return SLOW_MS;
 }
 
-const struct job_kind procedure_timer_job = {
+const struct background_job_definition procedure_timer_job = {
     .run_once = check_compliance_deadlines,
     .options_size = sizeof(struct procedure_timer_job_options),
     .state_size = sizeof(struct compliance_monitor),

@@ -4,8 +4,8 @@
 #include "app/litigation/lists/deadline_cache.h"
 #include "jobs/job.h"
 
-/* Measures the operating indicators that alarms are based on. */
-extern const struct job_kind indicator_job;
+/* The job that measures the bank's operating metrics, which alarms are based on. */
+extern const struct background_job_definition indicator_job;
 struct indicator_job_options {
     struct deadline_cache *days; /* NULL if suits are not configured. */
     int64_t                fund_least_yuan;
@@ -15,15 +15,17 @@ struct indicator_job_options {
 
 /* The job that checks the time limits of compliance cases, such as customer complaints and
  * incidents. */
-extern const struct job_kind procedure_timer_job;
+extern const struct background_job_definition procedure_timer_job;
 struct procedure_timer_job_options {
     void *ctx;
-    void (*recorded)(void *ctx); /* Called when there is a new record to publish. */
+    /* Called when the job has stored a new record that must be put on the chain. */
+    void (*recorded)(void *ctx);
 };
 
-/* Records the daily and monthly reports. */
-extern const struct job_kind report_job;
+/* The job that records the daily and monthly operating reports on the chain. */
+extern const struct background_job_definition report_job;
 struct report_job_options {
     void *ctx;
-    void (*recorded)(void *ctx); /* Called when there is a new record to publish. */
+    /* Called when the job has stored a report that must be put on the chain. */
+    void (*recorded)(void *ctx);
 };

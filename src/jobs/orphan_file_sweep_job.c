@@ -10,12 +10,13 @@
 enum { OUTAGE_PAUSE_NS = 200 * 1000 * 1000, DONE_MS = 24 * 3600 * 1000 };
 
 struct orphan_file_sweep_state {
-    enum vault_side current_vault; /* The vault that is being searched for unreferenced files. */
+    /* Which encrypted file store is being searched for unreferenced files. */
+    enum vault_side current_vault;
     bool            has_swept;
 };
 
 /* Sets *is_referenced if any database row refers to the stored file `name`. Waits during a database
- * outage, because an error would be reported as damage to the vault. */
+ * outage, because an error would be reported as damage to the encrypted file store. */
 static enum gz_err check_blob_is_referenced(void *ctx, const char *name, bool *is_referenced)
 {
     const struct job                     *job = ctx;
@@ -31,7 +32,8 @@ static enum gz_err check_blob_is_referenced(void *ctx, const char *name, bool *i
     return GZ_BUSY;
 }
 
-/* Deletes the vaults' unreferenced files on the first call. Later calls do nothing. */
+/* On the first call, deletes the encrypted files that no database row refers to. Later calls do
+ * nothing. */
 static int64_t delete_orphaned_blobs(struct job *job)
 {
     struct orphan_file_sweep_state *s = job->state;
@@ -61,7 +63,7 @@ static void abort_object_store_listings(struct job *job)
     }
 }
 
-const struct job_kind sweep_job = {
+const struct background_job_definition sweep_job = {
     .run_once = delete_orphaned_blobs,
     .options_size = sizeof(struct sweep_job_options),
     .state_size = sizeof(struct orphan_file_sweep_state),

@@ -1,23 +1,24 @@
 #include "jobs/litigation_jobs.h"
 
 #include "app/litigation/lists/loan_screening_job.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/settings_shelf.h"
-#include "app/litigation/settlement/settlement_refresh.h"
-#include "app/loan/completeness_marker.h"
+#include "app/litigation/settlement/refresh_settlement_status.h"
+#include "app/loan/prove_no_loan_record_is_missing.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
 
 enum {
     POLL_MS = 200, /* The polling interval. A poll that finds no changes is very cheap. */
-    /* How often all suits are checked for outdated summaries, in case a change was missed. */
+    /* How often to check whether any suit's cached summary for the suit list is outdated, in case a
+     * change was missed. */
     SWEEP_MS = 30 * 1000,
     SWEEP_SUITS = 50,
     SETTLEMENTS_MS = 1000,
     TALLIES_MS = 1000,
-    /* The time limit for one batch of litigation deadline calculations, during which web requests
-     * are blocked. */
+    /* The time limit for calculating one batch of litigation deadlines. Web requests are blocked
+     * during that calculation. */
     COUNT_MS = 20,
     /* This many new records since the last poll mean that an import is running and needs the
      * CPU. */
@@ -38,19 +39,18 @@ struct pre_suit_screening_state {
     int64_t next_marker_check_ms;
 };
 
-/* Rebuilds outdated cached suit summaries. This checks all suits, which is costly, so it normally
- * runs only every SWEEP_MS; re-evaluating a loan already rebuilds most summaries. It also runs as
- * soon as that re-evaluation stops postponing summaries. */
-static enum gz_err rebuild_suit_summaries_if_due(struct litigation_context              *l,
-                                                 struct pre_suit_screening_state        *s,
-                                                 const struct loan_screening_run_result *screened,
-                                                 size_t                                 *suits_left)
+/* Rebuilds the outdated cached summaries that the suit list shows. Checking all suits is costly, so
+ * it normally happens only every SWEEP_MS. If loan screening has postponed updating some summaries,
+ * the check runs as soon as that postponement ends. */
+static enum gz_err rebuild_cached_suit_summaries_if_due(
+    struct litigation_context *l, struct pre_suit_screening_state *s,
+    const struct loan_screening_run_result *screened, size_t *suits_left)
 {
-    struct overview_rebuild_result r = {0};
-    const bool                     is_timely = clock_monotonic_ms() >= s->next_sweep_ms;
+    struct list_summary_rebuild_result r = {0};
+    const bool                         is_timely = clock_monotonic_ms() >= s->next_sweep_ms;
     s->needs_sweep |= screened->defers_suit_overviews;
     if (!is_timely && (screened->defers_suit_overviews || !s->needs_sweep)) return GZ_OK;
-    TRY(overviews_rebuild_stale_suits(l, SWEEP_SUITS, &r));
+    TRY(list_summaries_rebuild_for_stale_suits(l, SWEEP_SUITS, &r));
     s->next_sweep_ms = clock_monotonic_ms() + SWEEP_MS;
     s->needs_sweep = r.remaining_n > 0 && (s->needs_sweep || screened->loans_due_n == 0);
     *suits_left = r.remaining_n;
@@ -68,12 +68,12 @@ static enum gz_err refresh_settlement_offers_if_due(struct litigation_context   
 /* Records one batch of completeness markers, which state how many records a loan has so that a
  * court can detect missing ones. Returns whether more may be due. A failure delays only the
  * markers, not the job's other work. */
-static bool record_completeness_markers_if_due(const struct litigation_context *l,
-                                               struct pre_suit_screening_state *s)
+static bool record_loan_record_counts_if_due(const struct litigation_context *l,
+                                             struct pre_suit_screening_state *s)
 {
     struct completeness_marker_batch_result r;
     if (clock_monotonic_ms() < s->next_marker_check_ms ||
-        !completeness_marker_may_be_recorded(l->bank))
+        !completeness_marker_is_allowed_now(l->bank))
         return false;
     const enum gz_err e = completeness_markers_record_all_due(l->bank, l->db, &r);
     if (e == GZ_OK) {
@@ -103,12 +103,12 @@ static enum gz_err screen_loans_and_refresh_caches(struct screening_job_options 
     l->settings = settings;
     TRY(refresh_settlement_offers_if_due(l, s));
     TRY(screen_next_batch_of_loans(l, s->settings_hashes, &r));
-    TRY(rebuild_suit_summaries_if_due(l, s, &r, &suits));
+    TRY(rebuild_cached_suit_summaries_if_due(l, s, &r, &suits));
     TRY(deadline_cache_refresh(o->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
     /* Completeness markers (records that state how many records a loan has) are written only after
      * all new records have been checked, because a new record may show that the loan is no longer
      * in default. */
-    const bool has_tallies = !r.has_more && record_completeness_markers_if_due(l, s);
+    const bool has_tallies = !r.has_more && record_loan_record_counts_if_due(l, s);
     const bool has_work = r.loans_due_n + suits > 0 || has_days || has_tallies;
     *wait_ms = r.has_more || (has_work && r.new_records_n < STREAM_RECORDS) ? 0 : POLL_MS;
     if (o->suit_list == NULL) return GZ_OK;
@@ -128,7 +128,7 @@ static int64_t screen_loans_and_report_failure(struct job *job)
     return TROUBLE_MS;
 }
 
-static enum gz_err attach_screening_db_session(struct job *job)
+static enum gz_err give_db_session_to_screening_job(struct job *job)
 {
     struct screening_job_options *o = job->options;
     assert(o->litigation.db == NULL && o->litigation.settings == NULL);
@@ -136,9 +136,9 @@ static enum gz_err attach_screening_db_session(struct job *job)
     return GZ_OK;
 }
 
-const struct job_kind screening_job = {
+const struct background_job_definition screening_job = {
     .run_once = screen_loans_and_report_failure,
     .options_size = sizeof(struct screening_job_options),
     .state_size = sizeof(struct pre_suit_screening_state),
-    .prepare = attach_screening_db_session,
+    .prepare = give_db_session_to_screening_job,
 };

@@ -1,6 +1,6 @@
 #include "jobs/robot_jobs.h"
 
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -19,7 +19,7 @@ static enum gz_err add_loan_contract_number(void *ctx, const struct cached_list_
     const struct loans_lacking_robot_data *l = ctx;
     DEFER(json_unref) json_t              *row = NULL;
     const enum gz_err                      e =
-        overview_decrypt(l->task_context->bank, l->task_context->db, o, &row, NULL);
+        list_summary_decrypt(l->task_context->bank, l->task_context->db, o, &row, NULL);
     if (e == GZ_ERASED) return GZ_OK;
     TRY(e);
     json_t *no = json_object_get(row, "contract_no");
@@ -27,10 +27,10 @@ static enum gz_err add_loan_contract_number(void *ctx, const struct cached_list_
                                                                                   : GZ_MEMORY;
 }
 
-/* Orders RPA robots to collect the data for a suit on each overdue loan for which they have not
- * done so yet. *loans_requested receives the number of loans. */
-static enum gz_err request_robot_data_collection(const struct robot_collect_job_options *o,
-                                                 json_int_t *loans_requested)
+/* Finds the overdue loans whose data for a lawsuit has not been collected yet, and orders RPA
+ * robots to collect it. *loans_requested receives the number of those loans. */
+static enum gz_err order_robots_to_collect_loan_data(const struct robot_collect_job_options *o,
+                                                     json_int_t *loans_requested)
 {
     DEFER(json_unref) json_t       *contracts = json_array(), *answer = NULL;
     struct loans_lacking_robot_data l = {&o->office, contracts};
@@ -42,10 +42,10 @@ static enum gz_err request_robot_data_collection(const struct robot_collect_job_
     return GZ_OK;
 }
 
-static int64_t request_data_for_overdue_loans(struct job *job)
+static int64_t request_robot_data_on_overdue_loans(struct job *job)
 {
     json_int_t        asked = 0;
-    const enum gz_err e = request_robot_data_collection(job->options, &asked);
+    const enum gz_err e = order_robots_to_collect_loan_data(job->options, &asked);
     if (e == GZ_OK) return asked > 0 ? PAUSE_MS : POLL_MS;
     if (e != GZ_BUSY)
         log_line(LOG_ERROR, "robot", "nothing is collected by itself: %s", err_name(e));
@@ -63,8 +63,8 @@ static enum gz_err prepare_data_collection_job(struct job *job)
     return robot_queue_data_collection(&o->office, &the_bank, &wish, clock_now(), &answer);
 }
 
-const struct job_kind robot_collect_job = {
-    .run_once = request_data_for_overdue_loans,
+const struct background_job_definition robot_collect_job = {
+    .run_once = request_robot_data_on_overdue_loans,
     .options_size = sizeof(struct robot_collect_job_options),
     .prepare = prepare_data_collection_job,
 };

@@ -27,7 +27,7 @@ static enum gz_err delete_expired_robot_data(const struct job *job, uint64_t *re
     return GZ_OK;
 }
 
-static int64_t expire_robot_data_and_log_errors(struct job *job)
+static int64_t delete_old_robot_data_and_log_errors(struct job *job)
 {
     uint64_t          removed = 0;
     const enum gz_err e = delete_expired_robot_data(job, &removed);
@@ -37,7 +37,7 @@ static int64_t expire_robot_data_and_log_errors(struct job *job)
     return AGAIN_MS;
 }
 
-const struct job_kind robot_expiry_job = {
-    .run_once = expire_robot_data_and_log_errors,
+const struct background_job_definition robot_expiry_job = {
+    .run_once = delete_old_robot_data_and_log_errors,
     .options_size = sizeof(struct robot_expiry_job_options),
 };

@@ -8,7 +8,7 @@
 /* The job that orders RPA robots to collect the data that a lawsuit needs, once for each loan that
  * falls into default. The robots start at the time of day in the option `from`, when the legacy
  * systems are less busy. If that is not a valid time, starting the job fails with GZ_MALFORMED. */
-extern const struct job_kind robot_collect_job;
+extern const struct background_job_definition robot_collect_job;
 struct robot_collect_job_options {
     struct robot_task_context office;
     /* The time of day from which robots may start, such as "20:00", in Beijing time. */
@@ -17,18 +17,19 @@ struct robot_collect_job_options {
 
 /* Combines the results of a loan's robot tasks once they have all ended. Wake it when a task has
  * ended. */
-extern const struct job_kind robot_results_job;
+extern const struct background_job_definition robot_results_job;
 struct robot_results_job_options {
-    /* Leave this context's OCR reader unset; the job points it at `reader` below. */
-    struct result_gathering_context gathering;
+    /* The settings for merging the robots' results. Leave its OCR reader unset; the job points it
+     * at the member `reader`. */
+    struct robot_result_gathering_context gathering;
     /* The OCR reader for scanned documents, which is passed in unopened. */
-    struct document_ocr_reader      reader;
+    struct document_ocr_reader            reader;
 };
 
 /* The job that follows filings made by robots on courts' websites. It updates each filing with its
  * robot task's outcome, and periodically orders robots to check the filing's status. Wake the job
  * when a robot task has ended. */
-extern const struct job_kind court_website_job;
+extern const struct background_job_definition court_website_job;
 struct court_website_job_options {
     struct robot_task_context office;
     int64_t                   poll_interval_ms; /* How often to check each pending filing. */
@@ -36,7 +37,7 @@ struct court_website_job_options {
 
 /* The job that deletes a robot task's screenshots and files a configured number of days after the
  * task ends, and its steps and outcome after a year. */
-extern const struct job_kind robot_expiry_job;
+extern const struct background_job_definition robot_expiry_job;
 struct robot_expiry_job_options {
     int files_days;
 };

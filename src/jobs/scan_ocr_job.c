@@ -63,8 +63,8 @@ static void publish_ocr_stall_reason(struct ocr_stall_reason *stall_reason, enum
 
 /* Runs OCR on the next scanned page of the documents that staff have stamped. If the OCR engine
  * cannot be opened, staff must check each page manually. */
-static int64_t run_ocr_on_next_stamped_page(const struct recognition_job_options *o,
-                                            struct ocr_job_state                 *r)
+static int64_t run_ocr_on_next_page_stamped_by_staff(const struct recognition_job_options *o,
+                                                     struct ocr_job_state                 *r)
 {
     DEFER(buf_fini) struct buf why = {0};
     (void)!open_ocr_engine_if_closed(o, r, &why);
@@ -88,7 +88,7 @@ static int64_t run_ocr_on_next_scan(struct job *job)
                                      thread. */
         (void)setpriority(PRIO_PROCESS, (id_t)syscall(SYS_gettid), NICE);
     r->has_lowered_priority = true;
-    if (scan_batch_queue_has_work(o->piles)) return run_ocr_on_next_stamped_page(o, r);
+    if (scan_batch_queue_has_work(o->piles)) return run_ocr_on_next_page_stamped_by_staff(o, r);
     enum gz_err e = any_scan_awaits_ocr(job->db, &waits);
     if (e == GZ_OK && waits) e = open_ocr_engine_if_closed(o, r, &why);
     if (e == GZ_OK && waits)
@@ -120,7 +120,7 @@ static void close_ocr_engine(struct job *job)
     recognition_close(&r->engine);
 }
 
-const struct job_kind recognition_job = {
+const struct background_job_definition recognition_job = {
     .run_once = run_ocr_on_next_scan,
     .options_size = sizeof(struct recognition_job_options),
     .state_size = sizeof(struct ocr_job_state),

@@ -5,7 +5,7 @@
 #include "app/litigation/filing/download_court_documents.h"
 #include "app/litigation/filing/poll_filing_statuses.h"
 #include "app/litigation/filing/send_filings.h"
-#include "app/litigation/filing/send_customer_evidence.h"
+#include "app/litigation/filing/send_customer_evidence_to_court.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -49,7 +49,7 @@ static int64_t send_filings_and_report_failure(struct job *job)
         return TROUBLE_MS;
     }
     alarm_clear(ALARM_FILING_STUCK, "sender");
-    /* After a full batch, more filings may already be due. */
+    /* Filings are sent in batches of limited size, so check whether more are due already. */
     const bool is_due =
         filing_next_due_time(f->sender.db, &due_s) == GZ_OK && due_s <= clock_now().s;
     return is_due && !filing_sender_is_paused(&f->sender) ? 0 : POLL_MS;
@@ -81,7 +81,7 @@ static void close_filing_sender(struct job *job)
     court_client_close(&f->sender.client);
 }
 
-const struct job_kind filing_job = {
+const struct background_job_definition filing_job = {
     .run_once = send_filings_and_report_failure,
     .options_size = sizeof(struct filing_job_options),
     .state_size = sizeof(struct filing_job_state),

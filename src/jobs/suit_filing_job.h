@@ -7,7 +7,7 @@
 /* The job that files suits with the court. At start-up, filings that were being sent when the
  * server stopped are marked as having no reply yet. Wake the job when there is something new to
  * file. */
-extern const struct job_kind filing_job;
+extern const struct background_job_definition filing_job;
 struct filing_job_options {
     const struct court     *court;
     struct litigation_pool *suits;         /* NULL if suits are not configured. */

@@ -42,15 +42,16 @@ static enum gz_err requeue_interrupted_uploads(struct job *job)
     return db_commit(job->db);
 }
 
-const struct job_kind upload_job = {
+const struct background_job_definition upload_job = {
     .run_once = import_next_upload,
     .options_size = sizeof(struct upload_job_options),
     .prepare = requeue_interrupted_uploads,
 };
 
-static int64_t close_interrupted_imports(struct job *job)
+static int64_t reset_interrupted_batch_imports(struct job *job)
 {
-    return interrupted_imports_reset(job->db) == GZ_OK ? SETTLE_MS : AGAIN_MS;
+    return interrupted_batch_imports_reset(job->db) == GZ_OK ? SETTLE_MS : AGAIN_MS;
 }
 
-const struct job_kind cut_deliveries_job = {.run_once = close_interrupted_imports};
+const struct background_job_definition cut_deliveries_job = {.run_once =
+                                                                 reset_interrupted_batch_imports};

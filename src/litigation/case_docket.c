@@ -6,12 +6,13 @@
 
 static_assert(DOCKET_CODES_N <= 64, "a set of codes has one bit for each");
 
-struct docket_name_and_label {
+struct docket_code_name_and_display_text {
     const char *name, *label;
 };
 #define DOCKET_WORDING(constant, name, words) {name, words},
-static const struct docket_name_and_label code_labels[] = {{"", ""}, DOCKET_CODES(DOCKET_WORDING)};
-static const struct docket_name_and_label result_labels[] = {
+static const struct docket_code_name_and_display_text code_labels[] = {
+    {"", ""}, DOCKET_CODES(DOCKET_WORDING)};
+static const struct docket_code_name_and_display_text result_labels[] = {
     {"", ""}, {"", ""}, DOCKET_RESULTS(DOCKET_WORDING)};
 
 enum docket_entry_code docket_code_from_name(const char *name)
@@ -75,7 +76,8 @@ const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64
 /* Picks the domicile entry with the latest recording time, not the last one in the docket. If a
  * court loses entries by restoring a backup, the bank appends them again, so an old entry can come
  * last. */
-const struct docket_entry *docket_newest_domicile_entry(const struct docket *d, int party_number)
+const struct docket_entry *docket_newest_entry_on_party_domicile(const struct docket *d,
+                                                                 int                  party_number)
 {
     const struct docket_entry *found = NULL;
     DOCKET_EACH(e, d)
@@ -114,7 +116,7 @@ static void mark_entries_void(struct docket_entry *begin, const struct docket_en
 /* Marks the docket entries that a transfer to another court makes obsolete. A transfer order voids
  * only the hearings recorded since the previous transfer. So an order that is entered after the
  * case has moved leaves the new court's hearings intact. */
-void docket_void_entries_after_transfer(struct docket_entry *entries, size_t n)
+void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, size_t n)
 {
     struct docket_entry *first_here = entries;
     bool                 is_ordered = false;
@@ -138,10 +140,10 @@ static bool is_same_decision(const struct docket_entry *a, const struct docket_e
 
 /* Finds the judgment or settlement that currently stands. An appeal court's decision counts only if
  * a judgment or settlement precedes it; otherwise the appeal concerned a procedural ruling. */
-struct docket_decision_entries docket_find_current_decision(const struct docket *d)
+struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d)
 {
-    struct docket_decision_entries found = {0};
-    bool                           is_appealed = false;
+    struct docket_entries_of_court_decision found = {0};
+    bool                                    is_appealed = false;
     DOCKET_EACH(e, d) {
         if (docket_entry_has_code(e, DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED)) ||
             docket_entry_is_remand(e))
@@ -166,7 +168,7 @@ struct docket_decision_entries docket_find_current_decision(const struct docket 
 struct date docket_stated_payment_deadline(const struct docket       *d,
                                            const struct docket_entry *in_force_entry)
 {
-    const struct docket_entry *part = docket_find_current_decision(d).judgment_orders_entry;
+    const struct docket_entry *part = docket_find_standing_court_decision(d).judgment_orders_entry;
     const bool                 is_replaced =
         part != NULL && (part->first_instalment_due.year != 0 ||
                          (part->days >= 0 && part->index > in_force_entry->index));
@@ -180,7 +182,8 @@ bool docket_entry_starts_enforcement(const struct docket_entry *e)
 
 /* Returns the entry's code, but treats a dismissal as a decision, because both are served, appealed
  * and take effect alike. */
-static enum docket_entry_code entry_code_dismissal_as_decision(const struct docket_entry *e)
+static enum docket_entry_code entry_code_treating_dismissal_as_decision(
+    const struct docket_entry *e)
 {
     return e->code == DOCKET_DISMISSED ? DOCKET_DECISION : e->code;
 }
@@ -199,28 +202,29 @@ static int rank_in_usual_trial_order(const struct docket_entry *e)
         (e->code == DOCKET_HEARING && e->occurs_on.year == 0))
         return 0;
     for (size_t i = 0; i < COUNT_OF(trial_order); i++)
-        if (trial_order[i] == entry_code_dismissal_as_decision(e)) return (int)i + 1;
+        if (trial_order[i] == entry_code_treating_dismissal_as_decision(e)) return (int)i + 1;
     return 0;
 }
 
 static bool entry_is_trial_step_in_mask(const struct docket_entry *e, uint64_t code_mask)
 {
-    return (code_mask >> entry_code_dismissal_as_decision(e) & 1) != 0;
+    return (code_mask >> entry_code_treating_dismissal_as_decision(e) & 1) != 0;
 }
 
-/* Whether the docket entry starts the trial's sequence of steps anew. A second decision or
- * enforcement does, and so does a hearing after a decision. earlier_codes is the set of docket
- * codes before this entry. */
-static bool entry_restarts_trial_sequence(const struct docket_entry *e, uint64_t earlier_codes)
+/* Returns true if the docket entry begins a new round of the proceedings: a second decision, a
+ * second enforcement, or a hearing after a decision. earlier_codes is the set of the codes of all
+ * earlier entries. */
+static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
+                                                  uint64_t                   earlier_codes)
 {
     if (e->code == DOCKET_HEARING) return (earlier_codes & DOCKET_BIT(DECISION)) != 0;
     return entry_is_trial_step_in_mask(e, earlier_codes &
                                               (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT)));
 }
 
-/* Whether the entry `added` belongs before the docket entry `existing`. earlier_codes holds the
- * codes of the trial steps that precede `existing`. On the same day, `added` goes after `existing`
- * if it repeats one of those steps. A hearing, however, always precedes a decision of the same
+/* Returns true if the new docket entry `added` must be sorted before `existing`. earlier_codes
+ * holds the codes of the trial steps before `existing`. If both entries have the same date, `added`
+ * goes last if its code is in that set. But a hearing always goes before a decision of the same
  * day. */
 static bool should_insert_entry_before(const struct docket_entry *existing,
                                        const struct docket_entry *added, uint64_t earlier_codes)
@@ -229,7 +233,7 @@ static bool should_insert_entry_before(const struct docket_entry *existing,
     const int64_t lead =
         date_to_days(existing->on) - date_to_days(is_hearing ? added->occurs_on : added->on);
     if (is_hearing && docket_entry_decides_claim(existing)) return lead >= 0;
-    if (entry_restarts_trial_sequence(existing, earlier_codes)) return lead > 0;
+    if (entry_starts_new_trial_or_enforcement(existing, earlier_codes)) return lead > 0;
     return rank_in_usual_trial_order(added) < rank_in_usual_trial_order(existing) &&
            (lead > 0 || (lead == 0 && !entry_is_trial_step_in_mask(added, earlier_codes)));
 }
@@ -293,12 +297,13 @@ static void insert_entry_in_trial_order(struct docket *d, const struct docket_en
         const bool                 is_ranked = rank_in_usual_trial_order(other) != 0;
         if (is_ranked && should_insert_entry_before(other, e, before)) break;
         if (is_duplicate_decision_report(e, other)) continue;
-        /* Remember this entry as a step that came before. When a decision is inserted, a procedural
-         * ruling recorded on the same day counts too. A document served after that ruling may be
-         * the ruling itself, so its entry must not move behind the new decision. */
+        /* Add this entry's code to the set of earlier steps. If the new entry is a decision, also
+         * add a procedural ruling of the same day. Otherwise the entry on the service of that
+         * ruling would be mistaken for the service of the decision, and be sorted behind the
+         * decision. */
         if (is_ranked || (other->code == DOCKET_DECISION && e->code == DOCKET_DECISION &&
                           date_to_days(other->recorded_on) == date_to_days(e->recorded_on)))
-            before |= UINT64_C(1) << entry_code_dismissal_as_decision(other);
+            before |= UINT64_C(1) << entry_code_treating_dismissal_as_decision(other);
     }
     memmove(&d->entries[place + 1], &d->entries[place], (d->n++ - place) * sizeof *e);
     d->entries[place] = *e;

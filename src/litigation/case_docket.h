@@ -70,7 +70,7 @@ void docket_insert_entry(struct docket *d, const struct docket_entry *e);
 /* Sets is_void in the entries that a transfer to another court makes obsolete: the ruling that
  * orders the transfer voids this court's hearings, and the transfer itself voids the assignment of
  * its judge. Cancelled entries must already have is_struck set. */
-void docket_void_entries_after_transfer(struct docket_entry *entries, size_t n);
+void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, size_t n);
 /* Whether docket entry `a` has an earlier date than `b`, or the same date and was recorded
  * first. */
 bool docket_entry_precedes(const struct docket_entry *a, const struct docket_entry *b);
@@ -82,7 +82,8 @@ const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64
                                                   int party_number);
 /* Returns the most recently recorded entry about this party's domicile, or NULL if there is
  * none. */
-const struct docket_entry *docket_newest_domicile_entry(const struct docket *d, int party_number);
+const struct docket_entry *docket_newest_entry_on_party_domicile(const struct docket *d,
+                                                                 int                  party_number);
 
 /* Whether the entry is a judgment of either instance or a settlement. A ruling, such as one on a
  * preservation, decides nothing about the claim. */
@@ -104,17 +105,18 @@ size_t      docket_count_entries(const struct docket *d, uint64_t code_mask);
 
 /* The judgment or settlement that currently stands. Court staff and the case system may both have
  * reported it, so it can have several docket entries. */
-struct docket_decision_entries {
+struct docket_entries_of_court_decision {
     /* The decision's newest entry; NULL: the claim is not decided. */
     const struct docket_entry *newest_entry;
-    size_t                     first_entry_index; /* where in the docket it was first reported */
+    /* The docket index of the decision's first entry. */
+    size_t                     first_entry_index;
     /* The newest entry that records what the decision orders (判项), or NULL. */
     const struct docket_entry *judgment_orders_entry;
 };
-struct docket_decision_entries docket_find_current_decision(const struct docket *d);
+struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d);
 
-/* Returns the payment deadline stated in the docket entry that puts a decision into effect. The
- * year is 0 if the entry states none, or if the judgment's recorded terms override it with
- * instalments or with a more recently recorded payment period. */
+/* Returns the payment deadline from `in_force_entry`, the docket entry which says that a decision
+ * has become final. The year is 0 if that entry has no deadline. It is also 0 if the judgment
+ * orders instalments, or if a payment period was recorded later. */
 struct date docket_stated_payment_deadline(const struct docket       *d,
                                            const struct docket_entry *in_force_entry);

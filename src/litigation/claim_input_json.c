@@ -58,9 +58,9 @@ static bool is_valid_posting_day(int64_t v)
 
 #define PAYMENTS_HINT "最多 1000 笔：请合并同一天的还款"
 #define COSTS_HINT    "最多 100 笔：请合并同类费用"
-/* The JSON fields of a loan note. The same table serves a note at the document's root, which may
- * have "notes": null, and a note inside the "notes" list, which may not. The entry "notes" must
- * come first, so that the second use can skip it. */
+/* The JSON fields of a loan note. A loan note that is the whole JSON document may also have
+ * "notes": null, but one inside the "notes" list may not. The entry for "notes" comes first, so
+ * that the table can be used without it for list items. */
 static const struct json_field_schema note_members[] = {
     {.name = "notes", .type = FORM_LIST},
     {MEMBER(claim_loan_note, principal), .type = FORM_MONEY, .required = true},
@@ -124,9 +124,9 @@ static enum gz_err require_cutoff_date_field(const struct json_node     *note,
     return json_input_errors_add(refusals, &here, REFUSAL_REQUIRED, NULL);
 }
 
-static enum gz_err decode_single_note_claim(const struct json_node   *root,
-                                            struct json_input_errors *refusals,
-                                            struct claim_input       *in)
+static enum gz_err decode_claim_with_one_loan_note(const struct json_node   *root,
+                                                   struct json_input_errors *refusals,
+                                                   struct claim_input       *in)
 {
     struct claim_loan_note *note = arena_alloc(refusals->arena, sizeof *note);
     if (note == NULL) return GZ_MEMORY;
@@ -135,9 +135,9 @@ static enum gz_err decode_single_note_claim(const struct json_node   *root,
     return require_cutoff_date_field(root, NULL, refusals);
 }
 
-static enum gz_err decode_multi_note_claim(const struct json_node   *root,
-                                           struct json_input_errors *refusals,
-                                           struct claim_input       *in)
+static enum gz_err decode_claim_with_several_loan_notes(const struct json_node   *root,
+                                                        struct json_input_errors *refusals,
+                                                        struct claim_input       *in)
 {
     const struct json_node    *notes = json_tree_get(root, BYTES_LIT("notes"));
     const struct json_location list = {.name = BYTES_LIT("notes")};
@@ -155,8 +155,9 @@ enum gz_err claim_input_decode(struct bytes text, struct json_input_errors *refu
 {
     const struct json_node *root;
     TRY(json_input_parse_tree(text, refusals, &root));
-    TRY(json_field_is_present(root, "notes") ? decode_multi_note_claim(root, refusals, in)
-                                             : decode_single_note_claim(root, refusals, in));
+    TRY(json_field_is_present(root, "notes")
+            ? decode_claim_with_several_loan_notes(root, refusals, in)
+            : decode_claim_with_one_loan_note(root, refusals, in));
     return refusals->n > 0 ? GZ_MALFORMED : GZ_OK;
 }
 

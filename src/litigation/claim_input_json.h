@@ -1,6 +1,6 @@
 /* Reads, writes and validates a claim's input in JSON. Pure. */
 #pragma once
-#include "litigation/claim_input.h"
+#include "litigation/loan_claim_calculation_input.h"
 #include "litigation/json_input_error.h"
 
 /* Decodes a claim's input from JSON. Lists are allocated in the arena of `refusals`, and strings

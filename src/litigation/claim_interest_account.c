@@ -24,7 +24,7 @@ static int32_t last_interest_posting_day(const struct claim_interest_account *a)
     return a->all_due_day < a->cutoff ? a->all_due_day : a->cutoff;
 }
 
-static int32_t next_periodic_posting_day(struct claim_interest_account *a)
+static int32_t next_periodic_interest_posting_day(struct claim_interest_account *a)
 {
     const int32_t last = last_interest_posting_day(a);
     while (a->note->posting != POSTING_AT_MATURITY) {
@@ -39,8 +39,8 @@ static int32_t next_periodic_posting_day(struct claim_interest_account *a)
 /* Returns the next day on which interest is posted, from the loan note's explicit list of such
  * days. *overdue_from receives the date from which that interest is overdue, even if the day is the
  * note's last posting day. */
-static int32_t next_explicit_posting_day(struct claim_interest_account *a,
-                                         struct date                   *overdue_from)
+static int32_t next_listed_interest_posting_day(struct claim_interest_account *a,
+                                                struct date                   *overdue_from)
 {
     const int32_t last = last_interest_posting_day(a);
     for (; a->next_pay_day_index < a->note->pay_days_n; a->next_pay_day_index++) {
@@ -57,15 +57,15 @@ static int32_t next_explicit_posting_day(struct claim_interest_account *a,
 static void begin_interest_period(struct claim_interest_account *a)
 {
     struct date   due = {0};
-    const int32_t end =
-        a->note->pay_days_n > 0 ? next_explicit_posting_day(a, &due) : next_periodic_posting_day(a);
+    const int32_t end = a->note->pay_days_n > 0 ? next_listed_interest_posting_day(a, &due)
+                                                : next_periodic_interest_posting_day(a);
     a->next[EVENT_INTEREST_POSTING] = end;
     a->period_from = a->day;
     a->period_due = due.year != 0 ? (int32_t)date_to_days(due) : end;
     a->period_year_days = claim_days_per_year(a->note->day_base, a->note->months, end - a->day);
 }
 
-static int first_posting_month(const struct claim_loan_note *note)
+static int first_interest_posting_month(const struct claim_loan_note *note)
 {
     const int month = note->interest_from.year * 12 + note->interest_from.month - 1;
     if (note->posting != POSTING_QUARTERLY) return month;
@@ -77,7 +77,7 @@ static bool is_contractual_posting_day(const struct claim_loan_note *note, int32
     for (size_t i = 0; i < note->pay_days_n; i++)
         if (date_to_days(note->pay_days[i].to) == day) return true;
     if (note->pay_days_n > 0 || note->posting == POSTING_AT_MATURITY) return false;
-    int month = first_posting_month(note);
+    int month = first_interest_posting_month(note);
     while (interest_due_day_in_month(note, month) < day)
         month += note->posting == POSTING_QUARTERLY ? MONTHS_A_QUARTER : 1;
     return interest_due_day_in_month(note, month) == day;
@@ -124,7 +124,7 @@ static void update_penalty_and_compound_rates(struct claim_interest_account *a)
     value_timeline_set_from_day(&a->compound_over_time, a->day, a->compound_rate);
 }
 
-void claim_account_update_overdue(struct claim_interest_account *a)
+void claim_account_update_overdue_principal(struct claim_interest_account *a)
 {
     a->overdue = a->due > a->paid ? a->due - a->paid : 0;
     a->not_due = a->principal - a->paid - a->overdue;
@@ -182,7 +182,7 @@ static int32_t next_rate_change_day(const struct claim_interest_account *a)
     return (int32_t)date_to_days(a->note->rate_steps[a->rate_changes_n].from);
 }
 
-static void apply_due_rate_changes(struct claim_interest_account *a)
+static void apply_rate_changes_up_to_current_day(struct claim_interest_account *a)
 {
     for (; a->next[EVENT_RATE_CHANGE] <= a->day;
          a->next[EVENT_RATE_CHANGE] = next_rate_change_day(a))
@@ -195,7 +195,7 @@ static int32_t next_scheduled_instalment_day(const struct claim_interest_account
     return (int32_t)date_to_days(a->note->schedule[a->instalments_n].due);
 }
 
-static void apply_due_instalments(struct claim_interest_account *a)
+static void mark_instalments_due_up_to_current_day(struct claim_interest_account *a)
 {
     for (; a->next[EVENT_INSTALMENT] <= a->day;
          a->next[EVENT_INSTALMENT] = next_scheduled_instalment_day(a))
@@ -215,10 +215,10 @@ static void apply_events_of_current_day(struct claim_interest_account *a)
         a->is_bankrupt = true; /* LAW 破产法#46: interest stops on bankruptcy */
         a->next[EVENT_BANKRUPTCY] = NEVER;
     }
-    apply_due_rate_changes(a);
-    apply_due_instalments(a);
+    apply_rate_changes_up_to_current_day(a);
+    mark_instalments_due_up_to_current_day(a);
     update_penalty_and_compound_rates(a);
-    claim_account_update_overdue(a);
+    claim_account_update_overdue_principal(a);
 }
 
 /* --- opening an account and accruing its interest over time ----------------------------------- */
@@ -302,7 +302,7 @@ enum gz_err claim_account_open(struct claim_interest_account *a, const struct cl
                                          .not_due_previous_day = money_fen(note->principal),
                                          .contract_rate = (int64_t)note->annual_rate_ppm * PPM,
                                          .fen_divisor = (exact)RATE_WHOLE * note->day_base,
-                                         .posting_month = first_posting_month(note)};
+                                         .posting_month = first_interest_posting_month(note)};
     init_account_dates(a, in);
     TRY(allocate_account_arrays(a, payments_max, arena));
     a->next[EVENT_RATE_CHANGE] = next_rate_change_day(a);

@@ -4,24 +4,28 @@
  * interest, is below 2 × 10¹⁸ fen. Pure. */
 #pragma once
 #include "base/err.h"
-#include "litigation/claim_input.h"
+#include "litigation/loan_claim_calculation_input.h"
 #include "litigation/fen_amounts_and_rates.h"
 #include "litigation/value_timeline.h"
 
 /* Interest of one period, posted on its pay day (付息日). */
 struct claim_interest_period {
-    int32_t from, pay_day;        /* the period's first day, and the day after its last */
-    int32_t due;                  /* compound interest accrues from this day on */
-    bool    is_due;               /* the interest has fallen due */
-    int     year_days;            /* the days per year in the interest formula */
-    int64_t interest;             /* the period's interest, rounded */
-    int64_t posted, unpaid;       /* interest less prepayments, and how much of that is unpaid */
-    int64_t rate_sum_at_update;   /* the account's compound_rate_sum at the last accrual */
-    exact   unrounded_compound;   /* unrounded compound interest on this period's interest */
-    size_t  payments, payments_n; /* the first index and count in period_payments */
+    int32_t from, pay_day; /* the period's first day, and the day after its last */
+    int32_t due;           /* compound interest accrues from this day on */
+    bool    is_due;        /* the interest has fallen due */
+    int     year_days;     /* the days per year in the interest formula */
+    int64_t interest;      /* the period's interest, rounded */
+    /* The period's interest less any prepaid part, and how much of that is unpaid */
+    int64_t posted, unpaid;
+    /* The running sum of daily compound interest rates when `unrounded_compound` was last
+     * updated */
+    int64_t rate_sum_at_update;
+    exact   unrounded_compound; /* unrounded compound interest on this period's interest */
+    /* The start index and count of this period's payments in the account's array period_payments */
+    size_t  payments, payments_n;
 };
 /* The penalty interest of a span of days, rounded once at a payment or at the claim's cutoff. */
-struct claim_penalty_span {
+struct penalty_interest_for_date_range {
     int32_t from, to;
     int64_t amount;
 };
@@ -47,7 +51,7 @@ struct claim_interest_account {
     size_t                        rate_changes_n, instalments_n;
     size_t next_pay_day_index; /* index of the next listed interest payment day */
     int    posting_month;      /* the next posting month, as year × 12 + month - 1 */
-    exact  fen_divisor;        /* converts amount × rate × days to fen of interest */
+    exact  fen_divisor; /* amount × rate × days divided by this gives the interest in fen */
 
     int64_t principal, due, paid; /* the principal, and how much of it is due and paid so far */
     int64_t overdue, not_due;     /* unpaid principal that is overdue, and that is not yet due */
@@ -65,7 +69,8 @@ struct claim_interest_account {
     int64_t compounding_interest;      /* the unpaid interest that is due, and so compounds */
     int64_t penalty_unpaid;
     int64_t compound_rate_sum; /* the sum of each past day's compound interest rate */
-    int64_t compound_closed;   /* rounded compound interest on fully paid periods */
+    /* The rounded compound interest on those periods whose interest is fully paid */
+    int64_t compound_closed;
     int64_t compound_paid;
     exact   interest_above_cap; /* the sum of each day's interest above the cap of 24% a year */
     exact   principal_days;     /* the sum of each past day's unpaid principal */
@@ -76,9 +81,10 @@ struct claim_interest_account {
     struct value_timeline_period *period_payments;
     size_t                        period_payments_n;
     size_t                        penalty_spans_n;
-    struct claim_penalty_span    *penalty_spans; /* the spans in which penalty interest accrued */
-    struct value_timeline         not_due_over_time, overdue_over_time;
-    struct value_timeline         contract_over_time, penalty_over_time, compound_over_time;
+    struct penalty_interest_for_date_range
+                         *penalty_spans; /* the spans in which penalty interest accrued */
+    struct value_timeline not_due_over_time, overdue_over_time;
+    struct value_timeline contract_over_time, penalty_over_time, compound_over_time;
 };
 
 /* Opens the note's account with room for `payments_max` payments. GZ_MEMORY: arena full. */
@@ -88,11 +94,11 @@ enum gz_err claim_account_open(struct claim_interest_account *a, const struct cl
 /* Accrues interest for the days before `day`, then applies that day's postings and due dates. */
 void        claim_account_accrue_until(struct claim_interest_account *a, int32_t day);
 /* Rounds the penalty interest accrued since the last rounding, and adds it to penalty_unpaid. */
-void        claim_account_round_penalty(struct claim_interest_account *a);
+void        claim_account_post_penalty_interest(struct claim_interest_account *a);
 
 /* The balances to which a payment can be applied. */
 enum claim_balance_kind {
-    CLAIM_BALANCE_INTEREST, /* posted interest, oldest first */
+    CLAIM_BALANCE_INTEREST, /* contract interest of ended periods; the oldest is paid first */
     CLAIM_BALANCE_PENALTY,
     CLAIM_BALANCE_COMPOUND,
     CLAIM_BALANCE_OVERDUE, /* overdue principal */
@@ -104,13 +110,14 @@ int64_t claim_account_accrued_interest(const struct claim_interest_account *a);
 /* Returns the unpaid interest that is not yet payable. The account must be at its cutoff day. */
 int64_t claim_account_interest_not_due(const struct claim_interest_account *a);
 /* Splits the unpaid principal into overdue and not due. Call after a payment or a due date. */
-void    claim_account_update_overdue(struct claim_interest_account *a);
+void    claim_account_update_overdue_principal(struct claim_interest_account *a);
 /* Pays up to `amount` fen on one balance, and returns the amount used. */
 int64_t claim_account_pay(struct claim_interest_account *a, enum claim_balance_kind balance,
                           int64_t amount);
-/* Return the compound interest so far, paid or not: for one interest period, and for all. */
+/* These return the compound interest accrued so far, paid or not: on one interest period, and on
+ * the whole account. */
 int64_t claim_period_compound_interest(const struct claim_interest_account *a,
                                        const struct claim_interest_period  *period);
 int64_t claim_account_compound_interest(const struct claim_interest_account *a);
 /* Whether interest or principal has been due and unpaid for more than `days` days. */
-bool    claim_account_is_overdue_beyond(const struct claim_interest_account *a, int days);
+bool    claim_account_is_overdue_more_than_days(const struct claim_interest_account *a, int days);

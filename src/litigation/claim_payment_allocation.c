@@ -16,51 +16,51 @@ enum payment_balance_category {
     NOT_DUE,
     TARGETS_OF_PASS = 3
 };
-struct balance_payment_order {
+struct ordered_balances_to_pay {
     size_t                        n;
     enum payment_balance_category targets[TARGETS_OF_PASS];
 };
 /* A payment is allocated in two passes: first to due amounts, then to amounts that are not due. */
-struct payment_allocation_order {
-    struct balance_payment_order due, not_due;
+struct due_and_not_due_payment_order {
+    struct ordered_balances_to_pay due, not_due;
 };
 /* The statutory order is costs, then interest, then principal. LAW 民法典#561 */
-static const struct payment_allocation_order costs_interest_principal = {
+static const struct due_and_not_due_payment_order costs_interest_principal = {
     {3, {COSTS, INTEREST_GROUP, OVERDUE}}, {2, {ACCRUED, NOT_DUE}}};
-static const struct payment_allocation_order principal_first = {
+static const struct due_and_not_due_payment_order principal_first = {
     {3, {OVERDUE, COSTS, INTEREST_GROUP}}, {2, {NOT_DUE, ACCRUED}}};
-static const struct payment_allocation_order principal_after_costs = {
+static const struct due_and_not_due_payment_order principal_after_costs = {
     {3, {COSTS, OVERDUE, INTEREST_GROUP}}, {2, {NOT_DUE, ACCRUED}}};
 
-static const struct payment_allocation_order *allocation_order_of_note(
+static const struct due_and_not_due_payment_order *allocation_order_of_note(
     const struct claim_interest_account *a)
 {
     if (a->note->allocation == ALLOCATION_PRINCIPAL_FIRST) return &principal_first;
     if (a->note->allocation == ALLOCATION_PRINCIPAL_FIRST_90 &&
-        claim_account_is_overdue_beyond(a, LATE_DAYS))
+        claim_account_is_overdue_more_than_days(a, LATE_DAYS))
         return &principal_after_costs;
     return &costs_interest_principal;
 }
 
 /* A payment that is being allocated to the loan notes. */
 struct payment_being_allocated {
-    struct claim_note_accounts *accounts;
-    int32_t                     day;
-    int64_t                     unallocated;
+    struct claim_loan_note_accounts *accounts;
+    int32_t                          day;
+    int64_t                          unallocated;
     bool has_paid_costs; /* the payment has already been applied to the costs */
 };
 /* How much of one payment goes to each balance of one loan note. `order` stays NULL until the
  * allocation gets to this note. */
-struct payment_allocation_to_note {
-    struct claim_interest_account         *account;
-    const struct payment_allocation_order *order;
-    struct claim_payment_split             split;
+struct payment_allocation_to_loan_note {
+    struct claim_interest_account              *account;
+    const struct due_and_not_due_payment_order *order;
+    struct claim_payment_split                  split;
 };
 
-static int64_t pay_costs(struct payment_being_allocated *p)
+static int64_t apply_payment_to_recovery_costs(struct payment_being_allocated *p)
 {
-    struct claim_note_accounts *b = p->accounts;
-    const int64_t               before = p->unallocated;
+    struct claim_loan_note_accounts *b = p->accounts;
+    const int64_t                    before = p->unallocated;
     if (p->has_paid_costs) return 0;
     p->has_paid_costs = true;
     for (size_t i = 0; i < b->costs_n && p->unallocated > 0; i++) {
@@ -83,8 +83,8 @@ static int64_t apply_payment_to_balance(struct payment_being_allocated *p,
     return part;
 }
 
-static void pay_all_interest_kinds(struct payment_being_allocated    *p,
-                                   struct payment_allocation_to_note *v)
+static void pay_all_interest_kinds(struct payment_being_allocated         *p,
+                                   struct payment_allocation_to_loan_note *v)
 {
     struct claim_interest_account *a = v->account;
     for (size_t i = 0; i < CLAIM_INTEREST_KINDS; i++) {
@@ -100,14 +100,14 @@ static void pay_all_interest_kinds(struct payment_being_allocated    *p,
     }
 }
 
-static void pay_balances_in_order(struct payment_being_allocated     *p,
-                                  struct payment_allocation_to_note  *v,
-                                  const struct balance_payment_order *order)
+static void pay_balances_in_order(struct payment_being_allocated         *p,
+                                  struct payment_allocation_to_loan_note *v,
+                                  const struct ordered_balances_to_pay   *order)
 {
     struct claim_interest_account *a = v->account;
     for (size_t i = 0; i < order->n; i++) {
         switch (order->targets[i]) {
-        case COSTS: v->split.costs += pay_costs(p); break;
+        case COSTS: v->split.costs += apply_payment_to_recovery_costs(p); break;
         case INTEREST_GROUP: pay_all_interest_kinds(p, v); break;
         case OVERDUE:
             v->split.principal += apply_payment_to_balance(p, a, CLAIM_BALANCE_OVERDUE);
@@ -134,8 +134,8 @@ static bool has_repayment_priority_over(const struct claim_interest_account *a,
 /* Returns the account of the next loan note to which a payment for the whole loan is applied. Only
  * notes that were paid out by `day` count. Returns NULL if none is left. */
 static struct claim_interest_account *next_account_to_repay(
-    const struct claim_note_accounts *b, int32_t day,
-    const struct payment_allocation_to_note *allocations)
+    const struct claim_loan_note_accounts *b, int32_t day,
+    const struct payment_allocation_to_loan_note *allocations)
 {
     struct claim_interest_account *best = NULL;
     for (size_t i = 0; i < b->accounts_n; i++) {
@@ -148,8 +148,8 @@ static struct claim_interest_account *next_account_to_repay(
 
 /* Records a payment_share_of_note for each loan note that received part of the payment, in note
  * order. */
-static enum gz_err record_payment_share_per_note(
-    struct claim_note_accounts *b, const struct payment_allocation_to_note *allocations,
+static enum gz_err record_payment_share_per_loan_note(
+    struct claim_loan_note_accounts *b, const struct payment_allocation_to_loan_note *allocations,
     struct date date)
 {
     for (size_t i = 0; i < b->accounts_n; i++) {
@@ -167,25 +167,25 @@ static enum gz_err record_payment_share_per_note(
 
 /* Allocates one payment to the account `target_account`, or across all notes if `target_account` is
  * NULL. */
-static enum gz_err allocate_one_payment(struct claim_note_accounts *b,
+static enum gz_err allocate_one_payment(struct claim_loan_note_accounts *b,
                                         const struct claim_payment *payment, int32_t day,
                                         struct claim_interest_account *target_account)
 {
     struct payment_being_allocated p = {
         .accounts = b, .day = day, .unallocated = money_fen(payment->amount)};
-    struct payment_allocation_to_note  allocations[CLAIM_NOTES_MAX] = {0};
-    struct payment_allocation_to_note *repayment_order[CLAIM_NOTES_MAX];
-    size_t                             repayment_order_n = 0;
-    struct claim_interest_account     *a = target_account;
+    struct payment_allocation_to_loan_note  allocations[CLAIM_NOTES_MAX] = {0};
+    struct payment_allocation_to_loan_note *repayment_order[CLAIM_NOTES_MAX];
+    size_t                                  repayment_order_n = 0;
+    struct claim_interest_account          *a = target_account;
     for (size_t i = 0; i < b->accounts_n; i++)
         if (target_account == NULL || target_account == &b->accounts[i])
             claim_account_accrue_until(&b->accounts[i], day);
     if (target_account == NULL) a = next_account_to_repay(b, day, allocations);
     while (a != NULL && p.unallocated > 0) {
-        struct payment_allocation_to_note *v = &allocations[a - b->accounts];
-        *v =
-            (struct payment_allocation_to_note){.account = a, .order = allocation_order_of_note(a)};
-        claim_account_round_penalty(a);
+        struct payment_allocation_to_loan_note *v = &allocations[a - b->accounts];
+        *v = (struct payment_allocation_to_loan_note){.account = a,
+                                                      .order = allocation_order_of_note(a)};
+        claim_account_post_penalty_interest(a);
         pay_balances_in_order(&p, v, &v->order->due);
         repayment_order[repayment_order_n++] = v;
         a = target_account == NULL ? next_account_to_repay(b, day, allocations) : NULL;
@@ -193,7 +193,7 @@ static enum gz_err allocate_one_payment(struct claim_note_accounts *b,
     for (size_t i = 0; i < repayment_order_n; i++)
         pay_balances_in_order(&p, repayment_order[i], &repayment_order[i]->order->not_due);
     b->overpaid += p.unallocated;
-    return record_payment_share_per_note(b, allocations, payment->date);
+    return record_payment_share_per_loan_note(b, allocations, payment->date);
 }
 
 /* --- applying all payments in date order ------------------------------------------------------ */
@@ -223,7 +223,7 @@ static size_t append_dated_payments(const struct claim_payment *payments, size_t
     return at;
 }
 
-enum gz_err claim_note_accounts_apply_payments(struct claim_note_accounts *b)
+enum gz_err claim_loan_note_accounts_apply_payments(struct claim_loan_note_accounts *b)
 {
     const struct claim_input *in = b->in;
     size_t                    n = in->payments_n, at;
@@ -242,9 +242,9 @@ enum gz_err claim_note_accounts_apply_payments(struct claim_note_accounts *b)
 
 /* --- opening an interest account for each loan note ------------------------------------------- */
 
-static void add_costs_to_accounts(struct claim_note_accounts       *b,
-                                  const struct claim_recovery_cost *costs, size_t n,
-                                  int32_t default_day)
+static void add_recovery_costs_to_claim(struct claim_loan_note_accounts  *b,
+                                        const struct claim_recovery_cost *costs, size_t n,
+                                        int32_t default_day)
 {
     for (size_t i = 0; i < n; i++) {
         const bool is_dated = costs[i].date.year != 0;
@@ -255,12 +255,12 @@ static void add_costs_to_accounts(struct claim_note_accounts       *b,
     }
 }
 
-enum gz_err claim_note_accounts_open(struct claim_note_accounts *b, const struct claim_input *in,
-                                     struct arena *arena)
+enum gz_err claim_loan_note_accounts_open(struct claim_loan_note_accounts *b,
+                                          const struct claim_input *in, struct arena *arena)
 {
     size_t  costs_n = in->costs_n;
     int32_t first_due = INT32_MAX;
-    *b = (struct claim_note_accounts){.in = in, .arena = arena};
+    *b = (struct claim_loan_note_accounts){.in = in, .arena = arena};
     b->accounts = arena_array(arena, in->notes_n, sizeof *b->accounts);
     if (b->accounts == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < in->notes_n; i++) {
@@ -272,8 +272,8 @@ enum gz_err claim_note_accounts_open(struct claim_note_accounts *b, const struct
     }
     b->costs = arena_array(arena, costs_n, sizeof *b->costs);
     if (b->costs == NULL) return GZ_MEMORY;
-    add_costs_to_accounts(b, in->costs, in->costs_n, first_due);
+    add_recovery_costs_to_claim(b, in->costs, in->costs_n, first_due);
     for (size_t i = 0; i < in->notes_n; i++)
-        add_costs_to_accounts(b, in->notes[i].costs, in->notes[i].costs_n, first_due);
+        add_recovery_costs_to_claim(b, in->notes[i].costs, in->notes[i].costs_n, first_due);
     return GZ_OK;
 }

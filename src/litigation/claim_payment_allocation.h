@@ -11,12 +11,12 @@ struct unpaid_recovery_cost {
 };
 
 /* The accounts of all loan notes, with their shared costs and payments. */
-struct claim_note_accounts {
+struct claim_loan_note_accounts {
     const struct claim_input      *in;
     struct arena                  *arena;
     size_t                         accounts_n, costs_n;
     struct claim_interest_account *accounts;
-    /* The costs of the whole claim, then those of each loan note. */
+    /* The costs of recovering the debt: those of the whole claim, then those of each loan note. */
     struct unpaid_recovery_cost   *costs;
     fen                            overpaid;
     bool                           has_paid_undated_cost;
@@ -24,7 +24,7 @@ struct claim_note_accounts {
 };
 
 /* Opens every note's account and collects the costs. GZ_MEMORY: the arena is full. */
-enum gz_err claim_note_accounts_open(struct claim_note_accounts *b, const struct claim_input *in,
-                                     struct arena *arena);
+enum gz_err claim_loan_note_accounts_open(struct claim_loan_note_accounts *b,
+                                          const struct claim_input *in, struct arena *arena);
 /* Applies all payments in date order. GZ_MEMORY: the arena is full. */
-enum gz_err claim_note_accounts_apply_payments(struct claim_note_accounts *b);
+enum gz_err claim_loan_note_accounts_apply_payments(struct claim_loan_note_accounts *b);

@@ -138,9 +138,9 @@ static enum gz_err append_claim_totals(const struct claim_result *r, struct buf 
 
 static enum gz_err append_interest_spans(const struct claim_table_row *step, struct buf *out)
 {
-    struct interest_span_iterator parts = step->interest_spans;
-    struct claim_interest_span    part;
-    const char                   *begin = ",\"parts\":[{";
+    struct interest_span_iterator                parts = step->interest_spans;
+    struct interest_base_and_rate_for_date_range part;
+    const char                                  *begin = ",\"parts\":[{";
     for (; interest_span_iterator_next(&parts, &part); begin = ",{") {
         TRY(buf_add_str(out, begin));
         TRY(append_date_range_fields(part.from, part.to, part.days, out));

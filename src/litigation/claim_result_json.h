@@ -1,7 +1,7 @@
 /* Calculates a claim from a JSON request and writes the result as JSON (docs/dev/claims.md).
  * Pure. */
 #pragma once
-#include "litigation/claim_calculation_rows.h"
+#include "litigation/claim_interest_table_rows.h"
 
 /* Decodes a claim from the JSON `request_json` and calculates it. The result is stored in `memory`,
  * and is valid until that is reused. GZ_MALFORMED: *refusals lists the input's errors. */

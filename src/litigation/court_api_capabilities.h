@@ -18,7 +18,7 @@ enum court_capability {
     COURT_CAN_TAKE_PLANS,
     COURT_CAPABILITIES,
 };
-/* A set of capabilities. {0} is empty. */
+/* The set of optional API features that a court supports. {0} is the empty set. */
 struct court_capabilities {
     uint32_t bits;
 };

@@ -1,6 +1,6 @@
 #include "litigation/court_document_generator.h"
 
-#include "litigation/template_value_origin_markers.h"
+#include "litigation/template_value_source_tracking.h"
 #include "litigation/template_render.h"
 #include "litigation/suit_claim_amounts.h"
 
@@ -89,7 +89,7 @@ enum gz_err document_template_load(enum court_document_kind kind, struct bytes v
 struct document_build_state {
     struct template_renderer   renderer;
     struct arena              *arena;
-    /* a list of suit_exhibit; empty when only checking a template */
+    /* The suit's exhibits (suit_exhibit). The list is empty while a template is only validated. */
     struct suit_struct_array   evidence;
     const struct template_row *template_row; /* the template row being rendered */
     /* The first cell (key) of the previous row, so that rows with the same key can be numbered. */
@@ -97,7 +97,7 @@ struct document_build_state {
     size_t                     row_number;
     struct buf                 rows, evidence_text;
     /* The positions of the suit's values in the current row, as an array of struct
-     * cell_value_origin_range. */
+     * cell_text_range_with_source_fields. */
     struct buf                 spans;
 };
 
@@ -125,7 +125,8 @@ static enum gz_err render_document_cell(struct document_build_state *build,
 {
     build->renderer.out.n = 0;
     TRY(template_render_text(&build->renderer, scope, text));
-    TRY(origin_markers_strip_into_ranges(cell, build->arena, &build->renderer.out, &build->spans));
+    TRY(extract_value_source_markers_from_cell(cell, build->arena, &build->renderer.out,
+                                               &build->spans));
     return copy_text_to_arena(build, buf_bytes(&build->renderer.out), out);
 }
 
@@ -168,10 +169,10 @@ static enum gz_err find_evidence_numbers_for_row(struct document_build_state *bu
     return copy_text_to_arena(build, buf_bytes(&build->renderer.out), numbers);
 }
 
-static enum gz_err copy_value_origins_to_row(struct document_build_state *m,
-                                             struct court_document_row   *row)
+static enum gz_err copy_value_source_ranges_to_row(struct document_build_state *m,
+                                                   struct court_document_row   *row)
 {
-    struct cell_value_origin_range *marks = arena_alloc(m->arena, m->spans.n);
+    struct cell_text_range_with_source_fields *marks = arena_alloc(m->arena, m->spans.n);
     if (marks == NULL) return GZ_MEMORY;
     if (m->spans.n > 0) memcpy(marks, m->spans.p, m->spans.n);
     row->value_origins = marks;
@@ -194,7 +195,7 @@ static enum gz_err render_document_row(void *ctx, const struct template_scope *s
     m->renderer.first_cell = row.cells[0];
     for (size_t i = 1; i < line->cells_n; i++)
         TRY(render_document_cell(m, scope, i, line->cells[i], &row.cells[i]));
-    TRY(copy_value_origins_to_row(m, &row));
+    TRY(copy_value_source_ranges_to_row(m, &row));
     TRY(copy_text_to_arena(m, buf_bytes(&m->renderer.sources), &row.source_json_pointers));
     if (m->rows.n / sizeof row == PAPER_ROWS_MAX) return GZ_LIMIT;
     return buf_add(&m->rows, (struct bytes){(const uint8_t *)&row, sizeof row});

@@ -5,14 +5,15 @@
 #include "base/buf.h"
 
 enum {
-    /* The most cells in a row. The widest table, the complaint's first annex, has a key, a title
-     * and nine columns. */
+    /* The most cells in a document's row. The widest table, in the complaint's first annex, needs
+     * one cell for the row's ID, one for its title and nine for data. */
     PAPER_CELLS_MAX = 11,
     PAPER_ROWS_MAX = 20000,
 };
 
 enum court_document_kind {
-    /* The complaint (民事起诉状). Cells: key, label (none for a section title), text. */
+    /* The complaint (民事起诉状). Each row has an ID, a label (except for a section title) and a
+     * text. */
     PAPER_COMPLAINT,
     /* The standard table of a case's facts (案件要素表). Each row has the fact's code, name, value,
      * source and evidence. */
@@ -24,7 +25,7 @@ enum court_document_kind {
     /* The interest calculation (利息计算表). Cells: number, item, from and to, days, formula,
      * amount. */
     PAPER_INTEREST,
-    PAPER_LETTER, /* letters of one page each. Cells: title, paragraphs */
+    PAPER_LETTER, /* one-page letters; each row has a letter's title and paragraphs */
     PAPER_FILING, /* an online filing (data/forms/filing.txt). Cells: field, type, value */
     PAPER_FILED,  /* a complaint as the court displays it after filing */
     /* The values to type into a court's website to file a suit there (data/forms/site.txt). Each
@@ -34,21 +35,21 @@ enum court_document_kind {
 
 /* Where a value taken from the suit's data appears in a document's cell, and which fields it came
  * from. */
-struct cell_value_origin_range {
+struct cell_text_range_with_source_fields {
     /* The cell's index and a range of characters in it; `to` is exclusive */
     size_t       cell_index, from, to;
     struct bytes json_pointers; /* JSON pointers to the suit's fields, separated by spaces */
 };
 struct court_document_row {
-    size_t                                cells_n;
-    struct bytes                          cells[PAPER_CELLS_MAX];
+    size_t                                           cells_n;
+    struct bytes                                     cells[PAPER_CELLS_MAX];
     /* JSON pointers to the suit's fields that the row uses, one per line; may be empty */
-    struct bytes                          source_json_pointers;
-    /* the numbers of the evidence items that prove the row, separated by commas */
-    struct bytes                          evidence_numbers;
-    size_t                                value_origins_n;
+    struct bytes                                     source_json_pointers;
+    /* The numbers of the exhibits that prove what the row states, separated by commas. */
+    struct bytes                                     evidence_numbers;
+    size_t                                           value_origins_n;
     /* Where the suit's values appear in the cells, in order */
-    const struct cell_value_origin_range *value_origins;
+    const struct cell_text_range_with_source_fields *value_origins;
 };
 struct paper {
     enum court_document_kind         kind;

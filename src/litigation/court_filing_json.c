@@ -122,7 +122,7 @@ enum filing_field_type {
     NUMBER, /* an integer from 1 to the field's maximum, stored as uint64_t */
     FLAG,   /* true or false, stored as bool */
     WORD,   /* one of a fixed list of strings, stored as its position (uint64_t, from 1) */
-    NAMED,  /* a JSON object that maps names to the complaint's facts; kept as a node */
+    NAMED,  /* a JSON object of the complaint's facts by name; kept as an undecoded node */
     LIST,   /* an array of limited length, stored as a pointer and a size_t count */
     OBJECT, /* a nested object, stored as a struct that begins with the bool is_given */
 };
@@ -183,10 +183,10 @@ static const struct filing_object_schema texts = {
     &text_field, 1, sizeof(struct filing_text_list_item), F(filing_text_list_item, list_index)};
 
 static const struct filing_field_schema record_field =
-    DIGEST_ROW("", true, F(filing_evidence_certificate_hash, certificate));
-static const struct filing_object_schema records = {
-    &record_field, 1, sizeof(struct filing_evidence_certificate_hash),
-    F(filing_evidence_certificate_hash, list_index)};
+    DIGEST_ROW("", true, F(source_record_certificate_hash, certificate));
+static const struct filing_object_schema records = {&record_field, 1,
+                                                    sizeof(struct source_record_certificate_hash),
+                                                    F(source_record_certificate_hash, list_index)};
 
 static const struct filing_field_schema party_fields[] = {
     WORD_ROW("role", F(filing_party, role), roles, "可写 plaintiff、defendant、third_party、agent"),

@@ -53,7 +53,7 @@ struct filing_attached_document {
     struct filing_optional_sm3_hash file_hash;
     size_t                          list_index;
 };
-struct filing_evidence_certificate_hash {
+struct source_record_certificate_hash {
     struct filing_optional_sm3_hash certificate;
     size_t                          list_index;
 };
@@ -62,8 +62,8 @@ struct filing_evidence {
     struct bytes                    name, source, proves;
     struct filing_optional_sm3_hash file_hash, certificate_hash;
     size_t                          records_n;
-    const struct filing_evidence_certificate_hash *records;
-    size_t                                         list_index;
+    const struct source_record_certificate_hash *records;
+    size_t                                       list_index;
 };
 struct filing_asset_to_freeze {
     /* `number` is the asset's number in the list. `kind` is 1 for a bank deposit, 2 for movable
@@ -75,7 +75,7 @@ struct filing_asset_to_freeze {
 };
 struct supplement_request_reply {
     struct bytes reason_code,
-        text; /* `reason_code` names the court's reason for requesting the supplement */
+        text; /* `reason_code` says which of the court's requests `text` answers */
     size_t list_index;
 };
 enum opinion_on_opposing_evidence { FILING_ADMITTED = 1, FILING_DENIED, FILING_UNCONFIRMED };

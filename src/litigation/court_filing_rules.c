@@ -81,8 +81,8 @@ static enum gz_err read_court_api_limits(const struct json_node *node, struct co
     return buf_addf(why, "limits/line_bytes: 太大：请不要超过 %d\n", FILING_LINE_MAX);
 }
 
-static enum gz_err check_policy_court_entry(const struct json_node *court, size_t index,
-                                            struct buf *why)
+static enum gz_err validate_court_in_filing_rules(const struct json_node *court, size_t index,
+                                                  struct buf *why)
 {
     DEFER(buf_fini) struct buf place = {0};
     const size_t               code_n = json_field_as_string(court, "code").n;
@@ -123,7 +123,7 @@ enum gz_err filing_rules_decode(struct bytes text, struct arena *arena,
                                 "非空列表", why));
     for (const struct json_node *n = first_item_of_json_array(p.root, "courts"); n != NULL;
          n = n->next)
-        TRY(check_policy_court_entry(n, i++, why));
+        TRY(validate_court_in_filing_rules(n, i++, why));
     TRY(report_field_if_invalid(first_item_of_json_array(p.root, "kinds") != NULL, "", "kinds",
                                 "非空列表", why));
     TRY(read_court_api_limits(json_tree_get(p.root, BYTES_LIT("limits")), &p.limits, why));
@@ -180,8 +180,8 @@ bool filing_rules_accept_media_type(const struct court_filing_rules *p, struct b
         bytes_str(media_type));
 }
 
-bool filing_rules_find_supplement_reason(const struct court_filing_rules *p, struct bytes code,
-                                         struct supplement_request_reason *out)
+bool filing_rules_find_reason_for_correction(const struct court_filing_rules *p, struct bytes code,
+                                             struct supplement_request_reason *out)
 {
     const struct json_node *n = find_rules_row_by_field(p, "reasons", "code", code);
     if (n == NULL || code.n == 0) return false;
@@ -203,10 +203,10 @@ static enum gz_err add_filing_field_error(struct filing_validation_errors *d,
 /* Reports each field of a filing's standard table of facts (要素) that the filing rules do not
  * list. With several loan notes or assets, fields are numbered (principal.2, principal.3 …), and
  * the rules list only the part before the dot. */
-static enum gz_err report_unknown_complaint_facts(const struct court_filing_rules *p,
-                                                  const struct json_node          *elements,
-                                                  const struct json_location      *parent,
-                                                  struct filing_validation_errors *d)
+static enum gz_err report_complaint_fields_not_in_rules(const struct court_filing_rules *p,
+                                                        const struct json_node          *elements,
+                                                        const struct json_location      *parent,
+                                                        struct filing_validation_errors *d)
 {
     const struct json_location at = {.parent = parent, .name = BYTES_LIT("elements")};
     for (const struct json_node *m = elements == NULL ? NULL : elements->first; m != NULL;
@@ -221,15 +221,15 @@ static enum gz_err report_unknown_complaint_facts(const struct court_filing_rule
     return GZ_OK;
 }
 
-static enum gz_err report_unknown_facts_in_filing(const struct court_filing_rules *p,
-                                                  const struct filing             *f,
-                                                  struct filing_validation_errors *d)
+static enum gz_err report_unlisted_complaint_fields_in_filing(const struct court_filing_rules *p,
+                                                              const struct filing             *f,
+                                                              struct filing_validation_errors *d)
 {
     const struct json_location at = {.name = BYTES_LIT("participants")};
-    TRY(report_unknown_complaint_facts(p, f->elements, NULL, d));
+    TRY(report_complaint_fields_not_in_rules(p, f->elements, NULL, d));
     for (size_t i = 0; i < f->parties_n; i++) {
         const struct json_location here = {.parent = &at, .index = i};
-        TRY(report_unknown_complaint_facts(p, f->parties[i].elements, &here, d));
+        TRY(report_complaint_fields_not_in_rules(p, f->parties[i].elements, &here, d));
     }
     return GZ_OK;
 }
@@ -315,7 +315,7 @@ enum gz_err filing_rules_check_filing(const struct court_filing_rules *p, const 
         TRY(add_filing_field_error(d, "kind", "kind_unknown", "目前不受理这一种类的申请"));
     if (f->cause.n > 0 && !filing_rules_allow_cause_of_action(p, f->cause))
         TRY(add_filing_field_error(d, "cause", "cause_unknown", "受理规则中没有这个案由名称"));
-    TRY(report_unknown_facts_in_filing(p, f, d));
+    TRY(report_unlisted_complaint_fields_in_filing(p, f, d));
     TRY(check_evidence_and_asset_numbers_unique(f, d));
     if (kind == NULL) return GZ_OK;
     TRY(check_required_filing_fields(kind, f, d));

@@ -51,8 +51,8 @@ bool filing_rules_allow_cause_of_action(const struct court_filing_rules *p, stru
 struct supplement_request_reason {
     struct bytes json_pointer, detail;
 };
-bool filing_rules_find_supplement_reason(const struct court_filing_rules *p, struct bytes code,
-                                         struct supplement_request_reason *out);
+bool filing_rules_find_reason_for_correction(const struct court_filing_rules *p, struct bytes code,
+                                             struct supplement_request_reason *out);
 /* Checks a decoded filing against the courts' rules: its court, kind, required fields, cause of
  * action, names of facts, required documents and duplicate numbers. Appends every violation to
  * `defects`, and fails only with GZ_MEMORY. */

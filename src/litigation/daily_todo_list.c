@@ -89,7 +89,7 @@ static const struct {
     {FILING_TASK_SETTLEMENT_DECLINED, DAY_SETTLEMENT_DECLINED},
 };
 
-static uint64_t todo_kinds_from_filing_tasks(uint32_t filing_task_mask)
+static uint64_t todo_kinds_from_filing_staff_tasks(uint32_t filing_task_mask)
 {
     uint64_t found = 0;
     for (size_t i = 0; i < COUNT_OF(filing_task_map); i++)
@@ -101,8 +101,9 @@ static uint64_t todo_kinds_from_filing_tasks(uint32_t filing_task_mask)
 /* Returns the to-do tasks for a filed suit whose loan records have since changed. The responsible
  * officer must react, and reviewers get the task too once it is overdue. If somebody has given a
  * reason to leave the suit as it is, reviewers are asked to confirm that reason instead. */
-static uint64_t todo_kinds_for_changed_records(const struct suit_todo_input *suit,
-                                               enum daily_todo_staff_role role, struct date today)
+static uint64_t todo_kinds_for_records_changed_after_filing(const struct suit_todo_input *suit,
+                                                            enum daily_todo_staff_role    role,
+                                                            struct date                   today)
 {
     if ((suit->told & 1u << FILING_TASK_CHANGED) == 0) return 0;
     if (role == DAY_OFFICER) return suit->is_drafted_by_user ? DAY_BIT(DAY_CHANGED) : 0;
@@ -127,8 +128,8 @@ static uint64_t todo_kinds_for_unfiled_suit(const struct suit_todo_input *suit)
     return 0;
 }
 
-struct daily_todo_group daily_todo_make_for_suit(const struct suit_todo_input *suit,
-                                                 enum daily_todo_kind          kind)
+struct daily_todo_group daily_todo_make_task_for_suit(const struct suit_todo_input *suit,
+                                                      enum daily_todo_kind          kind)
 {
     const bool              is_after_drafting = kind < DAY_APPROVE || kind > DAY_COMPLETE;
     struct daily_todo_group t = {
@@ -151,8 +152,8 @@ struct daily_todo_group daily_todo_make_for_suit(const struct suit_todo_input *s
 uint64_t daily_todo_kinds_of_suit(const struct suit_todo_input *suit,
                                   enum daily_todo_staff_role role, struct date today)
 {
-    uint64_t needed = todo_kinds_from_filing_tasks(suit->told) |
-                      todo_kinds_for_changed_records(suit, role, today) |
+    uint64_t needed = todo_kinds_from_filing_staff_tasks(suit->told) |
+                      todo_kinds_for_records_changed_after_filing(suit, role, today) |
                       todo_kinds_for_unfiled_suit(suit) |
                       (suit->is_delivery_unknown ? DAY_BIT(DAY_UNKNOWN) : 0);
     /* Staff who abandoned the suit know that it has ended, so they get no task about that. */
@@ -170,7 +171,7 @@ void daily_todo_add_suit_tasks(const struct suit_todo_input *suit, enum daily_to
     const uint64_t needed = daily_todo_kinds_of_suit(suit, role, today);
     for (size_t k = 0; k < DAY_TASK_KINDS && needed >> k != 0; k++) {
         if ((needed & DAY_BIT(k)) == 0) continue;
-        struct daily_todo_group t = daily_todo_make_for_suit(suit, (enum daily_todo_kind)k);
+        struct daily_todo_group t = daily_todo_make_task_for_suit(suit, (enum daily_todo_kind)k);
         t.urgency = urgency_of_due_date(t.due, today);
         insert_or_merge_todo(out, &t);
     }
@@ -191,8 +192,8 @@ void daily_todo_add_loans_ready_to_sue(const struct loans_ready_to_sue_summary *
     insert_or_merge_todo(out, &t);
 }
 
-void daily_todo_add_non_suit_task(enum daily_todo_kind kind, size_t items_n,
-                                  struct date waiting_since, struct daily_todo_list *out)
+void daily_todo_add_task_unrelated_to_suits(enum daily_todo_kind kind, size_t items_n,
+                                            struct date waiting_since, struct daily_todo_list *out)
 {
     const struct daily_todo_group t = {
         .kind = kind, .urgency = DAY_UNDATED, .tasks_n = items_n, .waiting_since = waiting_since};

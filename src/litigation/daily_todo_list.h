@@ -16,8 +16,8 @@ struct suit_todo_input {
     bool     have_records_changed; /* the loan's records have changed since the suit was drafted */
     bool     is_filed;             /* a filing has been sent to a court, or is queued */
     bool     is_delivery_unknown;  /* the court gave no definite answer to a filing */
-    /* The staff tasks that the suit's court filings have created, with one bit for each enum
-     * filing_staff_task. */
+    /* A bit mask of the tasks for staff (enum filing_staff_task) that arose from this suit's court
+     * filings. */
     uint32_t told;
     /* Another user has given a reason to leave the suit as it is, although the loan's records have
      * changed. */
@@ -65,8 +65,8 @@ uint64_t daily_todo_kinds_of_suit(const struct suit_todo_input *suit,
                                   enum daily_todo_staff_role role, struct date today);
 
 /* Returns the suit's to-do task of one kind, without setting the task's urgency. */
-struct daily_todo_group daily_todo_make_for_suit(const struct suit_todo_input *suit,
-                                                 enum daily_todo_kind          kind);
+struct daily_todo_group daily_todo_make_task_for_suit(const struct suit_todo_input *suit,
+                                                      enum daily_todo_kind          kind);
 /* Adds to the to-do list every task that the suit has for staff in this role. */
 void daily_todo_add_suit_tasks(const struct suit_todo_input *suit, enum daily_todo_staff_role role,
                                struct date today, struct daily_todo_list *out);
@@ -83,8 +83,8 @@ void daily_todo_add_loans_ready_to_sue(const struct loans_ready_to_sue_summary *
 
 /* Adds a to-do task for work that belongs to no suit, such as answering an RPA robot's questions.
  * It covers items_n items, which have been waiting since `waiting_since`. */
-void daily_todo_add_non_suit_task(enum daily_todo_kind kind, size_t items_n,
-                                  struct date waiting_since, struct daily_todo_list *out);
+void daily_todo_add_task_unrelated_to_suits(enum daily_todo_kind kind, size_t items_n,
+                                            struct date waiting_since, struct daily_todo_list *out);
 
 const char *daily_todo_api_name(enum daily_todo_kind task_kind);
 const char *daily_todo_title(enum daily_todo_kind task_kind);

@@ -22,7 +22,7 @@ struct deadline_reminder_message {
     const char                       *web_ui_url; /* the web UI's URL, without a trailing slash */
     struct date                       today;
     struct reminder_message_deadline *lines;
-    size_t                            lines_n; /* at least 1 */
+    size_t                            lines_n; /* the number of deadlines in `lines`; at least 1 */
     /* The size limit of the message in bytes. Deadlines that do not fit are only counted. */
     size_t                            size_max;
 };

@@ -7,7 +7,7 @@
 #include "litigation/court_document_rows.h"
 
 enum debtor_letter_kind { NOTICE_ACCELERATION, NOTICE_DEMAND, NOTICE_GUARANTOR, NOTICE_KINDS };
-/* The API name, such as "demand" */
+/* Returns the API name of this kind of letter, such as "demand". */
 const char *debtor_letter_kind_name(enum debtor_letter_kind kind);
 const char *debtor_letter_kind_label(enum debtor_letter_kind kind); /* the Chinese display label */
 /* Finds a kind of letter by its name. Returns false if there is none. */

@@ -22,25 +22,25 @@ enum { KEY_MAX = 64, NAME_SIZE = 192, HOUR_AT = 11, HOUR_LENGTH = 5 };
 
 /* The working state while a docket's entries are converted to loan events. */
 struct docket_conversion_state {
-    const struct court_recorded_suit *suit;
-    enum deadline_viewpoint           viewpoint;
-    struct memory_pool               *pool;
-    struct loan_event_list           *events;
-    struct docket_summary             summary;
-    const struct docket_entry        *entry; /* the entry being read */
-    struct date                       on;    /* the day of the entry being read */
+    const struct suit_as_recorded_by_court     *suit;
+    enum side_that_deadlines_are_calculated_for viewpoint;
+    struct memory_pool                         *pool;
+    struct loan_event_list                     *events;
+    struct docket_summary                       summary;
+    const struct docket_entry                  *entry; /* the entry being read */
+    struct date                                 on;    /* the day of the entry being read */
     /* The earliest date that the next loan events may have: the day of filing at first, and the day
      * of acceptance once the suit is accepted. */
-    struct date                       earliest_day;
+    struct date                                 earliest_day;
     /* The index of the suit's acceptance event in `events`. It is 0 if the suit has not been
      * accepted yet, or has ended since. */
-    size_t                            acceptance_index;
+    size_t                                      acceptance_index;
     /* True if the plaintiff has filed an amendment after the latest failed attempt to serve a
      * defendant. */
-    bool                              has_amended;
+    bool                                        has_amended;
     /* The current docket entry records a service without naming a party, so the party is
      * inferred. */
-    bool                              is_party_inferred;
+    bool                                        is_party_inferred;
     bool is_supplement_due, was_supplement_due, has_ended, has_fee_paid;
 };
 
@@ -112,11 +112,11 @@ static struct bytes party_id_of_docket_entry(const struct docket_conversion_stat
 }
 
 /* Adds loan events for a docket entry that records the service of a document but not its recipient.
- * The rules differ for the bank's and a defendant's deadlines (enum deadline_viewpoint). The bank
- * counts as served with a decision on the day of the first such entry, the earliest possible
- * day. */
-static void convert_service_on_unnamed_party(struct docket_conversion_state *c,
-                                             enum loan_event_kind            kind)
+ * The rules differ for the bank's and a defendant's deadlines (enum
+ * side_that_deadlines_are_calculated_for). The bank counts as served with a decision on the day of
+ * the first such entry, the earliest possible day. */
+static void add_events_for_service_without_recipient(struct docket_conversion_state *c,
+                                                     enum loan_event_kind            kind)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
     struct identifier_list              rest =
@@ -147,35 +147,35 @@ static void convert_service_on_unnamed_party(struct docket_conversion_state *c,
 
 /* --- converting single docket entries; each function returns false for an invalid one --------- */
 
-static bool convert_entry_to_plain_event(struct docket_conversion_state *c,
-                                         enum loan_event_kind            kind)
+static bool convert_entry_to_event_without_details(struct docket_conversion_state *c,
+                                                   enum loan_event_kind            kind)
 {
     ADD_EVENT(c, kind);
     return true;
 }
 
-static bool convert_entry_to_party_event(struct docket_conversion_state *c,
-                                         enum loan_event_kind            kind)
+static bool convert_entry_to_event_for_party(struct docket_conversion_state *c,
+                                             enum loan_event_kind            kind)
 {
     const struct bytes key = party_id_of_docket_entry(c, c->entry);
     if (key.n > 0) add_loan_event_for_party(c, kind, key);
     return key.n > 0;
 }
 
-static bool convert_entry_to_defendant_event(struct docket_conversion_state *c,
-                                             enum loan_event_kind            kind)
+static bool convert_entry_to_event_for_defendant(struct docket_conversion_state *c,
+                                                 enum loan_event_kind            kind)
 {
     return bytes_equal_c_string(party_id_of_docket_entry(c, c->entry), EVENT_BANK) ||
-           convert_entry_to_party_event(c, kind);
+           convert_entry_to_event_for_party(c, kind);
 }
 
-static bool convert_document_service_to_events(struct docket_conversion_state *c,
-                                               enum loan_event_kind            kind)
+static bool add_events_for_served_document(struct docket_conversion_state *c,
+                                           enum loan_event_kind            kind)
 {
     if (c->entry->party != 0)
-        return kind == EVENT_SERVED ? convert_entry_to_defendant_event(c, kind)
-                                    : convert_entry_to_party_event(c, kind);
-    convert_service_on_unnamed_party(c, kind);
+        return kind == EVENT_SERVED ? convert_entry_to_event_for_defendant(c, kind)
+                                    : convert_entry_to_event_for_party(c, kind);
+    add_events_for_service_without_recipient(c, kind);
     c->is_party_inferred = false;
     return true;
 }
@@ -183,8 +183,8 @@ static bool convert_document_service_to_events(struct docket_conversion_state *c
 /* Handles the docket entry for the service of a decision. Only a judgment has a 15-day appeal
  * period, after which it takes effect. So the service of a ruling adds no loan event, and the
  * service of a court-approved settlement (调解书) adds EVENT_SETTLEMENT_SERVED. */
-static bool convert_decision_service_to_events(struct docket_conversion_state *c,
-                                               enum loan_event_kind            kind)
+static bool add_events_for_served_decision(struct docket_conversion_state *c,
+                                           enum loan_event_kind            kind)
 {
     bool has_judgment = false, has_other = false;
     for (const struct docket_entry *e = c->suit->docket.entries; e < c->entry; e++) {
@@ -193,37 +193,38 @@ static bool convert_decision_service_to_events(struct docket_conversion_state *c
         has_other |= docket_entry_has_code(e, DOCKET_BIT(DECISION) | DOCKET_ENDS);
     }
     if (!has_judgment && c->summary.mediated_on.year != 0 && c->entry->party > 0)
-        (void)convert_entry_to_party_event(c, EVENT_SETTLEMENT_SERVED);
-    return (has_other && !has_judgment) || convert_document_service_to_events(c, kind);
+        (void)convert_entry_to_event_for_party(c, EVENT_SETTLEMENT_SERVED);
+    return (has_other && !has_judgment) || add_events_for_served_document(c, kind);
 }
 
 /* Converts the service of an appeal court's decision to loan events. If a first-instance judgment
  * follows, the case must have been sent back for retrial. Then only the service on the bank adds an
  * event, which ends the appeal without making any judgment final. */
-static bool convert_appeal_decision_service_to_event(struct docket_conversion_state *c,
-                                                     enum loan_event_kind            kind)
+static bool add_events_for_served_appeal_decision(struct docket_conversion_state *c,
+                                                  enum loan_event_kind            kind)
 {
-    const struct docket_entry *newest = docket_find_current_decision(&c->suit->docket).newest_entry;
-    const bool                 is_remanded = docket_entry_has_code(newest, DOCKET_BIT(DECISION)) &&
+    const struct docket_entry *newest =
+        docket_find_standing_court_decision(&c->suit->docket).newest_entry;
+    const bool is_remanded = docket_entry_has_code(newest, DOCKET_BIT(DECISION)) &&
                              c->summary.appeal_decided_on.year != 0 &&
                              docket_entry_precedes(c->entry, newest);
     if (is_remanded && !bytes_equal_c_string(party_id_of_docket_entry(c, c->entry), EVENT_BANK))
         return true;
-    return convert_document_service_to_events(c, kind);
+    return add_events_for_served_document(c, kind);
 }
 
 /* Handles the service of a ruling on jurisdiction. The resulting loan event starts an appeal
  * period, so no event is added for a party who cannot appeal. The exception for small claims is not
  * handled here, but by the deadline rules. */
-static bool convert_jurisdiction_service_to_event(struct docket_conversion_state *c,
-                                                  enum loan_event_kind            kind)
+static bool add_event_for_served_jurisdiction_ruling(struct docket_conversion_state *c,
+                                                     enum loan_event_kind            kind)
 {
     const struct docket_entry *ruling =
         jurisdiction_ruling_for_service_entry(&c->suit->docket, c->entry);
     const bool is_bank = bytes_equal_c_string(party_id_of_docket_entry(c, c->entry), EVENT_BANK);
     const bool may_appeal = is_bank ? jurisdiction_ruling_lets_plaintiff_appeal(ruling)
                                     : !jurisdiction_ruling_is_final(ruling);
-    return !may_appeal || convert_entry_to_party_event(c, kind);
+    return !may_appeal || convert_entry_to_event_for_party(c, kind);
 }
 
 /* Handles a ruling on a challenge to jurisdiction. If the docket has no entry for the party's
@@ -236,7 +237,7 @@ static bool convert_jurisdiction_ruling_to_event(struct docket_conversion_state 
     return party < 1 ||
            docket_find_last_entry(&c->suit->docket, DOCKET_BIT(JURISDICTION_OBJECTION), party) !=
                NULL ||
-           convert_entry_to_defendant_event(c, kind);
+           convert_entry_to_event_for_defendant(c, kind);
 }
 
 /* Handles a docket entry that says whether a party is domiciled abroad. The domicile applies to the
@@ -249,7 +250,7 @@ static bool convert_domicile_entry_to_event(struct docket_conversion_state *c,
     const struct bytes         key = party_id_of_docket_entry(c, e);
     if (e->result != RESULT_ABROAD && e->result != RESULT_MAINLAND) return false;
     if (key.n == 0) return false;
-    if (e != docket_newest_domicile_entry(&c->suit->docket, e->party) ||
+    if (e != docket_newest_entry_on_party_domicile(&c->suit->docket, e->party) ||
         bytes_equal_c_string(key, EVENT_BANK))
         return true;
     c->on = c->suit->received_on;
@@ -261,7 +262,7 @@ static bool convert_domicile_entry_to_event(struct docket_conversion_state *c,
 static bool convert_appeal_entry_to_event(struct docket_conversion_state *c,
                                           enum loan_event_kind            kind)
 {
-    if (!convert_entry_to_party_event(c, kind))
+    if (!convert_entry_to_event_for_party(c, kind))
         add_loan_event_for_party(c, kind, BYTES_LIT("unnamed"));
     return true;
 }
@@ -273,19 +274,19 @@ static bool convert_appeal_answer_to_event(struct docket_conversion_state *c,
                                            enum loan_event_kind            kind)
 {
     const bool is_bank = bytes_equal_c_string(party_id_of_docket_entry(c, c->entry), EVENT_BANK);
-    return (c->entry->is_interlocutory && !is_bank) || convert_entry_to_party_event(c, kind);
+    return (c->entry->is_interlocutory && !is_bank) || convert_entry_to_event_for_party(c, kind);
 }
 
 /* Handles the service of an appeal on a party, which starts that party's period for answering. No
  * loan event is added if all other parties have withdrawn their appeals. If the court has entered
  * the party's answer before the service, the period ends at once. */
-static bool convert_appeal_service_to_event(struct docket_conversion_state *c,
-                                            enum loan_event_kind            kind)
+static bool add_event_for_served_appeal(struct docket_conversion_state *c,
+                                        enum loan_event_kind            kind)
 {
-    const struct docket        *d = &c->suit->docket;
-    const struct remand_entries remand = remand_find_newest_in_docket(d);
-    const struct bytes          key = party_id_of_docket_entry(c, c->entry);
-    bool                        has_appeal = false, is_appeal_pending = false, is_answered = false;
+    const struct docket                           *d = &c->suit->docket;
+    const struct remand_and_retrial_docket_entries remand = remand_find_newest_in_docket(d);
+    const struct bytes                             key = party_id_of_docket_entry(c, c->entry);
+    bool has_appeal = false, is_appeal_pending = false, is_answered = false;
     for (const struct docket_entry *e = d->entries; e < c->entry; e++) {
         if (e->is_interlocutory != c->entry->is_interlocutory || remand_sets_aside_entry(remand, e))
             continue;
@@ -297,7 +298,7 @@ static bool convert_appeal_service_to_event(struct docket_conversion_state *c,
         is_answered = false;
     }
     if (has_appeal && !is_appeal_pending) return true;
-    return convert_entry_to_party_event(c, kind) &&
+    return convert_entry_to_event_for_party(c, kind) &&
            (!is_answered || convert_appeal_answer_to_event(c, EVENT_ANSWERED));
 }
 
@@ -307,7 +308,7 @@ static bool convert_end_of_suit_to_event(struct docket_conversion_state *c,
     c->has_ended = true;
     c->is_supplement_due = false;
     c->acceptance_index = c->summary.unserved.n = 0;
-    return convert_entry_to_plain_event(c, kind);
+    return convert_entry_to_event_without_details(c, kind);
 }
 
 /* Handles a ruling that refuses or dismisses the suit. The bank's time to appeal runs from the day
@@ -333,8 +334,8 @@ static bool convert_refusal_or_dismissal_to_event(struct docket_conversion_state
 
 /* Converts the court's request for missing material to a loan event. Older docket entries lack the
  * deadline, so it is then taken from the suit's current status at the court. */
-static bool convert_supplement_request_to_event(struct docket_conversion_state *c,
-                                                enum loan_event_kind            kind)
+static bool add_event_for_missing_material_request(struct docket_conversion_state *c,
+                                                   enum loan_event_kind            kind)
 {
     struct date until = date_if_in_accepted_years(c->entry->until);
     if (until.year == 0) until = date_if_in_accepted_years(c->suit->supplement_due_by);
@@ -347,15 +348,15 @@ static bool convert_supplement_request_to_event(struct docket_conversion_state *
     return true;
 }
 
-static bool convert_supplement_receipt_to_event(struct docket_conversion_state *c,
-                                                enum loan_event_kind            kind)
+static bool add_event_for_supplied_missing_material(struct docket_conversion_state *c,
+                                                    enum loan_event_kind            kind)
 {
     if (c->is_supplement_due) ADD_EVENT(c, kind);
     c->is_supplement_due = false;
     return true;
 }
 
-static bool suit_is_accepted_or_concluded(const struct court_recorded_suit *suit)
+static bool suit_is_accepted_or_concluded(const struct suit_as_recorded_by_court *suit)
 {
     return suit->state == DOCKET_ACCEPTED || suit->state == DOCKET_CONCLUDED;
 }
@@ -375,7 +376,7 @@ static bool convert_case_acceptance_to_events(struct docket_conversion_state *c,
         if (!c->has_fee_paid && money_fen(c->suit->fee.sum) > 0)
             ADD_EVENT(c, EVENT_FEE_DUE, .until = date_if_in_accepted_years(c->suit->fee_due_by));
     }
-    const enum loan_event_choice_value choice =
+    const enum loan_event_multiple_choice_value choice =
         procedure == RESULT_ORDINARY ? PROCEDURE_TYPE_ORDINARY
         : procedure == RESULT_SIMPLE ? PROCEDURE_TYPE_SUMMARY
         : procedure == RESULT_SMALL  ? PROCEDURE_TYPE_SMALL_CLAIM
@@ -391,10 +392,10 @@ static bool convert_case_acceptance_to_events(struct docket_conversion_state *c,
 static bool convert_court_fee_payment_to_event(struct docket_conversion_state *c,
                                                enum loan_event_kind            kind)
 {
-    const struct court_recorded_suit *held = c->suit;
+    const struct suit_as_recorded_by_court *held = c->suit;
     if (held->fee_paid.is_known && money_cmp(held->fee_paid.sum, held->fee.sum) < 0) return true;
     c->has_fee_paid = true;
-    return convert_entry_to_plain_event(c, kind);
+    return convert_entry_to_event_without_details(c, kind);
 }
 
 static bool convert_evidence_deadline_to_event(struct docket_conversion_state *c,
@@ -405,7 +406,7 @@ static bool convert_evidence_deadline_to_event(struct docket_conversion_state *c
     return until.year != 0;
 }
 
-static void copy_judge_name_to_summary(struct docket_conversion_state *c)
+static void copy_judge_name_to_docket_summary(struct docket_conversion_state *c)
 {
     if (c->entry->judge[0] != 0)
         c->summary.judge = pool_copy_string(c->pool, bytes_str(c->entry->judge));
@@ -425,7 +426,7 @@ static bool convert_hearing_entry_to_event(struct docket_conversion_state *c,
                            HOUR_AT, HOUR_AT + HOUR_LENGTH);
     ADD_EVENT(c, kind, .until = until, .time = hour);
     c->summary.room = pool_copy_string(c->pool, bytes_str(c->entry->room));
-    copy_judge_name_to_summary(c);
+    copy_judge_name_to_docket_summary(c);
     return true;
 }
 
@@ -434,7 +435,7 @@ static bool convert_decision_entry_to_event(struct docket_conversion_state *c,
 {
     const struct docket_entry *e = c->entry;
     const struct docket_entry *part =
-        docket_find_current_decision(&c->suit->docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&c->suit->docket).judgment_orders_entry;
     const int  days = part != NULL && part->days >= 0 ? part->days : e->days;
     const bool has_days = days >= 0 && days <= EVENT_NUMBER_LIMIT;
     if (e->result == RESULT_MEDIATION && !c->suit->is_mediation_void)
@@ -525,7 +526,7 @@ static bool convert_asset_release_to_event(struct docket_conversion_state *c,
 
 /* Notes in the docket's summary that a document could not be served on a defendant. A failed
  * service on the bank is ignored. */
-static void record_failed_service_on_party(struct docket_conversion_state *c)
+static void record_failure_to_serve_defendant(struct docket_conversion_state *c)
 {
     const struct bytes key = party_id_of_docket_entry(c, c->entry);
     if (bytes_equal_c_string(key, EVENT_BANK)) return;
@@ -549,8 +550,8 @@ static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
     (void)kind;
     if (code == DOCKET_CONCLUDED) c->summary.concluded_on = c->on;
     if (code == DOCKET_APPEAL_DECISION) c->summary.appeal_decided_on = c->on;
-    if (code == DOCKET_ASSIGNED) copy_judge_name_to_summary(c);
-    if (code == DOCKET_SERVICE_FAILED) record_failed_service_on_party(c);
+    if (code == DOCKET_ASSIGNED) copy_judge_name_to_docket_summary(c);
+    if (code == DOCKET_SERVICE_FAILED) record_failure_to_serve_defendant(c);
     c->has_amended |= code == DOCKET_AMENDMENT;
     return true;
 }
@@ -561,8 +562,8 @@ static const struct docket_entry_converter {
     bool (*convert)(struct docket_conversion_state *c, enum loan_event_kind kind);
     enum loan_event_kind kind;
 } readings[DOCKET_CODES_N] = {
-    [DOCKET_RECEIVED] = {convert_supplement_receipt_to_event, EVENT_SUPPLEMENTED},
-    SAME(SUPPLEMENT_DUE, convert_supplement_request_to_event),
+    [DOCKET_RECEIVED] = {add_event_for_supplied_missing_material, EVENT_SUPPLEMENTED},
+    SAME(SUPPLEMENT_DUE, add_event_for_missing_material_request),
     SAME(ACCEPTED, convert_case_acceptance_to_events),
     SAME(RETURNED, convert_end_of_suit_to_event),
     SAME(REFUSED, convert_refusal_or_dismissal_to_event),
@@ -570,26 +571,26 @@ static const struct docket_entry_converter {
     SAME(DEEMED_WITHDRAWN, convert_end_of_suit_to_event),
     SAME(DISMISSED, convert_refusal_or_dismissal_to_event),
     SAME(FEE_PAID, convert_court_fee_payment_to_event),
-    SAME(JOINED, convert_entry_to_defendant_event),
-    SAME(DROPPED, convert_entry_to_defendant_event),
+    SAME(JOINED, convert_entry_to_event_for_defendant),
+    SAME(DROPPED, convert_entry_to_event_for_defendant),
     [DOCKET_DOMICILE] = {convert_domicile_entry_to_event, EVENT_ABROAD},
-    SAME(SERVED, convert_document_service_to_events),
-    [DOCKET_DEFENCE] = {convert_entry_to_party_event, EVENT_ANSWERED},
-    SAME(JURISDICTION_OBJECTION, convert_entry_to_defendant_event),
+    SAME(SERVED, add_events_for_served_document),
+    [DOCKET_DEFENCE] = {convert_entry_to_event_for_party, EVENT_ANSWERED},
+    SAME(JURISDICTION_OBJECTION, convert_entry_to_event_for_defendant),
     [DOCKET_JURISDICTION_DECIDED] = {convert_jurisdiction_ruling_to_event,
                                      EVENT_JURISDICTION_OBJECTION},
-    SAME(JURISDICTION_RULED, convert_jurisdiction_service_to_event),
+    SAME(JURISDICTION_RULED, add_event_for_served_jurisdiction_ruling),
     SAME(PROOF_DUE, convert_evidence_deadline_to_event),
     SAME(HEARING, convert_hearing_entry_to_event),
     [DOCKET_DECISION] = {convert_decision_entry_to_event, EVENT_DECIDED},
-    SAME(DECISION_SERVED, convert_decision_service_to_events),
+    SAME(DECISION_SERVED, add_events_for_served_decision),
     [DOCKET_APPEAL] = {convert_appeal_entry_to_event, EVENT_APPEALED},
-    SAME(APPEAL_SERVED, convert_appeal_service_to_event),
+    SAME(APPEAL_SERVED, add_event_for_served_appeal),
     [DOCKET_APPEAL_ANSWERED] = {convert_appeal_answer_to_event, EVENT_ANSWERED},
-    SAME(APPEAL_ACCEPTED, convert_entry_to_plain_event),
-    SAME(FINAL_SERVED, convert_appeal_decision_service_to_event),
+    SAME(APPEAL_ACCEPTED, convert_entry_to_event_without_details),
+    SAME(FINAL_SERVED, add_events_for_served_appeal_decision),
     SAME(EFFECTIVE, convert_judgment_in_force_to_event),
-    SAME(ENFORCEMENT, convert_entry_to_plain_event),
+    SAME(ENFORCEMENT, convert_entry_to_event_without_details),
     SAME(ENFORCEMENT_ENDED, convert_enforcement_end_to_event),
     SAME(PRESERVED, convert_asset_freeze_to_event),
     SAME(RELEASED, convert_asset_release_to_event),
@@ -605,8 +606,8 @@ static const struct docket_entry_converter {
 /* Sets the date that the next loan events will get, or returns false if `d` is unusable. A date
  * before the suit's filing or acceptance is moved to that day, because an earlier event would not
  * end the deadlines that began then. Only an asset freeze or its release may be earlier. */
-static bool set_date_for_next_events(struct docket_conversion_state *c, struct date d,
-                                     enum docket_entry_code code)
+static bool set_date_for_next_loan_events(struct docket_conversion_state *c, struct date d,
+                                          enum docket_entry_code code)
 {
     const bool may_be_earlier = code == DOCKET_PRESERVED || code == DOCKET_RELEASED;
     if (d.year == 0) return false;
@@ -619,9 +620,9 @@ static bool set_date_for_next_events(struct docket_conversion_state *c, struct d
 
 /* Adds EVENT_FILED, and an event for each defendant that a later list of participants adds or
  * drops. */
-static void add_filed_and_party_change_events(struct docket_conversion_state *c)
+static void add_events_for_filing_and_party_changes(struct docket_conversion_state *c)
 {
-    const struct court_recorded_suit *held = c->suit;
+    const struct suit_as_recorded_by_court *held = c->suit;
 
     struct identifier_list named = defendants_among_participants(
         c->pool, held->participant_lists.n == 0 ? (struct identifier_list){0}
@@ -630,8 +631,8 @@ static void add_filed_and_party_change_events(struct docket_conversion_state *c)
     ADD_EVENT(c, EVENT_FILED, .parties = named, .notes = held->loan_notes,
               .assets = held->collateral);
     for (size_t i = 1; i < held->participant_lists.n; i++) {
-        if (!set_date_for_next_events(c, held->participant_lists.all[i].valid_from_day,
-                                      DOCKET_OTHER))
+        if (!set_date_for_next_loan_events(c, held->participant_lists.all[i].valid_from_day,
+                                           DOCKET_OTHER))
             continue;
         const struct identifier_list now =
             defendants_among_participants(c->pool, held->participant_lists.all[i].party_ids);
@@ -648,7 +649,7 @@ static void add_filed_and_party_change_events(struct docket_conversion_state *c)
 /* Adds loan events for status changes and fee payments that the court shows only in the suit's
  * current status, as older platforms and court websites do. Each is dated on the day of the
  * docket's last entry. */
-static void add_events_missing_from_docket(struct docket_conversion_state *c)
+static void add_events_implied_by_suit_status(struct docket_conversion_state *c)
 {
     const struct docket_entry state = {.code = c->suit->state};
     c->entry = &state;
@@ -657,7 +658,7 @@ static void add_events_missing_from_docket(struct docket_conversion_state *c)
     if (!c->has_ended && c->acceptance_index == 0 && suit_is_accepted_or_concluded(c->suit))
         (void)convert_case_acceptance_to_events(c, EVENT_ACCEPTED);
     if (!c->was_supplement_due && state.code == DOCKET_SUPPLEMENT_DUE)
-        (void)convert_supplement_request_to_event(c, EVENT_SUPPLEMENT_DUE);
+        (void)add_event_for_missing_material_request(c, EVENT_SUPPLEMENT_DUE);
     if (c->acceptance_index != 0 && !c->has_fee_paid && money_fen(c->suit->fee_paid.sum) > 0)
         (void)convert_court_fee_payment_to_event(c, EVENT_FEE_PAID);
     if (state.code == DOCKET_CONCLUDED && c->summary.concluded_on.year == 0)
@@ -665,7 +666,7 @@ static void add_events_missing_from_docket(struct docket_conversion_state *c)
     c->entry = NULL;
 }
 
-static void copy_jurisdiction_ruling_to_summary(struct docket_conversion_state *c)
+static void copy_jurisdiction_ruling_to_docket_summary(struct docket_conversion_state *c)
 {
     const struct docket_entry *ruling = jurisdiction_find_newest_ruling(&c->suit->docket);
     if (ruling == NULL) return;
@@ -673,28 +674,29 @@ static void copy_jurisdiction_ruling_to_summary(struct docket_conversion_state *
     c->summary.is_jurisdiction_final = jurisdiction_ruling_is_final(ruling);
 }
 
-struct docket_summary docket_to_loan_events(const struct court_recorded_suit *suit,
-                                            enum deadline_viewpoint           viewpoint,
-                                            struct memory_pool               *pool,
-                                            struct loan_event_list           *events)
+struct docket_summary docket_to_loan_events(const struct suit_as_recorded_by_court     *suit,
+                                            enum side_that_deadlines_are_calculated_for viewpoint,
+                                            struct memory_pool                         *pool,
+                                            struct loan_event_list                     *events)
 {
-    struct docket_conversion_state c = {suit,
-                                        viewpoint,
-                                        pool,
-                                        events,
-                                        .summary = {.room = "", .judge = ""},
-                                        .earliest_day =
-                                            date_if_in_accepted_years(suit->received_on)};
-    struct date                    latest = c.earliest_day;
-    const size_t                   first = events->n;
-    const struct remand_entries    remand = remand_find_newest_in_docket(&suit->docket);
+    struct docket_conversion_state                 c = {suit,
+                                                        viewpoint,
+                                                        pool,
+                                                        events,
+                                                        .summary = {.room = "", .judge = ""},
+                                                        .earliest_day =
+                                                            date_if_in_accepted_years(suit->received_on)};
+    struct date                                    latest = c.earliest_day;
+    const size_t                                   first = events->n;
+    const struct remand_and_retrial_docket_entries remand =
+        remand_find_newest_in_docket(&suit->docket);
     c.summary.unread = c.earliest_day.year == 0;
     if (c.earliest_day.year == 0) return c.summary;
-    add_filed_and_party_change_events(&c);
+    add_events_for_filing_and_party_changes(&c);
     DOCKET_EACH(e, &suit->docket) {
         const struct docket_entry_converter *r = &readings[e->code];
 
-        const bool has_day = set_date_for_next_events(
+        const bool has_day = set_date_for_next_loan_events(
             &c, e->code == DOCKET_HEARING ? e->recorded_on : e->on, e->code);
         if (has_day && days_since_1970_or_zero(c.on) > days_since_1970_or_zero(latest))
             latest = c.on;
@@ -708,8 +710,8 @@ struct docket_summary docket_to_loan_events(const struct court_recorded_suit *su
         c.summary.unread += !is_read || e->has_unreadable_fields;
     }
     c.on = latest;
-    add_events_missing_from_docket(&c);
-    copy_jurisdiction_ruling_to_summary(&c);
+    add_events_implied_by_suit_status(&c);
+    copy_jurisdiction_ruling_to_docket_summary(&c);
     if (c.summary.unserved.n > 0 && !c.has_amended)
         c.summary.unserved_on = c.summary.unserved.all[0].since;
     if (!c.is_supplement_due) c.summary.assumed_until = (struct date){0};

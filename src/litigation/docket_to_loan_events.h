@@ -15,7 +15,7 @@ enum {
 
 /* Whether deadlines are calculated for the bank or for a defendant. It matters because older court
  * platforms record a service without naming the party who was served. */
-enum deadline_viewpoint {
+enum side_that_deadlines_are_calculated_for {
     /* For the bank's deadlines. Some docket entries record a service but not its recipient. Once
      * there is one for each defendant, all count as served on the last entry's date. */
     VIEWPOINT_OF_BANK,
@@ -38,7 +38,7 @@ struct participant_list_snapshot {
     struct identifier_list party_ids;
 };
 /* A suit as the court has recorded it. A date in the year 0 is absent. */
-struct court_recorded_suit {
+struct suit_as_recorded_by_court {
     const char            *reference;
     struct date            received_on;
     enum docket_entry_code state; /* the suit's state at the court, such as DOCKET_ACCEPTED */
@@ -93,7 +93,7 @@ struct docket_summary {
 /* Converts a suit's docket to loan events and appends them, starting with EVENT_FILED. There are
  * none if the day of receipt is unknown. The result's texts and lists are allocated in `pool`. The
  * caller must check `pool` and the event list for failed allocations. */
-struct docket_summary docket_to_loan_events(const struct court_recorded_suit *suit,
-                                            enum deadline_viewpoint           viewpoint,
-                                            struct memory_pool               *pool,
-                                            struct loan_event_list           *events);
+struct docket_summary docket_to_loan_events(const struct suit_as_recorded_by_court     *suit,
+                                            enum side_that_deadlines_are_calculated_for viewpoint,
+                                            struct memory_pool                         *pool,
+                                            struct loan_event_list                     *events);

@@ -10,10 +10,11 @@
  * numbers. */
 enum { PLACES_ROOM = 600 };
 
-/* Appends the evidence numbers of those cited records that have no usable sequence number, because
- * they are numbered in another group of records than the citing exhibit. */
-static enum gz_err append_evidence_ids_without_seq(const struct cited_record *records, size_t n,
-                                                   size_t size_limit, struct buf *out)
+/* Appends the evidence numbers of the cited records that cannot be cited by sequence number. These
+ * records are numbered in a different sequence from the exhibit that cites them. */
+static enum gz_err cite_remaining_records_by_evidence_number(const struct cited_record *records,
+                                                             size_t n, size_t size_limit,
+                                                             struct buf *out)
 {
     for (size_t i = 0; i < n && out->n + PLACES_ROOM <= size_limit; i++) {
         if (records[i].seq != 0) continue;
@@ -23,11 +24,11 @@ static enum gz_err append_evidence_ids_without_seq(const struct cited_record *re
     return GZ_OK;
 }
 
-static enum gz_err append_sequence_number_ranges(const struct cited_record *records, size_t n,
-                                                 struct buf *out)
+static enum gz_err cite_records_by_sequence_number_ranges(const struct cited_record *records,
+                                                          size_t n, struct buf *out)
 {
     const size_t full = out->n + CITATION_SIZE_MAX - 2 * TEXT_U64_SIZE - BETWEEN.n - CLOSING.n;
-    TRY(append_evidence_ids_without_seq(records, n, full, out));
+    TRY(cite_remaining_records_by_evidence_number(records, n, full, out));
     TRY(buf_add(out, OPENING));
     const size_t begin = out->n;
     for (size_t first = 0, last = 0; first < n && out->n <= full; first = ++last) {
@@ -42,7 +43,7 @@ static enum gz_err append_sequence_number_ranges(const struct cited_record *reco
 
 enum gz_err exhibit_citation_encode(const struct cited_record *records, size_t n, struct buf *out)
 {
-    if (n > CITATION_IDS_MAX) return append_sequence_number_ranges(records, n, out);
+    if (n > CITATION_IDS_MAX) return cite_records_by_sequence_number_ranges(records, n, out);
     for (size_t i = 0; i < n; i++) {
         if (i > 0) TRY(buf_add(out, BETWEEN));
         TRY(buf_add(out, records[i].evidence_number));

@@ -1,8 +1,8 @@
 /* A generated exhibit cites the loan records from which it was made, in its field `records`. This
  * file writes and searches that citation text.
  * A short citation lists evidence numbers, separated by the Chinese comma 、. A long one gives
- * ranges of sequence numbers, such as 3-200. Records that are numbered in another group than the
- * exhibit come before these ranges, and are cited by evidence number. Pure. */
+ * ranges of sequence numbers, such as 3-200. Records from a different numbering sequence than the
+ * exhibit's are cited by evidence number, before these ranges. Pure. */
 #pragma once
 #include "base/buf.h"
 
@@ -15,8 +15,8 @@ enum {
 
 struct cited_record {
     struct bytes evidence_number;
-    /* The cited record's sequence number. It is 0 if the record and the citing exhibit belong to
-     * different, separately numbered groups of the loan's records. */
+    /* The cited record's sequence number. It is 0 if the record is numbered in a different sequence
+     * from the exhibit that cites it. */
     uint64_t     seq;
 };
 /* Appends the text that lists an exhibit's source records. `records` must be in recording order.

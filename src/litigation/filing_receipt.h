@@ -42,7 +42,7 @@ enum gz_err filing_receipt_decode(struct bytes wire, struct note *note, struct f
 /* The filer's own data about a filing, against which a receipt is checked. */
 struct expected_filing_receipt {
     struct bytes      chain_name, court, court_code, filer, reference;
-    struct bytes      filing_json; /* the filing as it was sent, without its LF */
+    struct bytes      filing_json; /* the filing's JSON as it was sent, without the line feed */
     /* The court's public keys for receipts, from the chain's genesis file or agreed with the
      * court. */
     const struct key *keys;

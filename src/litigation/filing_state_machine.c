@@ -120,7 +120,7 @@ static const struct {
 } court_states[] = {
     {"received", 0},
     {"supplement_due", FILING_TASK_SUPPLEMENT_DUE},
-    {"accepted", 0}, /* no task, unless the court fee is unpaid (apply_status_from_court) */
+    {"accepted", 0}, /* staff get no task, unless the court fee is unpaid */
     {"concluded", 0},
     {"returned", FILING_TASK_RETURNED},
     {"refused", FILING_TASK_REFUSED},
@@ -274,28 +274,28 @@ const char *filing_state_label(enum filing_state s)
     return "";
 }
 
-const char *filing_task_name(enum filing_staff_task t)
+const char *filing_staff_task_name(enum filing_staff_task t)
 {
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if (tasks[i].number == t) return tasks[i].name;
     return "";
 }
 
-const char *filing_task_message(enum filing_staff_task t)
+const char *filing_staff_task_message(enum filing_staff_task t)
 {
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if (tasks[i].number == t) return tasks[i].sentence;
     return "";
 }
 
-bool filing_task_closes_automatically(enum filing_staff_task t)
+bool filing_staff_task_closes_automatically(enum filing_staff_task t)
 {
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if (tasks[i].number == t) return tasks[i].life == PASSES;
     return false;
 }
 
-enum filing_staff_task filing_task_from_name(struct bytes name)
+enum filing_staff_task filing_staff_task_from_name(struct bytes name)
 {
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if (bytes_eq(name, bytes_str(tasks[i].name))) return tasks[i].number;

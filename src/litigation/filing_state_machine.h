@@ -89,7 +89,8 @@ void filing_state_apply_event(struct filing_delivery_state *delivery, const stru
 
 const char            *filing_state_name(enum filing_state s);
 const char            *filing_state_label(enum filing_state s);
-const char            *filing_task_name(enum filing_staff_task t);
-const char            *filing_task_message(enum filing_staff_task t);
-bool                   filing_task_closes_automatically(enum filing_staff_task t);
-enum filing_staff_task filing_task_from_name(struct bytes name); /* FILING_TASK_NONE if unknown */
+const char            *filing_staff_task_name(enum filing_staff_task t);
+const char            *filing_staff_task_message(enum filing_staff_task t);
+bool                   filing_staff_task_closes_automatically(enum filing_staff_task t);
+enum filing_staff_task filing_staff_task_from_name(
+    struct bytes name); /* FILING_TASK_NONE if unknown */

@@ -17,7 +17,7 @@ int64_t fixing_days(const struct fixing *f)
     return date_is_present(f->happened) ? date_to_days(f->fixed) - date_to_days(f->happened) : -1;
 }
 
-void recording_delay_merge_source_record(struct fixing *document, const struct fixing *record)
+void add_source_record_to_delay_statistics(struct fixing *document, const struct fixing *record)
 {
     const int64_t days = fixing_days(record);
     document->basis.records++;
@@ -58,7 +58,7 @@ const char *recording_delay_short_label(const struct fixing *dates, char out[DEL
     return out;
 }
 
-static enum gz_err append_source_records_delay_sentence(const struct fixing *dates, struct buf *out)
+static enum gz_err describe_recording_delay_of_sources(const struct fixing *dates, struct buf *out)
 {
     const int64_t            days = fixing_days(dates);
     const unsigned long long all = dates->basis.records, late = all - dates->basis.at_once;
@@ -78,7 +78,7 @@ enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out)
     const int64_t     days = fixing_days(f);
     if (!date_is_present(f->fixed))
         return buf_add_str(out, "该材料未存证，其形成时间和是否改动需以其他方式证明。");
-    if (f->is_made) return append_source_records_delay_sentence(f, out);
+    if (f->is_made) return describe_recording_delay_of_sources(f, out);
     if (days < 0) {
         TRY(buf_add_str(out, date_is_present(f->happened) ? "所载发生日期晚于存证日期。"
                                                           : "发生时间未载明。"));

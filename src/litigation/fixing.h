@@ -14,8 +14,8 @@ enum {
     DELAY_LABEL_SIZE = 48,
 };
 
-/* The two dates that give a recording delay: when an event happened, and when it was recorded as
- * evidence (`fixed`). Both are in Beijing time, with the year 0 if unknown. */
+/* When an event happened, and when it was recorded as evidence (`fixed`); the difference is the
+ * recording delay. Both dates are in Beijing time, with the year 0 if unknown. */
 struct fixing {
     struct date happened, fixed;
     /* The document was generated for the suit from other records. Its recording delay is then the
@@ -34,7 +34,7 @@ struct fixing {
 struct time fixing_latest_time(struct date day);
 /* Adds the recording delay of one source record to the statistics of the document that was
  * generated from it. If the record's delay is unknown, the document is marked as unchecked. */
-void    recording_delay_merge_source_record(struct fixing *document, const struct fixing *record);
+void    add_source_record_to_delay_statistics(struct fixing *document, const struct fixing *record);
 /* Returns the recording delay in days, or a negative number if it is unknown. For a document made
  * for the suit, this is the longest delay of its source records. */
 int64_t fixing_days(const struct fixing *f);

@@ -10,9 +10,9 @@ enum { FORM_MEMBERS_MAX = 32 };
 enum form_type {
     FORM_MONEY,  /* stored as struct money; must be above zero */
     FORM_RATE,   /* an annual rate, stored as int32_t in parts per million */
-    FORM_DATE,   /* stored as struct date */
+    FORM_DATE,   /* a date, stored as struct date */
     FORM_NUMBER, /* an integer, stored as int; must pass the field's validation function */
-    FORM_TRUTH,  /* stored as bool */
+    FORM_TRUTH,  /* true or false, stored as bool */
     FORM_CHOICE, /* stored as an enum: the text's index among the field's allowed choices */
     FORM_ORDER,  /* an ordering of all allowed choices, stored as an array of enums */
     FORM_TEXT,   /* stored as struct bytes; 1 to INPUT_TEXT_MAX characters */

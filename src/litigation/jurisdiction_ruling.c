@@ -32,7 +32,7 @@ bool jurisdiction_ruling_has_outcome_and_pdf(const struct docket_entry *ruling)
     return jurisdiction_ruling_has_outcome(ruling) && ruling->file_hash[0] != 0;
 }
 
-static bool party_numbers_may_match(int a, int b)
+static bool party_numbers_are_equal_or_unknown(int a, int b)
 {
     return a < 1 || b < 1 || a == b;
 }
@@ -40,15 +40,15 @@ static bool party_numbers_may_match(int a, int b)
 /* Returns the docket's complete entry for this ruling, or else `ruling` itself. A ruling can have
  * two entries, in either order: the court's case system reports it without its PDF, and the judge
  * enters it too. */
-static const struct docket_entry *find_complete_ruling_entry(const struct docket       *d,
-                                                             const struct docket_entry *ruling)
+static const struct docket_entry *find_ruling_entry_with_outcome_and_pdf(
+    const struct docket *d, const struct docket_entry *ruling)
 {
     if (jurisdiction_ruling_has_outcome_and_pdf(ruling)) return ruling;
     DOCKET_EACH(e, d)
         if (has_jurisdiction_ruling_code(e) && jurisdiction_ruling_has_outcome_and_pdf(e) &&
             jurisdiction_ruling_is_final(e) == jurisdiction_ruling_is_final(ruling) &&
             days_since_1970_or_zero(e->on) == days_since_1970_or_zero(ruling->on) &&
-            party_numbers_may_match(e->party, ruling->party))
+            party_numbers_are_equal_or_unknown(e->party, ruling->party))
             return e;
     return ruling;
 }
@@ -80,7 +80,7 @@ const struct docket_entry *jurisdiction_ruling_for_service_entry(const struct do
 {
     if (!is_jurisdiction_ruling_service(service)) return NULL;
     const struct docket_entry *ruling = find_ruling_for_service_entry(d, service);
-    if (ruling != NULL) return find_complete_ruling_entry(d, ruling);
+    if (ruling != NULL) return find_ruling_entry_with_outcome_and_pdf(d, ruling);
     DOCKET_EACH(e, d)
         if (e->code == DOCKET_JURISDICTION_RULED && service->code == e->code &&
             find_ruling_for_service_entry(d, e) == NULL)
@@ -90,7 +90,7 @@ const struct docket_entry *jurisdiction_ruling_for_service_entry(const struct do
 
 bool entry_is_jurisdiction_ruling(const struct docket *d, const struct docket_entry *e)
 {
-    return e == (has_jurisdiction_ruling_code(e) ? find_complete_ruling_entry(d, e)
+    return e == (has_jurisdiction_ruling_code(e) ? find_ruling_entry_with_outcome_and_pdf(d, e)
                                                  : jurisdiction_ruling_for_service_entry(d, e));
 }
 
@@ -180,7 +180,7 @@ static bool entry_resolves_challenge(const struct docket *d, const struct docket
     const bool is_later = days > 0 || time_cmp(e->recorded_at, challenge.recorded_at) >= 0;
     if (docket_entry_has_code(e, DOCKET_BIT(JURISDICTION_DECIDED) |
                                      DOCKET_BIT(JURISDICTION_WITHDRAWN)) &&
-        party_numbers_may_match(e->party, challenge.party_number))
+        party_numbers_are_equal_or_unknown(e->party, challenge.party_number))
         return is_later ||
                (days == 0 && challenge.is_submitted_document && e->party == challenge.party_number);
     return is_later &&
@@ -193,7 +193,7 @@ const struct docket_entry *jurisdiction_challenge_find_outcome(
 {
     DOCKET_EACH(e, d) {
         if (!entry_resolves_challenge(d, e, challenge)) continue;
-        if (has_jurisdiction_ruling_code(e)) return find_complete_ruling_entry(d, e);
+        if (has_jurisdiction_ruling_code(e)) return find_ruling_entry_with_outcome_and_pdf(d, e);
         return is_jurisdiction_ruling_service(e) ? jurisdiction_ruling_for_service_entry(d, e) : e;
     }
     return NULL;

@@ -5,10 +5,10 @@
 #include "base/chinese_date.h"
 #include "base/text.h"
 
-/* --- encoding the bank's list of the newest record in each group of a loan's records ---------- */
+/* --- writing and parsing the bank's list of a loan's newest records --------------------------- */
 
-enum gz_err record_group_newest_record_encode(const struct record_group_newest_record *m,
-                                              struct buf                              *lines)
+enum gz_err append_newest_record_id_and_hash_as_line(const struct newest_loan_record_id_and_hash *m,
+                                                     struct buf *lines)
 {
     char fingerprint[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(m->fingerprint.b), fingerprint);
@@ -24,14 +24,14 @@ static struct bytes pop_text_until_separator(struct bytes *rest, uint8_t separat
     return head;
 }
 
-enum gz_err record_group_newest_record_decode(struct bytes                      *lines,
-                                              struct record_group_newest_record *out)
+enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                          *lines,
+                                                    struct newest_loan_record_id_and_hash *out)
 {
     if (lines->n == 0) return GZ_MISSING;
     struct bytes       line = pop_text_until_separator(lines, '\n');
     const struct bytes handle = pop_text_until_separator(&line, ' '),
                        seq = pop_text_until_separator(&line, ' ');
-    struct record_group_newest_record m = {0};
+    struct newest_loan_record_id_and_hash m = {0};
     if (handle.n != ENTRY_MATTER_SIZE || !text_is_plain(handle)) return GZ_MALFORMED;
     memcpy(m.group_id, handle.p, handle.n);
     TRY(text_to_u64(seq, INT64_MAX, &m.seq));
@@ -64,17 +64,17 @@ enum gz_err completeness_verdict_decode(struct bytes                            
     return GZ_MALFORMED;
 }
 
-bool completeness_verdict_harms_plaintiff(enum loan_records_completeness_verdict verdict)
+bool record_check_verdict_counts_against_bank(enum loan_records_completeness_verdict verdict)
 {
     return verdict == CHAIN_CONTRADICTED || verdict == CHAIN_GAP || verdict == CHAIN_WITHHELD;
 }
 
-bool completeness_verdict_has_no_gap(enum loan_records_completeness_verdict r)
+bool verdict_says_loan_records_have_no_gap(enum loan_records_completeness_verdict r)
 {
     return r == CHAIN_STALE || r == CHAIN_COMPLETE;
 }
 
-void loan_records_apply_earlier_default_date(struct loan_records_completeness *s,
+void extend_record_gaps_back_to_default_date(struct loan_records_completeness *s,
                                              struct date                       default_on)
 {
     if (s->default_on.year == 0) return;

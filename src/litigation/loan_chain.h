@@ -1,7 +1,7 @@
-/* Describes whether a court holds all records of a sued loan (还款记录完整性). A loan's records
- * form one or more groups (matters) and are numbered consecutively in each, so a gap reveals a
- * missing record. Dropping the newest records would leave no gap. So the bank regularly records a
- * tally (记录清点), which lists each group's last record. Pure. */
+/* Describes whether a court holds all records of a sued loan (还款记录完整性). The records are
+ * numbered consecutively, so a gap reveals a missing one. Records that were merged into the loan
+ * later form groups with their own numbering. Dropping the newest records would leave no gap, so
+ * the bank regularly records a list of each group's last record (记录清点). Pure. */
 #pragma once
 #include "base/date.h"
 #include "core/verify_set.h"
@@ -21,22 +21,21 @@ enum {
  * records do not count. */
 bool record_kind_affects_claim(struct bytes kind);
 
-/* The newest record in one group of a loan's records. The bank regularly records a list of these (a
- * tally), so that the court can tell if the newest records are missing. */
-struct record_group_newest_record {
+/* Identifies the newest record in one separately numbered group of a loan's records. The bank
+ * regularly records a list of these, so that the court can tell if the newest ones are missing. */
+struct newest_loan_record_id_and_hash {
     char        group_id[ENTRY_MATTER_SIZE + 1];
     uint64_t    seq;
     struct hash fingerprint;
 };
-/* Appends a group's newest record as a line `GROUP_ID SEQ FINGERPRINT_HEX`. A line feed separates
- * it from any earlier line. */
-enum gz_err record_group_newest_record_encode(const struct record_group_newest_record *m,
-                                              struct buf                              *lines);
-/* Parses and removes the first of `lines`, each of which names the newest record in one group of a
- * loan's records. GZ_MISSING: no line is left. GZ_MALFORMED: it is not `GROUP_ID SEQ
- * FINGERPRINT_HEX`. */
-enum gz_err record_group_newest_record_decode(struct bytes                      *lines,
-                                              struct record_group_newest_record *out);
+/* Appends a line `GROUP_ID SEQ FINGERPRINT_HEX` that identifies the newest record in one separately
+ * numbered group of a loan's records. A line feed separates it from any earlier line. */
+enum gz_err append_newest_record_id_and_hash_as_line(const struct newest_loan_record_id_and_hash *m,
+                                                     struct buf *lines);
+/* Parses and removes the first of `lines`, which identifies one of a loan's newest records.
+ * GZ_MISSING: no line is left. GZ_MALFORMED: it is not `GROUP_ID SEQ FINGERPRINT_HEX`. */
+enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                          *lines,
+                                                    struct newest_loan_record_id_and_hash *out);
 
 /* Whether a court has all of a loan's records. If several values apply, the first one is the
  * verdict. The values' numbers are stored, so they must not change. */
@@ -55,27 +54,27 @@ enum loan_records_completeness_verdict {
     CHAIN_RESULTS,
 };
 const char *completeness_verdict_name(
-    enum loan_records_completeness_verdict r); /* the stored name, such as "none" */
+    enum loan_records_completeness_verdict r); /* the verdict's stored name, such as "none" */
 /* Finds a completeness verdict by its name. GZ_MALFORMED: no verdict has this name. */
 enum gz_err completeness_verdict_decode(struct bytes                            name,
                                         enum loan_records_completeness_verdict *out);
 /* Whether the verdict counts against the plaintiff: the loan's records contradict each other, are
  * missing, or hide a required field. */
-bool        completeness_verdict_harms_plaintiff(enum loan_records_completeness_verdict verdict);
-/* Whether the records have no gaps, so that the claim can be recalculated from all of them. The
- * result is then CHAIN_COMPLETE or CHAIN_STALE. */
-bool        completeness_verdict_has_no_gap(enum loan_records_completeness_verdict r);
+bool record_check_verdict_counts_against_bank(enum loan_records_completeness_verdict verdict);
+/* Whether the verdict is that the loan's records have no gaps (CHAIN_COMPLETE or CHAIN_STALE), so
+ * that the claim can be recalculated from them. */
+bool verdict_says_loan_records_have_no_gap(enum loan_records_completeness_verdict r);
 
 /* A range of consecutive sequence numbers of a loan's records. A loan's records may form several
  * groups, each numbered separately. */
 struct record_number_range {
-    /* The group of the loan's records in which the range lies: 0 for the main group, or the number,
-     * from 1, of a group that was later merged into the loan. */
+    /* Records that were merged into the loan later form separately numbered groups. This is the
+     * range's group, counted from 1, or 0 for the loan's own records. */
     size_t   group_number;
     uint64_t from, to;
 };
-/* A period after the borrower's default in which the loan's main group of records has no record.
- * The court cannot rule out that records were omitted in it. */
+/* A period after the borrower's default in which the loan has no record, apart from those merged
+ * into it later. The court cannot rule out that records were omitted in this period. */
 struct period_without_records {
     struct date from, to;
     int         length_days;
@@ -103,7 +102,7 @@ struct loan_records_completeness {
 /* Moves the loan's date of default back to `default_on`. The time between the new and the old date
  * was never checked for records. So if it exceeds eight days, it is added as a period in which
  * omitted records cannot be ruled out. */
-void        loan_records_apply_earlier_default_date(struct loan_records_completeness *s,
+void        extend_record_gaps_back_to_default_date(struct loan_records_completeness *s,
                                                     struct date                       default_on);
 /* Whether the court has all records, and there is no period in which some may have been omitted. */
 bool        loan_records_are_proved_complete(const struct loan_records_completeness *completeness);

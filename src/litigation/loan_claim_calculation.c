@@ -9,10 +9,10 @@ enum {
     HUNDREDTHS = 100 * 100 /* 100% in units of 0.01% */
 };
 
-/* Intermediate sums over all loan notes. */
+/* Sums of interest and principal over all loan notes, used while a claim is calculated. */
 struct claim_interest_totals {
     fen   interest;       /* all accrued interest, penalty and compound interest, paid or not */
-    exact principal_days; /* the sum of unpaid principal × time, in years × DAYS_OF_BOTH */
+    exact principal_days; /* sum of unpaid principal × years outstanding, scaled by DAYS_OF_BOTH */
 };
 
 static fen min_fen(fen a, fen b)
@@ -21,7 +21,7 @@ static fen min_fen(fen a, fen b)
 }
 
 /* Returns all interest, penalty and compound interest that accrued on a note, paid or not. */
-static fen sum_interest(const struct claim_interest_account *a)
+static fen sum_accrued_interest_of_note(const struct claim_interest_account *a)
 {
     fen sum = claim_account_compound_interest(a);
     for (size_t i = 0; i < a->periods_n; i++) sum += a->periods[i].interest;
@@ -34,7 +34,7 @@ static void add_note_to_claim_totals(struct claim_interest_account *a, struct cl
                                      struct claim_interest_totals *sums)
 {
     claim_account_accrue_until(a, a->cutoff);
-    claim_account_round_penalty(a);
+    claim_account_post_penalty_interest(a);
     *note = (struct loan_note_outstanding){
         .principal = a->principal - a->paid,
         .interest = a->interest_unpaid,
@@ -50,7 +50,7 @@ static void add_note_to_claim_totals(struct claim_interest_account *a, struct cl
     out->compound += note->compound;
     out->cap_24_percent.cut += min_fen(divide_round_half_up(a->interest_above_cap, a->fen_divisor),
                                        note->interest + note->penalty + note->compound);
-    sums->interest += sum_interest(a);
+    sums->interest += sum_accrued_interest_of_note(a);
     sums->principal_days += a->principal_days * (DAYS_OF_BOTH / a->note->day_base);
 }
 
@@ -106,8 +106,8 @@ static bool is_paid_after_bankruptcy(const struct claim_input *in)
     return has_payment_on_or_after(in->payments, in->payments_n, first);
 }
 
-static unsigned collect_claim_warning_flags(const struct claim_note_accounts *b,
-                                            const struct claim_result        *r)
+static unsigned collect_claim_warning_flags(const struct claim_loan_note_accounts *b,
+                                            const struct claim_result             *r)
 {
     unsigned found = 0;
     if (r->cap_24_percent.cut > 0) found |= WARNING_OVER_24_PERCENT;
@@ -125,14 +125,14 @@ static unsigned collect_claim_warning_flags(const struct claim_note_accounts *b,
 enum gz_err claim_calculate(const struct claim_input *in, struct json_input_errors *refusals,
                             struct claim_result *out)
 {
-    struct claim_note_accounts   b;
-    struct claim_result          r = {.notes_n = in->notes_n, .input = in};
-    struct claim_interest_totals sums = {0};
+    struct claim_loan_note_accounts b;
+    struct claim_result             r = {.notes_n = in->notes_n, .input = in};
+    struct claim_interest_totals    sums = {0};
     TRY(claim_input_check(in, refusals));
     struct loan_note_outstanding *notes = arena_array(refusals->arena, in->notes_n, sizeof *notes);
     if (notes == NULL) return GZ_MEMORY;
-    TRY(claim_note_accounts_open(&b, in, refusals->arena));
-    TRY(claim_note_accounts_apply_payments(&b));
+    TRY(claim_loan_note_accounts_open(&b, in, refusals->arena));
+    TRY(claim_loan_note_accounts_apply_payments(&b));
     for (size_t i = 0; i < in->notes_n; i++)
         add_note_to_claim_totals(&b.accounts[i], &r, &notes[i], &sums);
     for (size_t i = 0; i < b.costs_n; i++) r.costs += b.costs[i].unpaid;

@@ -1,6 +1,6 @@
 /* Calculates the bank's claim on an overdue loan (逾期贷款债权) to the fen.
- * claim_calculation_rows.h lists the calculation's rows, and claim_result_json.h writes the result
- * as JSON. Pure.
+ * claim_interest_table_rows.h lists the calculation's rows, and claim_result_json.h writes the
+ * result as JSON. Pure.
  *
  * Each loan note is calculated from interest_from up to its cutoff day. It falls fully due on the
  * earliest of its maturity, its acceleration and the debtor's bankruptcy. Interest stops at the
@@ -37,7 +37,7 @@
  * ALLOCATION_PRINCIPAL_FIRST_90 pays principal after costs and before interest, if the note's
  * interest or principal has been due for more than 90 days. */
 #pragma once
-#include "litigation/claim_input.h"
+#include "litigation/loan_claim_calculation_input.h"
 #include "litigation/fen_amounts_and_rates.h"
 #include "litigation/json_input_error.h"
 
@@ -91,8 +91,8 @@ struct claim_result {
      * applied. */
     const struct payment_share_of_note *payment_shares;
 
-    /* The input and the accounts are kept so that claim_calculation_rows.h can list the
-     * calculation's rows. */
+    /* The calculation's input and each loan note's interest account. They are kept so that the rows
+     * of the interest table can be listed later. */
     const struct claim_input            *input;
     const struct claim_interest_account *accounts;
 };

@@ -17,7 +17,7 @@ const struct loan_event_kind_schema event_shapes[EVENT_UNKNOWN + 1] = {
 };
 
 #define MEASURE_NAME(constant, code, words) {"measure", code},
-const struct loan_event_choice_json event_choices[EVENT_CHOICES] = {
+const struct json_field_and_value_of_event_choice event_choices[EVENT_CHOICES] = {
     {"", ""},
     {"mode", "joint"},
     {"mode", "general"},

@@ -26,8 +26,8 @@ struct loan_event {
     struct bytes         code, time;
     struct identifier_list
         parties; /* the defendants, or the guarantors who agreed to an extension */
-    struct identifier_list       notes, assets;
-    enum loan_event_choice_value choice;
+    struct identifier_list                notes, assets;
+    enum loan_event_multiple_choice_value choice;
     int         number; /* a guarantee's length in months, or the days allowed for payment */
     bool        has_number;
     bool        is_delivered; /* a demand for payment is known to have arrived */
@@ -48,7 +48,7 @@ extern const struct loan_event_kind_schema {
         optional_field_mask; /* the event's JSON fields, as bits of loan_event_json_field */
     bool party_may_be_bank;
 } event_shapes[EVENT_UNKNOWN + 1];
-extern const struct loan_event_choice_json {
+extern const struct json_field_and_value_of_event_choice {
     /* The JSON field and value that encode one multiple-choice value of a loan event, such as "way"
      * and "small" for the small-claims procedure. Both are "" for CHOICE_NONE. */
     const char *json_field, *json_value;
@@ -76,8 +76,8 @@ static inline bool loan_event_kind_is_in(const struct loan_event *e, uint64_t ki
 {
     return e != NULL && (kind_mask >> e->kind & 1) != 0;
 }
-static inline bool loan_event_has_choice_value(const struct loan_event     *e,
-                                               enum loan_event_choice_value choice)
+static inline bool loan_event_has_choice_value(const struct loan_event              *e,
+                                               enum loan_event_multiple_choice_value choice)
 {
     return e != NULL && e->choice == choice;
 }

@@ -62,7 +62,7 @@ enum loan_event_kind {
 #define LOAN_EVENT_ENUM(constant, name, required, optional, may_name_bank) EVENT_##constant,
     LOAN_EVENTS(LOAN_EVENT_ENUM)
 #undef LOAN_EVENT_ENUM
-        EVENT_KINDS, /* the number of kinds above, from which deadlines are calculated */
+        EVENT_KINDS, /* the number of event kinds above, which are the input for deadlines */
     EVENT_IN_FORCE = EVENT_KINDS, /* a judgment takes effect; derived from other events */
     /* Staff have asked a court about a deadline; this moves no deadline */
     EVENT_ASKED,
@@ -106,8 +106,9 @@ enum loan_event_json_field {
     MEMBER_MODE, MEMBER_WAY, MEMBER_HOW, MEMBER_KIND, MEMBER_MONTHS, MEMBER_DAYS, MEMBER_SURE,
     MEMBER_EACH, MEMBER_MAX, EVENT_MEMBERS
 };
-/* The value of an event's one choice field, if any: `mode`, `way`, `how`, `kind` or `measure`. */
-enum loan_event_choice_value {
+/* The values of a loan event's multiple-choice field, such as the type of guarantee or of court
+ * procedure. An event has at most one such field. */
+enum loan_event_multiple_choice_value {
     CHOICE_NONE, GUARANTEE_MODE_JOINT, GUARANTEE_MODE_GENERAL, PROCEDURE_TYPE_ORDINARY,
     PROCEDURE_TYPE_SUMMARY, PROCEDURE_TYPE_SMALL_CLAIM, ENFORCEMENT_END_PAID,
     ENFORCEMENT_END_NO_ASSETS, ENFORCEMENT_END_WITHDRAWN, FROZEN_DEPOSIT,

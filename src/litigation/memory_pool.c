@@ -21,7 +21,7 @@ void pool_fini(struct memory_pool *p)
     *p = (struct memory_pool){0};
 }
 
-enum gz_err pool_check_allocations(const struct memory_pool *p)
+enum gz_err pool_check_for_failed_allocation(const struct memory_pool *p)
 {
     return p->has_failed ? GZ_MEMORY : GZ_OK;
 }

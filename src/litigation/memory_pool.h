@@ -12,7 +12,7 @@ struct memory_pool {
 };
 void        pool_fini(struct memory_pool *p); /* Wipes and frees the pool. Use with DEFER. */
 /* Returns GZ_MEMORY if any allocation from the pool has failed, so that its data is incomplete. */
-enum gz_err pool_check_allocations(const struct memory_pool *p);
+enum gz_err pool_check_for_failed_allocation(const struct memory_pool *p);
 
 /* Returns zeroed memory, or NULL if the allocation fails. */
 void       *pool_alloc(struct memory_pool *p, size_t size);

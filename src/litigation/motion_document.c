@@ -10,14 +10,14 @@
 #define ASKED(...) FACT_OF(motion_template_values, __VA_ARGS__)
 
 static const struct suit_field_schema line_facts[] = {
-    FACT_OF(motion_template_list_item, TEXT, text),
-    FACT_OF(motion_template_list_item, TEXT, before),
-    FACT_OF(motion_template_list_item, TEXT, after),
-    FACT_OF(motion_template_list_item, DATE, until)};
-static const struct suit_object_schema line_group = {.size =
-                                                         sizeof(struct motion_template_list_item),
-                                                     .facts = line_facts,
-                                                     .facts_n = COUNT_OF(line_facts)};
+    FACT_OF(list_item_in_motion_template, TEXT, text),
+    FACT_OF(list_item_in_motion_template, TEXT, before),
+    FACT_OF(list_item_in_motion_template, TEXT, after),
+    FACT_OF(list_item_in_motion_template, DATE, until)};
+static const struct suit_object_schema line_group = {
+    .size = sizeof(struct list_item_in_motion_template),
+    .facts = line_facts,
+    .facts_n = COUNT_OF(line_facts)};
 
 const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(TEXT, case_number),

@@ -6,7 +6,7 @@
 #include "litigation/suit_field_schema.h"
 #include "litigation/suit_data_model.h"
 
-struct motion_template_list_item {
+struct list_item_in_motion_template {
     struct bytes at, text, before, after;
     struct date  until;
 };
@@ -22,10 +22,12 @@ struct motion_template_values {
     struct date              asked_on, counted_until, decided_on, effective_on, pay_by, ended_on;
     struct money             amount, total, paid;
     struct suit_struct_array requests, reasons, things, renewed,
-        changed; /* lists of motion_template_list_item */
+        changed; /* each item is a list_item_in_motion_template */
     struct suit_struct_array instalments, payments,
-        attachments;                                       /* lists of motion_template_list_item */
-    struct suit_struct_array joined, dropped, respondents; /* lists of suit_party */
+        /* Each item is a list_item_in_motion_template */
+        attachments;
+    /* Parties named in the motion (suit_party) */
+    struct suit_struct_array joined, dropped, respondents;
 };
 enum { MOTION_FACTS_N = 34 };
 extern const struct suit_field_schema motion_fact_list[MOTION_FACTS_N];

@@ -13,8 +13,9 @@ static struct bytes last_bytes(struct bytes text, size_t n)
     return n < text.n ? bytes_slice(text, text.n - n, text.n) : text;
 }
 
-void namesake_extend_suffix_until_distinct(struct namesake_label_input *party,
-                                           struct bytes other_name, struct bytes other_id_number)
+void lengthen_id_suffix_to_distinguish_namesake(struct namesake_label_input *party,
+                                                struct bytes                 other_name,
+                                                struct bytes                 other_id_number)
 {
     if (party->name.n == 0 || texts_compare_leniently(party->name, other_name) != TEXTS_SAME ||
         id_numbers_match(party->id_number, other_id_number))

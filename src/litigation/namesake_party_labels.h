@@ -5,13 +5,14 @@
 #include "litigation/memory_pool.h"
 
 /* The data for labelling a party so that it differs from other parties of the same name. Set the
- * name and number, then call namesake_extend_suffix_until_distinct for each other party. */
+ * name and number, then call lengthen_id_suffix_to_distinguish_namesake for each other party. */
 struct namesake_label_input {
     struct bytes name, id_number;
     size_t id_suffix_length; /* how many final characters of the identity number the label needs */
 };
-void namesake_extend_suffix_until_distinct(struct namesake_label_input *party,
-                                           struct bytes other_name, struct bytes other_id_number);
+void lengthen_id_suffix_to_distinguish_namesake(struct namesake_label_input *party,
+                                                struct bytes                 other_name,
+                                                struct bytes                 other_id_number);
 
 /* The suffix that tells parties with the same name apart by the last digits of their identity
  * number, such as （尾号2646）. It is "" for a party without a namesake or without a number. */

@@ -22,7 +22,7 @@ const struct screening_finding_definition *screening_finding_definition_of(
     return &rows[code];
 }
 
-bool screening_code_from_name(enum screening_check_source source, struct bytes code,
+bool screening_code_from_name(enum check_that_raised_screening_finding source, struct bytes code,
                               enum screening_finding_code *out)
 {
     for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
@@ -33,7 +33,7 @@ bool screening_code_from_name(enum screening_check_source source, struct bytes c
     return false;
 }
 
-const char *screening_source_name(enum screening_check_source s)
+const char *screening_source_name(enum check_that_raised_screening_finding s)
 {
     static const char *const names[] = {"loan", "screen", "conflict", "draft", "paper"};
     return names[s];
@@ -51,7 +51,8 @@ const char *screening_severity_label(enum screening_severity level)
     return labels[level];
 }
 
-const char *screening_resolved_by_name(enum screening_problem_resolved_by resolver)
+const char *name_of_who_can_resolve_screening_problem(
+    enum who_can_resolve_screening_problem resolver)
 {
     static const char *const names[] = {"records", "person", "reviewer", "nobody"};
     return names[resolver];

@@ -16,7 +16,7 @@ enum screening_finding_code {
 };
 enum { SCREENING_LOANS_N = SCREENING_LOAN_SAME_PAYMENT + 1 };
 
-enum screening_check_source {
+enum check_that_raised_screening_finding {
     SCREENING_FROM_LOAN,
     SCREENING_FROM_SCREEN,
     SCREENING_FROM_CONFLICT,
@@ -26,17 +26,16 @@ enum screening_check_source {
 };
 enum screening_severity { SCREENING_STOP, SCREENING_NOTICE, SCREENING_FIXED };
 /* Who or what can resolve a problem that screening has found. */
-enum screening_problem_resolved_by {
+enum who_can_resolve_screening_problem {
     SCREENING_BY_RECORDS, /* only correcting the underlying data resolves the problem */
-    /* Staff either correct the data, or an officer justifies the problem and a reviewer agrees. */
+    /* Either the data is corrected, or an officer explains why to proceed and a reviewer agrees. */
     SCREENING_BY_PERSON,
-    SCREENING_BY_REVIEWER, /* the reviewer confirms having read the warning */
+    SCREENING_BY_REVIEWER, /* the problem is only a warning, which the reviewer acknowledges */
     SCREENING_BY_NOBODY,   /* the result is only information, and needs no action */
 };
-/* The pre-filing rule (prefiling_screening_rules.h) that produces a finding. Findings in
- * GROUP_PROOF concern the suit's evidence, so they mean nothing until the evidence has been
- * attached to the suit. */
-enum screening_rule_group {
+/* Identifies the pre-filing rule that produces a screening finding. Findings of GROUP_PROOF concern
+ * the suit's evidence, so they apply only once that has been attached. */
+enum rule_that_raises_screening_finding {
     GROUP_NONE,
     GROUP_PROOF,
     GROUP_RECORDS,
@@ -55,10 +54,10 @@ enum screening_rule_group {
 
 /* The definition of one kind of screening result: a row of data/findings.tbl. No text is NULL. */
 struct screening_finding_definition {
-    enum screening_check_source        source;
-    enum screening_severity            level;
-    enum screening_problem_resolved_by resolved_by;
-    enum screening_rule_group          group;
+    enum check_that_raised_screening_finding source;
+    enum screening_severity                  level;
+    enum who_can_resolve_screening_problem   resolved_by;
+    enum rule_that_raises_screening_finding  group;
     const char *code, *complaint_row, *title, *message, *remedy_separator, *remedy, *effect;
     /* The actions that the web UI offers as buttons for resolving the problem, separated by
      * spaces. */
@@ -68,17 +67,18 @@ const struct screening_finding_definition *screening_finding_definition_of(
     enum screening_finding_code code);
 /* Finds a screening finding by the check that reports it and its code. Returns false if there is
  * none. */
-bool screening_code_from_name(enum screening_check_source source, struct bytes code,
+bool screening_code_from_name(enum check_that_raised_screening_finding source, struct bytes code,
                               enum screening_finding_code *out);
 
-/* The stored name, such as "loan" */
-const char *screening_source_name(enum screening_check_source s);
-/* The API name, such as "stop" */
+/* Returns the stored name, such as "loan", of the check that raised a screening finding. */
+const char *screening_source_name(enum check_that_raised_screening_finding s);
+/* Returns the API name of a screening finding's severity, such as "stop". */
 const char *screening_severity_name(enum screening_severity level);
-/* The Chinese label for display */
+/* Returns the Chinese display label of a screening finding's severity. */
 const char *screening_severity_label(enum screening_severity level);
-/* The API name, such as "person" */
-const char *screening_resolved_by_name(enum screening_problem_resolved_by resolver);
+/* Returns the API name for who can resolve a screening problem, such as "person". */
+const char *name_of_who_can_resolve_screening_problem(
+    enum who_can_resolve_screening_problem resolver);
 
 /* Appends the screening result's message. `arguments` has one text for each {} in the message, and
  * may be NULL if there is no {}. */

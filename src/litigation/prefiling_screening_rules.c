@@ -23,8 +23,8 @@ const char *screening_rule_missing_input_message(const struct screening_rule *ru
                                                  unsigned                     available_inputs)
 {
     static const struct {
-        enum screening_rule_input_flag available_inputs;
-        const char                    *message;
+        enum input_required_by_screening_rule available_inputs;
+        const char                           *message;
     } lacks[] = {
         {BASIS_SUIT, "须先处理导致暂不能起诉的问题"},
         {BASIS_RECORDS, "有记录待法院共签"},

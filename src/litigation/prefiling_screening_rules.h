@@ -5,7 +5,7 @@
 
 /* The inputs of the screening rules. If one is missing, the rules that need it report nothing,
  * which does not mean that the loan passed. */
-enum screening_rule_input_flag {
+enum input_required_by_screening_rule {
     BASIS_SUIT = 1 << 0, /* the data needed for a complaint; every rule needs this input */
     /* The courts have countersigned all of the loan's records on the chain */
     BASIS_RECORDS = 1 << 1,
@@ -16,11 +16,12 @@ enum screening_rule_input_flag {
 };
 
 /* One of the rules that are checked before a loan is sued, as shown to staff. A loan passes the
- * rule if all its inputs are present and no finding belongs to its `group`. */
+ * rule if all data that it needs is present, and the checks found no problem under it. */
 struct screening_rule {
-    const char               *name, *passed_message;
-    enum screening_rule_group group;
-    unsigned required_inputs; /* a mask of enum screening_rule_input_flag; BASIS_SUIT is implied */
+    const char                             *name, *passed_message;
+    enum rule_that_raises_screening_finding group;
+    unsigned required_inputs;   /* a mask of enum input_required_by_screening_rule; BASIS_SUIT is
+                                   implied */
     bool     is_for_guarantors; /* the rule applies only if the loan has guarantors */
 };
 /* Returns why the rule cannot be checked with the inputs in the mask `available_inputs`, or NULL if

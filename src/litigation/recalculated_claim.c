@@ -12,7 +12,7 @@ struct claim_recalculation_state {
     /* The first day for which no interest is calculated: claim_cutoff as in the complaint, and
      * found_cutoff after applying the judge's findings. */
     struct date                          claim_cutoff, found_cutoff;
-    bool has_later_term; /* some principal falls due later than claimed */
+    bool has_later_term; /* by the judge's findings, some principal is due later than claimed */
 };
 
 void recalculated_claim_fini(struct recalculated_claim *f)
@@ -139,7 +139,7 @@ static enum gz_err apply_judge_findings_to_costs(struct claim_recalculation_stat
     return GZ_OK;
 }
 
-static void extend_cutoff_for_found_repayments(struct claim_recalculation_state *r)
+static void move_interest_cutoff_past_later_repayments(struct claim_recalculation_state *r)
 {
     for (size_t i = 0; i < r->facts->repayments_n; i++) {
         const struct claim_payment paid = r->facts->repayments[i];
@@ -232,8 +232,8 @@ static enum gz_err calculate_award_as_of_complaint(const struct claim_recalculat
  * calculation date. The complaint states amounts only as of that date. So the check that the award
  * stays within the claim uses the debt on that date, plus any principal that falls due later. It
  * tolerates a rounding excess of one fen per repayment. */
-static enum gz_err calculate_award_with_later_interest(const struct claim_recalculation_state *r,
-                                                       struct json_input_errors *errors)
+static enum gz_err calculate_award_with_post_claim_interest(
+    const struct claim_recalculation_state *r, struct json_input_errors *errors)
 {
     struct recalculated_claim *out = r->out;
     struct claim_result        later;
@@ -270,11 +270,11 @@ static enum gz_err recalculate_claim_from_json(struct bytes              claim_j
     r.out->claimed_until = r.out->counted_until = add_days(r.claim_cutoff, -1);
     TRY(apply_judge_findings_to_loan_notes(&r, errors->arena));
     TRY(apply_judge_findings_to_costs(&r, errors->arena));
-    extend_cutoff_for_found_repayments(&r);
+    move_interest_cutoff_past_later_repayments(&r);
     if (r.out->obstacle != OBSTACLE_NONE) return GZ_OK;
     TRY(calculate_award_as_of_complaint(&r, errors));
     return date_is_before(r.claim_cutoff, r.found_cutoff)
-               ? calculate_award_with_later_interest(&r, errors)
+               ? calculate_award_with_post_claim_interest(&r, errors)
                : GZ_OK;
 }
 

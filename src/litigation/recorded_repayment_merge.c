@@ -41,8 +41,8 @@ static void mark_as_entered_by_judge(struct recorded_repayment *r)
 /* Looks for a repayment record with the day and amount that the judge entered, and marks it as
  * entered by the judge. Returns false if there is none. Among equal records, it prefers one that
  * the complaint has not deducted. */
-static bool match_judge_repayment_to_record(struct recorded_repayments *recorded,
-                                            struct claim_payment        entered)
+static bool match_judge_entered_repayment_to_record(struct recorded_repayments *recorded,
+                                                    struct claim_payment        entered)
 {
     struct recorded_repayment *found = NULL;
     POOL_EACH(r, *recorded)
@@ -55,9 +55,9 @@ static bool match_judge_repayment_to_record(struct recorded_repayments *recorded
 
 /* Matches the repayments that the judge typed in for one day with that day's records by their
  * total. A bank may book one payment as several records, such as one for each loan note. */
-static bool match_judge_repayments_by_day_total(struct recorded_repayments          *recorded,
-                                                const struct judge_findings_of_fact *facts,
-                                                struct claim_payment                 payment_of_day)
+static bool match_entered_and_recorded_daily_totals(struct recorded_repayments          *recorded,
+                                                    const struct judge_findings_of_fact *facts,
+                                                    struct claim_payment payment_of_day)
 {
     fen rest = 0;
     for (size_t i = 0; i < facts->repayments_n; i++)
@@ -72,8 +72,8 @@ static bool match_judge_repayments_by_day_total(struct recorded_repayments      
     return true;
 }
 
-static void remove_repayments_of_day(struct judge_findings_of_fact *facts,
-                                     struct claim_payment           payment_of_day)
+static void remove_judge_entered_repayments_of_day(struct judge_findings_of_fact *facts,
+                                                   struct claim_payment           payment_of_day)
 {
     size_t kept = 0;
     for (size_t i = 0; i < facts->repayments_n; i++)
@@ -87,12 +87,12 @@ void repayments_merge_into_judge_findings(struct recorded_repayments    *recorde
 {
     size_t kept = 0;
     for (size_t i = 0; i < facts->repayments_n; i++)
-        if (!match_judge_repayment_to_record(recorded, facts->repayments[i]))
+        if (!match_judge_entered_repayment_to_record(recorded, facts->repayments[i]))
             facts->repayments[kept++] = facts->repayments[i];
     facts->repayments_n = kept;
     for (size_t i = 0; i < facts->repayments_n;) {
-        if (match_judge_repayments_by_day_total(recorded, facts, facts->repayments[i]))
-            remove_repayments_of_day(facts, facts->repayments[i]);
+        if (match_entered_and_recorded_daily_totals(recorded, facts, facts->repayments[i]))
+            remove_judge_entered_repayments_of_day(facts, facts->repayments[i]);
         else i++;
     }
     POOL_EACH(r, *recorded) {

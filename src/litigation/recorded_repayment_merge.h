@@ -10,7 +10,7 @@ enum repayment_relation_to_claim {
     REPAYMENT_OMITTED,      /* the complaint has not deducted the repayment (起诉状未计入) */
     REPAYMENT_LATER,        /* repaid after the complaint's calculation date */
 };
-/* The API name, such as "omitted" */
+/* Returns the API name, such as "omitted", for how the complaint treats a repayment. */
 const char *repayment_relation_name(enum repayment_relation_to_claim relation);
 const char *repayment_relation_label(enum repayment_relation_to_claim kind);
 
@@ -20,7 +20,7 @@ enum judge_ruling_on_repayment {
     REPAYMENT_ADOPTED,
     REPAYMENT_DECLINED,
 };
-/* The API name, such as "adopted" */
+/* Returns the API name, such as "adopted", of the judge's decision on a repayment. */
 const char *repayment_ruling_name(enum judge_ruling_on_repayment ruling);
 
 /* A repayment as the loan's records show it after corrections. Duplicate and reversed repayments

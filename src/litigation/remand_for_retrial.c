@@ -17,11 +17,12 @@ static bool ends_first_instance(const struct docket_entry *e)
            e->result != RESULT_RULING;
 }
 
-struct remand_entries remand_find_newest_in_docket(const struct docket *d)
+struct remand_and_retrial_docket_entries remand_find_newest_in_docket(const struct docket *d)
 {
-    struct remand_entries r = {0};
+    struct remand_and_retrial_docket_entries r = {0};
     DOCKET_EACH(e, d) {
-        if (docket_entry_is_remand(e)) r = (struct remand_entries){.remand_entry = e};
+        if (docket_entry_is_remand(e))
+            r = (struct remand_and_retrial_docket_entries){.remand_entry = e};
         if (r.remand_entry != NULL && r.new_decision == NULL && ends_first_instance(e))
             r.new_decision = e;
     }
@@ -30,7 +31,7 @@ struct remand_entries remand_find_newest_in_docket(const struct docket *d)
 
 bool remand_is_pending(const struct docket *d)
 {
-    const struct remand_entries r = remand_find_newest_in_docket(d);
+    const struct remand_and_retrial_docket_entries r = remand_find_newest_in_docket(d);
     return r.remand_entry != NULL && r.new_decision == NULL;
 }
 
@@ -53,7 +54,8 @@ const struct docket_entry *remand_find_service_on_party(const struct docket     
     return NULL;
 }
 
-bool remand_sets_aside_entry(struct remand_entries r, const struct docket_entry *e)
+bool remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
+                             const struct docket_entry               *e)
 {
     if (r.remand_entry == NULL || e->is_interlocutory) return false;
     return (r.new_decision == NULL || e < r.new_decision) &&
@@ -62,8 +64,8 @@ bool remand_sets_aside_entry(struct remand_entries r, const struct docket_entry 
 
 void remand_drop_void_entries(struct docket *d)
 {
-    const struct remand_entries r = remand_find_newest_in_docket(d);
-    size_t                      kept = 0;
+    const struct remand_and_retrial_docket_entries r = remand_find_newest_in_docket(d);
+    size_t                                         kept = 0;
     if (r.remand_entry == NULL) return;
     DOCKET_EACH(e, d) {
         const bool is_void = (e->code == DOCKET_HEARING && e < r.remand_entry) ||

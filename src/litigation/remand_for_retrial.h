@@ -5,22 +5,23 @@
 
 bool docket_entry_is_remand(const struct docket_entry *e);
 
-struct remand_entries {
+struct remand_and_retrial_docket_entries {
     const struct docket_entry *remand_entry; /* the newest remand; NULL: there is none */
     const struct docket_entry *new_decision; /* the retrial's decision; NULL: there is none yet */
 };
-struct remand_entries      remand_find_newest_in_docket(const struct docket *d);
+struct remand_and_retrial_docket_entries remand_find_newest_in_docket(const struct docket *d);
 /* Whether the case is remanded and has no new decision yet. */
-bool                       remand_is_pending(const struct docket *d);
+bool                                     remand_is_pending(const struct docket *d);
 /* Returns the docket entry for the service of the remand ruling on this party, or NULL. `remand`
  * must point into d->entries. */
-const struct docket_entry *remand_find_service_on_party(const struct docket       *d,
-                                                        const struct docket_entry *remand,
-                                                        int                        party_number);
+const struct docket_entry               *remand_find_service_on_party(const struct docket       *d,
+                                                                      const struct docket_entry *remand,
+                                                                      int                        party_number);
 /* Whether the remand makes the docket entry `e` obsolete. That holds for the decision that was set
  * aside, and for the steps of its service and appeal, including the remand itself and its service.
  * `e` must point into the docket's `entries`. */
-bool remand_sets_aside_entry(struct remand_entries r, const struct docket_entry *e);
+bool remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
+                             const struct docket_entry               *e);
 /* Removes the docket entries that a remand for retrial makes void. These are earlier hearings, and
  * any "decision took effect" entry before the retrial's decision. A court's system may send such an
  * entry for the remand ruling itself. */

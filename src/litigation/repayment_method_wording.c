@@ -25,10 +25,11 @@ static bool texts_match_ignoring_commas(struct bytes text, struct bytes expected
     return expected.n == 0;
 }
 
-struct repayment_method_form_wording repayment_method_from_bank_text(struct bytes recorded)
+struct repayment_method_as_shown_in_complaint repayment_method_from_bank_text(struct bytes recorded)
 {
     for (size_t i = 0; i < COUNT_OF(methods); i++)
         if (texts_match_ignoring_commas(recorded, bytes_str(methods[i].recorded)))
-            return (struct repayment_method_form_wording){bytes_str(methods[i].form), true};
-    return (struct repayment_method_form_wording){recorded, false};
+            return (struct repayment_method_as_shown_in_complaint){bytes_str(methods[i].form),
+                                                                   true};
+    return (struct repayment_method_as_shown_in_complaint){recorded, false};
 }

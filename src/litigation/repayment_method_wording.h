@@ -11,11 +11,12 @@
  * period, such as 按月 (monthly). */
 #define INTEREST_THEN_PRINCIPAL "计息、到期一次性还本"
 
-struct repayment_method_form_wording {
+struct repayment_method_as_shown_in_complaint {
     struct bytes court_form_label; /* the label of a checkbox in the complaint, or the free text for
                                       "other" */
     bool         is_known;
 };
 /* Returns the court form's wording for a repayment method as the bank recorded it. An unknown text
  * is returned unchanged, with is_known false. */
-struct repayment_method_form_wording repayment_method_from_bank_text(struct bytes recorded);
+struct repayment_method_as_shown_in_complaint repayment_method_from_bank_text(
+    struct bytes recorded);

@@ -1,4 +1,4 @@
-/* The rules on a suit's evidence. */
+/* Checks a suit's evidence before filing, for example for missing exhibits. */
 #include "litigation/namesake_party_labels.h"
 #include "litigation/suit_check_rules.h"
 #include "litigation/suit_claim_amounts.h"

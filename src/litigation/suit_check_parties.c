@@ -1,4 +1,5 @@
-/* The rules on a suit's parties: their identity numbers, and how long they remain liable. */
+/* Checks a suit's parties before filing: their identity numbers, and whether they are still
+ * liable. */
 #include "base/chinese_date.h"
 #include "base/identity_document.h"
 #include "litigation/suit_check_rules.h"

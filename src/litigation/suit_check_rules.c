@@ -1,4 +1,4 @@
-/* The rules on a suit's amounts, dates and contract clauses. */
+/* Checks a suit's amounts, dates and contract clauses before filing. */
 #include "litigation/suit_check_rules.h"
 
 #include "litigation/court_document_generator.h"

@@ -12,12 +12,12 @@ struct suit_claim_note {
     struct bytes             at, annual_rate, penalty_surcharge, penalty_rate, compound_mode;
     struct date              interest_from, maturity, accelerated_on, cutoff, bankruptcy_on;
     uint64_t                 day_base;
-    struct suit_struct_array rate_steps; /* list of suit_rate_step */
+    struct suit_struct_array rate_steps; /* changes of the interest rate (suit_rate_step) */
 };
 struct suit_claim {
     struct bytes             at;
     struct date              cutoff, bankruptcy_on;
-    struct suit_struct_array notes; /* list of suit_claim_note */
+    struct suit_struct_array notes; /* the claim's loan notes (suit_claim_note) */
 };
 
 struct suit_result_note {
@@ -25,7 +25,7 @@ struct suit_result_note {
     struct money principal, interest, penalty, compound, overdue;
 };
 struct suit_step {
-    /* `formula` holds only the right side of the step's equation */
+    /* `formula` is the part of this calculation step's formula that follows " = ". */
     struct bytes at, kind, name, formula;
     struct date  from, to, date;
     uint64_t     note, days;
@@ -41,8 +41,9 @@ struct suit_warning {
 struct suit_result {
     struct bytes             at;
     struct money             principal, interest, penalty, compound, costs, total;
-    struct suit_struct_array notes /* list of suit_result_note */,
-        warnings /* list of suit_warning */, steps /* the steps of the claim calculation */;
+    struct suit_struct_array notes /* amounts per loan note (suit_result_note) */,
+        warnings /* about the claim (suit_warning) */,
+        steps /* the steps of the claim calculation */;
 };
 
 /* An amount that keeps bearing interest at one rate after the claim's last calculated day. */
@@ -53,12 +54,12 @@ struct suit_interest_base {
 struct suit_guarantors { /* guarantors with the same terms, covered by one sentence of a document */
     struct bytes             at, mode;
     struct money             max;
-    struct suit_struct_array members; /* list of suit_party */
+    struct suit_struct_array members; /* the guarantors in this group (suit_party) */
 };
 struct suit_succession { /* the successors of a dead, deregistered or merged debtor */
     struct bytes             at, name, why;
     struct date              on;
-    struct suit_struct_array heirs; /* list of suit_party */
+    struct suit_struct_array heirs; /* the debtor's successors (suit_party) */
 };
 struct suit_derived {
     /* `estate` is the dead borrower's name, if all defendants sued as borrowers are that person's
@@ -70,17 +71,20 @@ struct suit_derived {
     struct date                   paid_through;
     uint64_t                      overdue_days, pages;
     bool                          matured, rates_differ;
-    struct money                  interest; /* includes penalty and compound interest */
+    /* The claimed interest, with penalty and compound interest */
+    struct money                  interest;
     struct money                  drawn, paid_principal, paid_interest, costs_paid, costs_spent;
-    struct suit_struct_array      borrowers, guarantors, persons, firms; /* lists of suit_party */
+    /* The defendants of each kind (suit_party) */
+    struct suit_struct_array      borrowers, guarantors, persons, firms;
     /* The guarantors, grouped by equal terms (suit_guarantors items) */
     struct suit_struct_array      guarantees;
-    /* The successors of former debtors (suit_succession items) */
+    /* One suit_succession for each dead, deregistered or merged debtor whose successors are
+     * sued. */
     struct suit_struct_array      successions;
     /* The amounts that keep bearing penalty and compound interest, as arrays of
      * suit_interest_base. */
     struct suit_struct_array      later_penalty, later_compound;
-    /* The claimed costs, as steps of the claim calculation */
+    /* The costs that the bank claims, each as a row of the claim's calculation. */
     struct suit_struct_array      costs;
     /* The first loan note's terms, which apply to the whole contract. */
     const struct suit_claim_note *terms;

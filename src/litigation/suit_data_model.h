@@ -7,7 +7,7 @@
 #include "base/money.h"
 #include "litigation/exhibit_kind.h"
 
-struct suit_struct_array { /* an array of structs; each use names their type */
+struct suit_struct_array { /* an array of structs, whose type is noted where it is used */
     const void *first;
     size_t      n;
 };
@@ -22,13 +22,13 @@ struct suit_plaintiff {
     const struct suit_service {
         struct bytes at, address, receiver, phone, email;
     } * service;
-    struct suit_struct_array agents; /* list of suit_person */
+    struct suit_struct_array agents; /* the plaintiff's litigation agents (suit_person) */
 };
 struct suit_guarantee {
     struct bytes at, mode, title;
     struct date  signed_on, demanded_on;
-    uint64_t     months;      /* 0: no guarantee period was agreed */
-    struct money max;         /* 0: no maximum amount */
+    uint64_t     months;      /* the agreed guarantee period; 0: none was agreed */
+    struct money max;         /* the guarantee's maximum amount; 0: there is none */
     bool         in_contract; /* the guarantee is a clause of the loan contract */
 };
 struct suit_party {
@@ -38,13 +38,14 @@ struct suit_party {
         /* An ID number with a wrong check digit, accepted because the ID document prints it so. */
         as_printed;
     bool is_contact_corrected; /* the phone or service address differs from the recorded one */
-    const struct suit_person    *head, *shop_operator; /* a firm's head; who runs a shop */
+    const struct suit_person    *head, *shop_operator; /* who heads the firm, or runs the shop */
     const struct suit_guarantee *guarantee;
     const struct suit_predecessor {
         struct bytes at, name, why;
         struct date  on;
     } * stands_for;
-    /* A natural person, or a shop without a trade name, which has its operator's details. */
+    /* The party is a natural person. A shop without a trade name counts too: its operator is
+     * sued. */
     bool                     is_person;
     struct suit_struct_array things; /* list of suit_collateral_item: the party's collateral */
 };
@@ -78,10 +79,11 @@ struct suit_note {
 };
 struct suit_exhibit {
     struct bytes at, kind, about, source, id, check, called, proves, annex;
-    struct bytes timing, timing_tone; /* text and colour for its recording delay */
+    /* Text and colour that show how late the exhibit was recorded */
+    struct bytes timing, timing_tone;
     struct date  on, happened_on, fixed_on;
-    bool         has_guarantee; /* a loan contract with a guarantee clause */
-    bool         is_made;       /* the exhibit was generated from records */
+    bool         has_guarantee; /* the exhibit is a loan contract with a guarantee clause */
+    bool         is_made;       /* the exhibit was generated for the suit from the loan's records */
     bool         is_copy;       /* the exhibit is a smaller copy of an oversized file */
     uint64_t     file /* index among the record's files */, pages, number, first_page, last_page;
     const struct suit_party *party;  /* the defendant that the exhibit is about, or NULL */
@@ -100,8 +102,9 @@ struct suit_facts {
     const struct suit_contract  *contract;
     const struct suit_claim     *claim;
     const struct suit_result    *result;
-    struct suit_struct_array     defendants /* suit_party */, collateral /* suit_collateral_item */;
-    struct suit_struct_array     notes /* suit_note */, evidence /* suit_exhibit, in list order */;
+    struct suit_struct_array     defendants /* items are suit_party */,
+        collateral /* items are suit_collateral_item */;
+    struct suit_struct_array notes /* items are suit_note */, evidence /* items are suit_exhibit */;
     struct suit_struct_array books, earlier, annexes; /* book balances, earlier suits, annexes */
     struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */
     const struct suit_preserved {

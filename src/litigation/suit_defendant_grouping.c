@@ -33,8 +33,8 @@ static enum gz_err set_party_display_label(struct arena *arena, const struct sui
     const struct suit_party    *all = s->defendants.first;
     struct namesake_label_input own = {p->name, credit_code_or_id_of_party(p), 0};
     for (size_t i = 0; i < s->defendants.n; i++)
-        namesake_extend_suffix_until_distinct(&own, all[i].name,
-                                              credit_code_or_id_of_party(&all[i]));
+        lengthen_id_suffix_to_distinguish_namesake(&own, all[i].name,
+                                                   credit_code_or_id_of_party(&all[i]));
     const struct party_namesake_suffix mark = party_namesake_suffix_of(&own);
     const size_t                       n = strlen(mark.text);
     p->label = p->name;

@@ -25,16 +25,17 @@ enum suit_field_type {
     FACT_DOCUMENT,   /* the type of document that an identity number belongs to */
     FACT_DAY_BEFORE, /* the day before a stored date, to print an exclusive end as inclusive */
     FACT_CAPITALS,   /* an amount in the formal Chinese numerals used on cheques (大写) */
-    FACT_BELOW_ZERO, /* the magnitude of a negative number, as text; empty if not negative */
+    FACT_BELOW_ZERO, /* prints a negative number without its sign, and nothing for other numbers */
     FACT_NUMERAL,    /* a number in Chinese numerals, such as 三十六 */
-    FACT_YEARS,      /* a term in months, printed in Chinese as years if they are whole */
+    /* A term in months as years, in Chinese numerals; absent unless they are whole */
+    FACT_YEARS,
 };
 
 /* The flags of a field in the schema (struct suit_field_schema). */
 enum {
     FACT_NONE_ALLOWED = 1, /* a required field may be an empty list, or null if it is a number */
     FACT_ABOVE_ZERO = 2,
-    /* For a sole trader without a trade name, the value is that of the person who runs the shop. */
+    /* If the party is a shop without a trade name, the field is taken from the shop's operator. */
     FACT_OF_OPERATOR = 4,
 };
 
@@ -44,7 +45,8 @@ struct suit_field_schema {
     enum suit_field_type             type;
     unsigned                         flags;
     size_t                           offset; /* the field's offset in the struct that contains it */
-    const struct suit_object_schema *group; /* the schema of a nested group, or of a list's items */
+    /* The schema of a nested object, or of a list's items */
+    const struct suit_object_schema *group;
     /* The field's display name in the error about a missing value. It is NULL for a field that is
      * computed instead of read from JSON. */
     const char                      *label;

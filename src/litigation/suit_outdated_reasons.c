@@ -37,13 +37,13 @@ static const struct outdated_reason_definition *most_serious_outdated_reason(uns
     return &rows[place];
 }
 
-const char *suit_outdated_remedy_text(unsigned reason_mask)
+const char *remedy_text_for_outdated_suit(unsigned reason_mask)
 {
     return most_serious_outdated_reason(reason_mask)->remedy;
 }
 
-struct date suit_outdated_action_deadline(unsigned reason_mask, struct date notified_on,
-                                          struct date hearing_on)
+struct date deadline_to_act_on_outdated_suit(unsigned reason_mask, struct date notified_on,
+                                             struct date hearing_on)
 {
     struct date last = notified_on;
     for (int i = 0; i < most_serious_outdated_reason(reason_mask)->working_days_to_act; i++)

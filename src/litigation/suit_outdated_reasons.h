@@ -24,8 +24,8 @@ enum { CHANGE_REASONS_N = 9 };
 const char *suit_outdated_reason_name(size_t bit_index);
 /* Returns a sentence that tells staff what to do about an outdated suit. It addresses the most
  * serious reason in the mask. */
-const char *suit_outdated_remedy_text(unsigned reason_mask);
+const char *remedy_text_for_outdated_suit(unsigned reason_mask);
 /* Returns the day by which staff must act on a filed suit that is outdated for these reasons. A
  * hearing before that day shortens the deadline; pass the year 0 if no hearing is set. */
-struct date suit_outdated_action_deadline(unsigned reason_mask, struct date notified_on,
-                                          struct date hearing_on);
+struct date deadline_to_act_on_outdated_suit(unsigned reason_mask, struct date notified_on,
+                                             struct date hearing_on);

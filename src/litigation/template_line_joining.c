@@ -1,7 +1,7 @@
 #include "litigation/template_line_joining.h"
 
 #include "litigation/document_template.h"
-#include "litigation/template_value_origin_markers.h"
+#include "litigation/template_value_source_tracking.h"
 
 enum { DATE_SIZE = 9 }; /* a line's sort date: the marker FORM_DATED and eight digits */
 
@@ -35,7 +35,7 @@ static size_t drop_duplicate_lines(struct bytes *lines, size_t n)
     size_t kept = 0;
     for (size_t i = 0; i < n; i++) {
         size_t k = 0;
-        while (k < kept && !texts_equal_ignoring_origin_markers(lines[k], lines[i])) k++;
+        while (k < kept && !texts_equal_ignoring_marker_bytes(lines[k], lines[i])) k++;
         if (k == kept) lines[kept++] = lines[i];
     }
     return kept;

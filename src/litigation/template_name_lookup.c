@@ -15,33 +15,33 @@ static const uint8_t *nested_struct_of_field(const struct suit_field_schema *f, 
     return base == NULL ? NULL : *(const uint8_t *const *)(const void *)(base + f->offset);
 }
 
-static struct template_field_lookup follow_dotted_field_path(const struct suit_object_schema *group,
-                                                             const uint8_t *base, struct bytes path)
+static struct template_field_lookup_result follow_dotted_field_path(
+    const struct suit_object_schema *group, const uint8_t *base, struct bytes path)
 {
     for (;;) {
         const struct suit_field_schema *f =
             suit_schema_find_field(group, take_first_path_segment(&path));
-        if (f == NULL || path.n == 0) return (struct template_field_lookup){f, base};
-        if (f->type != FACT_GROUP) return (struct template_field_lookup){0};
+        if (f == NULL || path.n == 0) return (struct template_field_lookup_result){f, base};
+        if (f->type != FACT_GROUP) return (struct template_field_lookup_result){0};
         base = nested_struct_of_field(f, base);
         group = f->group;
     }
 }
 
 /* Returns the innermost scope that defines the first name of the path, or NULL. */
-static const struct template_scope *scope_defining_path(const struct template_scope *s,
-                                                        struct bytes                 path)
+static const struct template_scope *find_scope_that_defines_path(const struct template_scope *s,
+                                                                 struct bytes                 path)
 {
     const struct bytes name = take_first_path_segment(&path);
     while (s != NULL && suit_schema_find_field(s->schema, name) == NULL) s = s->outer;
     return s;
 }
 
-struct template_field_lookup template_scope_look_up(const struct template_scope *s,
-                                                    struct bytes                 path)
+struct template_field_lookup_result template_scope_look_up(const struct template_scope *s,
+                                                           struct bytes                 path)
 {
-    s = scope_defining_path(s, path);
-    return s == NULL ? (struct template_field_lookup){0}
+    s = find_scope_that_defines_path(s, path);
+    return s == NULL ? (struct template_field_lookup_result){0}
                      : follow_dotted_field_path(s->schema, s->values, path);
 }
 
@@ -85,7 +85,7 @@ bool template_condition_is_true(const struct template_scope *s, const struct tem
                                 bool *is_known)
 {
     *is_known = false;
-    s = scope_defining_path(s, q->path);
+    s = find_scope_that_defines_path(s, q->path);
     return s != NULL && any_value_meets_condition(s->schema, s->values, q->path, q, is_known);
 }
 
@@ -101,8 +101,8 @@ static bool text_has_line(struct bytes lines, struct bytes line)
 /* Appends the JSON pointer of one field that a template value comes from. A `name` that starts with
  * '/' is absolute. Any other is relative to the object that contains the value, and "." means that
  * object itself. */
-static enum gz_err append_origin_json_pointer(const struct template_field_lookup *f,
-                                              struct bytes name, struct buf *out)
+static enum gz_err append_json_pointer_to_source_field(const struct template_field_lookup_result *f,
+                                                       struct bytes name, struct buf *out)
 {
     const size_t             before = out->n;
     const struct suit_party *party = (const void *)f->parent_struct;
@@ -122,14 +122,14 @@ static enum gz_err append_origin_json_pointer(const struct template_field_lookup
     return buf_add_byte(out, '\n');
 }
 
-enum gz_err template_value_append_origin_pointers(const struct template_field_lookup *f,
-                                                  struct buf                         *out)
+enum gz_err template_value_append_source_json_pointers(const struct template_field_lookup_result *f,
+                                                       struct buf *out)
 {
     struct bytes names =
         bytes_str(f->field_schema->from == NULL ? f->field_schema->name : f->field_schema->from);
     while (names.n > 0) {
         const size_t end = bytes_find(names, ' ');
-        TRY(append_origin_json_pointer(f, bytes_slice(names, 0, end), out));
+        TRY(append_json_pointer_to_source_field(f, bytes_slice(names, 0, end), out));
         names = bytes_slice(names, end + (end < names.n), names.n);
     }
     return GZ_OK;

@@ -13,15 +13,16 @@ struct template_scope {
 
 /* The result of looking up a name in a template: the field's description, and the struct that holds
  * its value (NULL if that struct is absent). */
-struct template_field_lookup {
+struct template_field_lookup_result {
     const struct suit_field_schema *field_schema; /* NULL: the name is unknown in this scope */
     const uint8_t                  *parent_struct;
 };
 
 /* Looks up a template variable by its name, or by a dotted path such as "contract.title". */
-struct template_field_lookup template_scope_look_up(const struct template_scope *s,
-                                                    struct bytes                 path);
-static inline const void    *template_lookup_value_address(const struct template_field_lookup *f)
+struct template_field_lookup_result template_scope_look_up(const struct template_scope *s,
+                                                           struct bytes                 path);
+static inline const void           *template_lookup_value_address(
+              const struct template_field_lookup_result *f)
 {
     return f->parent_struct + f->field_schema->offset;
 }
@@ -40,5 +41,5 @@ bool template_condition_is_true(const struct template_scope *s, const struct tem
 
 /* Appends JSON pointers to the suit's fields that the looked-up value comes from, one per line.
  * Pointers that `out` already has are skipped. */
-enum gz_err template_value_append_origin_pointers(const struct template_field_lookup *f,
-                                                  struct buf                         *out);
+enum gz_err template_value_append_source_json_pointers(const struct template_field_lookup_result *f,
+                                                       struct buf *out);

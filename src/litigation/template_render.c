@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "litigation/template_line_joining.h"
-#include "litigation/template_value_origin_markers.h"
+#include "litigation/template_value_source_tracking.h"
 #include "litigation/suit_data_model.h"
 
 static const struct bytes unknown = BYTES_LIT("不详"), box = BYTES_LIT("□"), tick = BYTES_LIT("☑");
@@ -118,8 +118,8 @@ static enum gz_err evaluate_condition_text(struct template_renderer    *w,
 
 /* --- rendering a template's sections once for each item of a list ----------------------------- */
 
-static enum gz_err visit_each_list_item(const struct template_scope        *s,
-                                        const struct template_field_lookup *f,
+static enum gz_err visit_each_list_item(const struct template_scope               *s,
+                                        const struct template_field_lookup_result *f,
                                         template_section_visitor visit, void *ctx)
 {
     const struct suit_struct_array *list = template_lookup_value_address(f);
@@ -137,9 +137,10 @@ enum gz_err template_section_for_each(struct template_renderer *w, const struct 
     const bool is_name = section_head.n > 0 &&
                          length_of_leading_identifier(section_head) == section_head.n &&
                          !is_upper(section_head.p[0]);
-    const struct template_field_lookup f =
-        is_name ? template_scope_look_up(s, section_head) : (struct template_field_lookup){0};
-    bool is_true;
+    const struct template_field_lookup_result f = is_name
+                                                      ? template_scope_look_up(s, section_head)
+                                                      : (struct template_field_lookup_result){0};
+    bool                                      is_true;
     if (f.field_schema != NULL && f.field_schema->group != NULL) {
         const struct template_scope inner = {s, f.field_schema->group, NULL, 1};
         if (w->is_dry_run) return visit(ctx, &inner);
@@ -193,29 +194,30 @@ static enum gz_err render_template_section(struct template_renderer    *w,
 
 /* --- rendering a template's placeholders and checkboxes --------------------------------------- */
 
-static enum gz_err append_value_origin_pointers(struct template_renderer           *w,
-                                                const struct template_field_lookup *f)
+static enum gz_err record_source_fields_of_rendered_value(
+    struct template_renderer *w, const struct template_field_lookup_result *f)
 {
     return w->condition_depth > 0 || f->parent_struct == NULL
                ? GZ_OK
-               : template_value_append_origin_pointers(f, &w->sources);
+               : template_value_append_source_json_pointers(f, &w->sources);
 }
 
-static enum gz_err look_up_value_and_track_origin(struct template_renderer    *w,
-                                                  const struct template_scope *s, struct bytes name,
-                                                  struct template_field_lookup *out)
+static enum gz_err look_up_value_and_record_its_source(struct template_renderer            *w,
+                                                       const struct template_scope         *s,
+                                                       struct bytes                         name,
+                                                       struct template_field_lookup_result *out)
 {
     *out = template_scope_look_up(s, name);
     if (out->field_schema == NULL) return fail_with_template_error(w, name, "此处没有这个名称");
-    return append_value_origin_pointers(w, out);
+    return record_source_fields_of_rendered_value(w, out);
 }
 
-static enum gz_err begin_value_origin_marker(struct template_renderer           *w,
-                                             const struct template_field_lookup *f)
+static enum gz_err begin_tagging_value_with_source_fields(
+    struct template_renderer *w, const struct template_field_lookup_result *f)
 {
     w->pointers.n = 0;
-    TRY(template_value_append_origin_pointers(f, &w->pointers));
-    return origin_marker_append_opening(buf_bytes(&w->pointers), &w->out);
+    TRY(template_value_append_source_json_pointers(f, &w->pointers));
+    return append_marker_naming_value_source_fields(buf_bytes(&w->pointers), &w->out);
 }
 
 static struct bytes text_for_missing_value(const struct document_template *form)
@@ -230,18 +232,18 @@ static struct bytes text_for_missing_value(const struct document_template *form)
 static enum gz_err render_field_value(struct template_renderer *w, const struct template_scope *s,
                                       struct bytes name)
 {
-    struct template_field_lookup f;
-    TRY(look_up_value_and_track_origin(w, s, name, &f));
+    struct template_field_lookup_result f;
+    TRY(look_up_value_and_record_its_source(w, s, name, &f));
     if (f.field_schema->type == FACT_GROUP || f.field_schema->type == FACT_TRUTH)
         return fail_with_template_error(w, name, "这不是可以填写的值，请用 [名称: …] 或 {□名称}");
     const bool is_marked = f.parent_struct != NULL && w->condition_depth == 0;
-    if (is_marked) TRY(begin_value_origin_marker(w, &f));
+    if (is_marked) TRY(begin_tagging_value_with_source_fields(w, &f));
     const size_t from = w->out.n;
     if (f.parent_struct != NULL)
         TRY(suit_field_append_display_text(f.field_schema, template_lookup_value_address(&f),
                                            &w->out));
     if (w->out.n == from) TRY(buf_add(&w->out, text_for_missing_value(w->template_file)));
-    return is_marked ? origin_marker_append_closing(&w->out) : GZ_OK;
+    return is_marked ? append_marker_ending_template_value(&w->out) : GZ_OK;
 }
 
 /* Renders a placeholder such as "{@on}": a hidden date by which the rendered line is later
@@ -249,8 +251,8 @@ static enum gz_err render_field_value(struct template_renderer *w, const struct 
 static enum gz_err render_hidden_date_sort_key(struct template_renderer    *w,
                                                const struct template_scope *s, struct bytes name)
 {
-    struct template_field_lookup f;
-    TRY(look_up_value_and_track_origin(w, s, name, &f));
+    struct template_field_lookup_result f;
+    TRY(look_up_value_and_record_its_source(w, s, name, &f));
     if (f.field_schema->type != FACT_DATE)
         return fail_with_template_error(w, name, "{@ } 中应为日期");
     const struct date d = f.parent_struct == NULL
@@ -267,8 +269,8 @@ static enum gz_err render_checkbox_per_choice(struct template_renderer    *w,
 {
     const struct template_text_snippet *t =
         document_template_find_snippet(w->template_file, text_name);
-    struct template_field_lookup f;
-    TRY(look_up_value_and_track_origin(w, s, name, &f));
+    struct template_field_lookup_result f;
+    TRY(look_up_value_and_record_its_source(w, s, name, &f));
     if (t == NULL || f.field_schema->type != FACT_TEXT)
         return fail_with_template_error(w, text_name, "没有这个名称的文字");
     const struct bytes value = f.parent_struct == NULL
@@ -294,14 +296,14 @@ static enum gz_err render_checkbox(struct template_renderer *w, const struct tem
     if (colon + 2 <= placeholder.n)
         return render_checkbox_per_choice(w, s, bytes_slice(placeholder, 0, colon),
                                           text_from_offset(placeholder, colon + 2));
-    bool                               is_ticked;
-    const struct bytes                 plain = bytes_starts(placeholder, BYTES_LIT("not "))
-                                                   ? text_from_offset(placeholder, 4)
-                                                   : placeholder;
-    const struct template_field_lookup f =
+    bool                                      is_ticked;
+    const struct bytes                        plain = bytes_starts(placeholder, BYTES_LIT("not "))
+                                                          ? text_from_offset(placeholder, 4)
+                                                          : placeholder;
+    const struct template_field_lookup_result f =
         template_scope_look_up(s, bytes_slice(plain, 0, length_of_leading_identifier(plain)));
     TRY(evaluate_condition_text(w, s, placeholder, &is_ticked));
-    if (f.field_schema != NULL) TRY(append_value_origin_pointers(w, &f));
+    if (f.field_schema != NULL) TRY(record_source_fields_of_rendered_value(w, &f));
     return buf_add(&w->out, is_ticked ? tick : box);
 }
 

@@ -19,10 +19,10 @@ struct template_renderer {
     struct buf                      out;
     /* JSON pointers to the fields rendered so far, one per line */
     struct buf                      sources;
-    /* JSON pointers to the fields behind the current value */
+    /* JSON pointers to the suit's fields from which the value being rendered comes. */
     struct buf                      pointers;
-    /* The first cell (the key) of the table row being rendered. A template can test it with a
-     * condition such as [row=D5: …]. */
+    /* The first cell of the table row being rendered, which identifies the row. A template can test
+     * it with a condition such as [row=D5: …]. */
     struct bytes                    first_cell;
     /* The number of the table row being rendered, which the placeholder {#} prints. */
     size_t                          row_number;
@@ -36,7 +36,7 @@ struct template_renderer {
     unsigned                        depth;
     size_t                          bytes_processed;
 };
-void template_renderer_fini(struct template_renderer *w); /* Use with DEFER. */
+void template_renderer_fini(struct template_renderer *w); /* Frees its buffers. Use with DEFER. */
 
 /* Renders `text` and appends it to w->out. Empty lines are dropped, and dated lines are sorted.
  * GZ_MALFORMED: the template is invalid, see w->error. GZ_LIMIT: the output is too long. */

@@ -15,7 +15,7 @@ enum { PATH_SIZE = 1024, FILE_MODE = 0644, TEXT_MAX = 1024 };
 
 /* --- reading and writing the file that records a restore from backup -------------------------- */
 
-/* The fields of the state file, which has one line per field, in this order. */
+/* The lines of the file that records a restore from backup, in their order. */
 enum { NOTICED, CONFIRMED, BY_LOG, REFILLED, LOG_NEXT, STORE_NEXT, FIELDS };
 static const char *const names[FIELDS] = {"noticed",  "confirmed", "by_log",
                                           "refilled", "log_next",  "store_next"};
@@ -119,18 +119,19 @@ static enum gz_err save_restore_state_if_changed(const struct locked_restore_sta
 
 /* --- detecting a restore ---------------------------------------------------------------------- */
 
-static void require_restore_confirmation(struct comeback *restore_state, bool is_log_restored)
+static void require_confirmation_that_old_server_stopped(struct comeback *restore_state,
+                                                         bool             is_log_restored)
 {
     if (!comeback_waits(restore_state))
         *restore_state = (struct comeback){.noticed_s = clock_now().s};
     restore_state->by_log |= is_log_restored;
 }
 
-/* Whether the operator's confirmation that no other copy of the bank is running covers entries that
- * the courts cosigned at cosigned_at_s. It covers what the old copy appended before it was shut
- * down. Later entries come from a copy that is still running. */
-static bool confirmation_covers_cosigned_entries(const struct comeback *restore_state,
-                                                 int64_t                cosigned_at_s)
+/* After a restore from backup, an operator must confirm that the bank's old server is stopped.
+ * Returns true if log entries that the courts cosigned at cosigned_at_s predate that confirmation.
+ * Later entries would mean that the old server is still running. */
+static bool log_entries_predate_old_server_shutdown(const struct comeback *restore_state,
+                                                    int64_t                cosigned_at_s)
 {
     return restore_state->confirmed_s != 0 && restore_state->log_next == 0 &&
            cosigned_at_s <= restore_state->confirmed_s + CLOCK_SKEW_TOLERANCE_S;
@@ -142,8 +143,8 @@ enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigne
     TRY(lock_and_read_restore_state(folder, &c));
     if (size == 0 && c.before.noticed_s == 0) c.after.is_refilled = true;
     else if (size > 0 && !c.before.is_refilled &&
-             !confirmation_covers_cosigned_entries(&c.before, cosigned_s))
-        require_restore_confirmation(&c.after, true);
+             !log_entries_predate_old_server_shutdown(&c.before, cosigned_s))
+        require_confirmation_that_old_server_stopped(&c.after, true);
     return save_restore_state_if_changed(&c);
 }
 
@@ -151,7 +152,7 @@ enum gz_err comeback_record_backup_restore(const char *folder)
 {
     DEFER(unlock_restore_state) struct locked_restore_state c = {.lock_fd = -1};
     TRY(lock_and_read_restore_state(folder, &c));
-    require_restore_confirmation(&c.after, true);
+    require_confirmation_that_old_server_stopped(&c.after, true);
     return save_restore_state_if_changed(&c);
 }
 
@@ -168,7 +169,7 @@ static void detect_database_behind_log(struct comeback             *restore_stat
         if (!comeback_waits(restore_state) || (!restore_state->by_log && !positions->is_imported))
             *restore_state = (struct comeback){0};
     } else if (restore_state->confirmed_s == 0 || (restore_state->log_next != 0 && !is_known))
-        require_restore_confirmation(restore_state, false);
+        require_confirmation_that_old_server_stopped(restore_state, false);
     else {
         restore_state->log_next = positions->log_next;
         restore_state->store_next = positions->store_next;

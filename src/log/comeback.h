@@ -1,8 +1,8 @@
-/* Stops a restored bank from forking its log. If two copies of a bank both append, they write two
- * histories, and the courts stop cosigning both. A bank whose files are older than the courts' copy
- * of the log has been restored, so it appends nothing until an operator confirms that no other copy
- * is running. The request and the confirmation are stored in the file `comeback` in the bank's
- * folder, so that they survive restarts and imports. Safe for several threads and processes. */
+/* Keeps a bank's server that was restored from a backup from forking the evidence log. If the old
+ * server still runs and both append, the courts stop cosigning. A server whose files are older than
+ * the courts' copy of the log therefore appends nothing until an operator confirms that the old
+ * server is stopped. This state is stored in the file `comeback` in the data folder, so that it
+ * survives restarts and imports. Safe for several threads and processes. */
 #pragma once
 #include <stdbool.h>
 #include <stdint.h>
@@ -14,16 +14,18 @@ enum {
 };
 
 struct comeback {
-    int64_t  noticed_s;   /* When the restore was detected. 0: no confirmation is needed. */
-    int64_t  confirmed_s; /* When an operator confirmed that no other copy runs. 0: not yet. */
+    int64_t  noticed_s; /* When the restore was detected. 0: no confirmation is needed. */
+    /* When an operator confirmed that the old server is stopped. 0: not yet. */
+    int64_t  confirmed_s;
     /* The log itself was restored to an older state, not only the database. */
     bool     by_log;
-    /* The log was lost and is being fetched in full from the courts. If a crash interrupts that,
-     * the incomplete log is not taken for a restore that an operator must confirm. */
+    /* The evidence log was lost and is being downloaded in full from the courts. If a crash
+     * interrupts the download, this flag keeps the partial log from being mistaken for a restored
+     * backup. */
     bool     is_refilled;
-    /* The next submission number in the log and in the restored database, as first seen after the
-     * operator confirmed the restore. If either changes, the operator must confirm again. 0: not
-     * seen yet. */
+    /* The number of the next batch of entries according to the log and to the restored database,
+     * noted after the operator confirmed the restore; 0 before. If either changes, the operator
+     * must confirm again. */
     uint64_t log_next, store_next;
 };
 static inline bool comeback_waits(const struct comeback *c)
@@ -41,24 +43,26 @@ enum gz_err comeback_read(const char *folder, struct comeback *out);
  * courts' clock. */
 enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigned_s);
 
-/* Records a restore from a backup. An operator must then confirm that no other copy of the bank is
- * running, even if the courts have no newer entries. */
+/* Records a restore from a backup. An operator must then confirm that the bank's old server is
+ * stopped, even if the courts have no newer log entries. */
 enum gz_err comeback_record_backup_restore(const char *folder);
 
-/* Compares a restored bank's database with its log, after the log has been updated from the
- * courts. */
+/* The input for checking whether a database restored from backup lags behind the evidence log. The
+ * log must first have been updated from the courts. */
 struct comeback_store {
-    /* The next chain submission's number according to the log and to the database. The database is
-     * behind if store_next is smaller. */
+    /* The number of the bank's next batch of log entries, according to the evidence log and to the
+     * database. The database is behind the log if store_next is smaller. */
     uint64_t log_next, store_next;
-    bool     is_imported; /* An operator has imported the missing submissions from the log. */
+    /* An operator has imported from the log what the restored database lacked. */
+    bool     is_imported;
 };
 enum gz_err comeback_note_store(const char *folder, const struct comeback_store *s,
                                 struct comeback *out);
 
-/* Records an operator's confirmation that no other copy is running. GZ_MISSING: no confirmation is
- * needed. GZ_CONFLICT: it was already given. */
+/* Records an operator's confirmation, after a restore from backup, that the bank's old server is
+ * stopped. GZ_MISSING: no confirmation is needed. GZ_CONFLICT: it was already given. */
 enum gz_err comeback_confirm_old_instance_stopped(const char *folder, int64_t now_s);
-/* Forgets that the bank was restored from a backup. Call this when the bank has keys that its old
- * instance lacks, so that no operator needs to confirm that the old instance is stopped. */
+/* Forgets that the bank's server was restored from a backup, so that no operator needs to confirm
+ * that the old server is stopped. Call this when the restored server has new keys that the old one
+ * lacks. */
 enum gz_err comeback_clear_restore_state(const char *folder);

@@ -82,9 +82,9 @@ static void count_checkpoint_not_copied(struct checkpoint_copier *w, const struc
         w->uncopied.max_cosigned_size = size;
 }
 
-/* Copies one checkpoint of the earlier log if it matches the new chain's tree. The checkpoint for
- * the chain's full size is skipped, because it is stored later with the signatures from the policy
- * history. */
+/* Copies one signed checkpoint of the earlier log if its Merkle root matches the new log's entries.
+ * The checkpoint that covers all entries is skipped, because continuation_keep_closing stores that
+ * one afterwards. */
 static enum gz_err copy_checkpoint_if_it_matches_chain(void *ctx, const struct checkpoint_record *r)
 {
     struct checkpoint_copier *w = ctx;

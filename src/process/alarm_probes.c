@@ -32,9 +32,10 @@ static void add_member_name_if_affected(bool is_affected, const char *name,
     if (is_affected && list->n < COUNT_OF(list->names)) list->names[list->n++] = name;
 }
 
-static void set_alarm_for_chain_members(enum alarm_code code, const struct chain_member_names *list)
+static void raise_alarm_only_for_listed_members(enum alarm_code                  code,
+                                                const struct chain_member_names *list)
 {
-    alarm_replace_active_subjects(code, list->names, list->n);
+    alarm_raise_for_subjects_and_clear_others(code, list->names, list->n);
 }
 
 static bool is_member_frozen_or_suspended(enum log_standing membership)
@@ -43,8 +44,7 @@ static bool is_member_frozen_or_suspended(enum log_standing membership)
 }
 
 /* Ends an alarm with an automatic note, because someone has resolved its cause elsewhere. */
-static void end_alarm_with_automatic_note(enum alarm_code code, const char *subject,
-                                          const char *text)
+static void auto_acknowledge_alarm(enum alarm_code code, const char *subject, const char *text)
 {
     (void)!alarm_acknowledge_with_note(
         &(struct alarm_operator_note){code, subject, "guzheng", text});
@@ -52,7 +52,7 @@ static void end_alarm_with_automatic_note(enum alarm_code code, const char *subj
 
 /* --- Alarms of a bank or court platform ------------------------------------------------------- */
 
-static void update_witness_court_alarms(struct bank_alarms *a)
+static void update_alarms_about_cosigning_courts(struct bank_alarms *a)
 {
     struct members_seen       seen = {0};
     struct log_status         log;
@@ -72,19 +72,19 @@ static void update_witness_court_alarms(struct bank_alarms *a)
     alarm_set_if(ALARM_QUORUM_LOST, "",
                  alarm_condition_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms));
     alarm_set_if(ALARM_COSIGN_LATE, "", !lacks_quorum && seen.waits_since != 0);
-    set_alarm_for_chain_members(ALARM_COURT_AWAY, &away);
-    set_alarm_for_chain_members(ALARM_MEMBER_RESTRICTED, &restricted);
-    set_alarm_for_chain_members(ALARM_COURT_REFUSES_LOG, &refusing);
+    raise_alarm_only_for_listed_members(ALARM_COURT_AWAY, &away);
+    raise_alarm_only_for_listed_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    raise_alarm_only_for_listed_members(ALARM_COURT_REFUSES_LOG, &refusing);
 }
 
 /* Ends the alarm about filings that the court has but the bank does not know, once all are
  * resolved. After a restore, every filing from the lost period is such a filing at first. */
-static enum gz_err end_unknown_filings_alarm_if_resolved(struct bank_alarms *a, struct db *db)
+static enum gz_err end_alarm_on_filings_known_only_to_court(struct bank_alarms *a, struct db *db)
 {
     uint64_t all, settled;
-    TRY(unknown_court_filings_count_resolved(db, &all, &settled));
+    TRY(filings_known_only_to_court_count_resolved(db, &all, &settled));
     if (a->has_read_store && settled == all && settled > a->found_settled)
-        end_alarm_with_automatic_note(ALARM_FILING_FOREIGN, "", "各件都已接管，或已由人核实");
+        auto_acknowledge_alarm(ALARM_FILING_FOREIGN, "", "各件都已接管，或已由人核实");
     a->found_settled = settled;
     return GZ_OK;
 }
@@ -104,7 +104,7 @@ static enum gz_err update_bank_database_alarms(struct bank_alarms *a, struct db 
         TRY(cached_history_any_refresh_failed(db, &has_cause));
         alarm_set_if(ALARM_SCREENING_FAILED, "deadlines", has_cause);
     }
-    return end_unknown_filings_alarm_if_resolved(a, db);
+    return end_alarm_on_filings_known_only_to_court(a, db);
 }
 
 static enum gz_err update_database_alarms(struct bank_alarms *a)
@@ -119,7 +119,7 @@ static void update_bank_or_court_platform_alarms(void *ctx)
 {
     struct bank_alarms *a = ctx;
     (void)witness_clock_state(a->bank->clock);
-    update_witness_court_alarms(a);
+    update_alarms_about_cosigning_courts(a);
     if (clock_monotonic_ms() < a->store_due_ms || outage_is_on()) return;
     a->has_read_store |= update_database_alarms(a) == GZ_OK;
     a->store_due_ms = clock_monotonic_ms() + ALARM_PROBE_MS;
@@ -207,8 +207,8 @@ static void update_member_and_quorum_alarms(struct node_alarms                  
                  alarm_condition_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms) ||
                      has_no_block);
     add_member_name_if_affected(status.is_below_minimum, "", &restricted);
-    set_alarm_for_chain_members(ALARM_COURT_AWAY, &away);
-    set_alarm_for_chain_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    raise_alarm_only_for_listed_members(ALARM_COURT_AWAY, &away);
+    raise_alarm_only_for_listed_members(ALARM_MEMBER_RESTRICTED, &restricted);
 }
 
 static void update_consensus_engine_alarm(struct node_alarms *a)
@@ -230,20 +230,22 @@ static void end_resolved_misbehaviour_alarms(const struct node_alarms *a)
                                              ALARM_KEY_MISUSED};
     DEFER(alarm_list_fini) struct alarm_list list = {0};
     if (chain_node_count_proofs(a->node) > 0) {
-        for (size_t i = 0; i < COUNT_OF(proven); i++) alarm_mark_evidence_files_saved(proven[i]);
+        for (size_t i = 0; i < COUNT_OF(proven); i++)
+            alarm_mark_as_having_supporting_files(proven[i]);
         return;
     }
     if (alarm_list_init(&list) != GZ_OK) return;
     for (const struct alarm *b = list.alarms; b < list.alarms + list.n; b++)
         if (b->has_evidence)
-            end_alarm_with_automatic_note(b->code, b->subject, "证据已移出 evidence 目录");
+            auto_acknowledge_alarm(b->code, b->subject, "证据已移出 evidence 目录");
 }
 
 static void update_chain_node_alarms(void *ctx)
 {
     struct node_alarms           *a = ctx;
     struct cosign_exchange_status exchange;
-    chain_node_exchange(a->node, &exchange); /* This call also checks the machine's clock. */
+    /* Besides reading the cosigning status, this call checks the machine's clock. */
+    chain_node_exchange(a->node, &exchange);
     alarm_set_if(ALARM_COSIGN_STOPPED, "", exchange.is_stopped);
     update_member_and_quorum_alarms(a, &exchange);
     end_resolved_misbehaviour_alarms(a);

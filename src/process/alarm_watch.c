@@ -52,7 +52,7 @@ bool alarm_condition_has_lasted(bool is_true_now, int64_t duration_ms, int64_t *
 /* Reads an operator's note on an alarm from a file, acknowledges the alarm with it, and removes the
  * file. The command `guzheng alarm note` waits for the file to disappear and then checks the
  * alarm. */
-static void acknowledge_alarm_from_note_file(const struct alarm_watch *w)
+static void acknowledge_alarm_from_operator_file(const struct alarm_watch *w)
 {
     DEFER(buf_fini) struct buf text = {0};
     struct alarm_operator_note note;
@@ -71,8 +71,8 @@ static int64_t update_metrics_and_alarm_timers(void *ctx)
     disk_space_measure_all();
     load_monitor_poll(&w->load, "", clock_monotonic_ms());
     metric_check_thresholds();
-    if (w->o.takes_note_files) acknowledge_alarm_from_note_file(w);
-    alarm_end_those_with_cause_gone(config_integer(w->o.config, "test_alarm_quiet"));
+    if (w->o.takes_note_files) acknowledge_alarm_from_operator_file(w);
+    alarm_end_resolved_alarms(config_integer(w->o.config, "test_alarm_quiet"));
     alarm_persistence_retry_save();
     return TICK_MS;
 }
@@ -98,7 +98,8 @@ static int64_t measure_backup_disk_space(void *ctx)
 
 /* Prefixes the subject of each relayed alarm with its source, "node" or "witness". Drops the alarms
  * about unreachable members, which this process detects itself. */
-static void prefix_relayed_alarm_subjects(const char *neighbour, struct alarm_list *list)
+static void prefix_alarm_subjects_with_source_process(const char        *neighbour,
+                                                      struct alarm_list *list)
 {
     size_t kept = 0;
     for (size_t i = 0; i < list->n; i++) {
@@ -128,8 +129,8 @@ static int64_t fetch_alarms_of_node_or_witness(void *ctx)
     if (!answers) return TICK_MS;
     DEFER(json_unref) json_t *answer = json_parse(buf_bytes(&a.body));
     if (alarm_list_decode(json_object_get(answer, "alarms"), &relayed) != GZ_OK) return TICK_MS;
-    prefix_relayed_alarm_subjects(w->o.relayed_process, &relayed);
-    alarm_import_from_node_process(&relayed);
+    prefix_alarm_subjects_with_source_process(w->o.relayed_process, &relayed);
+    alarm_import_from_chain_node_process(&relayed);
     return NEIGHBOUR_EVERY_MS;
 }
 
@@ -166,7 +167,8 @@ enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_w
         disk_space_watch_path(*key, config_text(o->config, *key));
     (void)update_metrics_and_alarm_timers(
         w); /* Update the alarms once now, before any request or record can arrive. */
-    /* An active/standby pair has already opened the metrics port. */
+    /* With an active and a standby machine, the failover monitor has already opened the metrics
+     * port. */
     if (!pair_is_configured(o->config))
         TRY(alarm_watch_open_metrics(o->process, o->config, &w->metrics));
     TRY(worker_start(update_metrics_and_alarm_timers, w, &w->ticking));

@@ -32,8 +32,8 @@ enum { BACKUP_KEEP_MAX = 1000 };
         .preset = "14", .sentence = "backup_folder 中保留的最新备份数量"                 \
     }
 
-/* Reads the public keys for which backups are encrypted from the setting named `setting`, such as
- * `backup_keys`. The caller must then set the vault field of *out. Returns GZ_MALFORMED with an
+/* Reads the public keys to which backups are encrypted from the named setting, such as
+ * `backup_keys`. It does not set out->vault, which the caller must do. Returns GZ_MALFORMED with an
  * error line in *why. */
 enum gz_err backup_read_public_keys(const struct config *c, const char *setting,
                                     struct envelope_recipients *out, struct buf *why);

@@ -17,8 +17,8 @@ static struct bank_commands *cast_to_bank_commands(void *ctx)
     return ctx;
 }
 
-static enum gz_err handle_other_control_socket_command(void *ctx, const struct http_request *r,
-                                                       struct http_reply *reply)
+static enum gz_err handle_general_control_command(void *ctx, const struct http_request *r,
+                                                  struct http_reply *reply)
 {
     return control_handle(cast_to_bank_commands(ctx)->control, r, reply);
 }
@@ -62,13 +62,13 @@ static enum gz_err handle_compliance_procedure_command(void *ctx, const struct h
                                            out);
 }
 
-static enum gz_err handle_shutdown_export_command(void *ctx, const struct http_request *r,
-                                                  struct http_reply *reply)
+static enum gz_err handle_decommission_export_command(void *ctx, const struct http_request *r,
+                                                      struct http_reply *reply)
 {
     const struct bank_commands *c = ctx;
-    struct process_to_back_up   sealing = backup_runner_process_to_back_up(c->backup->desk);
-    /* Encrypt the export for the key custodians, not with the backup key, which operators
-     * handle. */
+    struct process_to_back_up   sealing = backup_runner_get_backup_source(c->backup->desk);
+    /* Encrypt the export to the key custodians' public keys. The ordinary backup key is not used,
+     * because system operators have access to it. */
     sealing.readers = c->bank->keepers->readers;
     return shutdown_export_handle_request(&c->operation->procedures, &sealing, r, reply);
 }
@@ -91,7 +91,7 @@ enum gz_err bank_commands_listen(struct bank_commands *c, const struct config *c
         {"POST", "/control/accounts", handle_accounts_import_command, ACCOUNTS_COMMAND_MAX},
         {"POST", "/control/backup", handle_backup_command, BACKUP_BODY_MAX},
         {"POST", "/control/backup/check", handle_backup_command, BACKUP_BODY_MAX},
-        {"POST", "/control/export", handle_shutdown_export_command, EXIT_EXPORT_REQUEST_MAX},
+        {"POST", "/control/export", handle_decommission_export_command, EXIT_EXPORT_REQUEST_MAX},
         {"GET", "/control/drills", handle_emergency_drill_command, 0},
         {"POST", "/control/drills", handle_emergency_drill_command, DRILL_REQUEST_MAX},
         {"POST", "/control/grievances", handle_compliance_procedure_command, PROCEDURE_REQUEST_MAX},
@@ -99,8 +99,8 @@ enum gz_err bank_commands_listen(struct bank_commands *c, const struct config *c
          PROCEDURE_REQUEST_MAX},
         {"POST", "/control/incidents", handle_compliance_procedure_command, PROCEDURE_REQUEST_MAX},
         {"POST", "/control/exit", handle_compliance_procedure_command, PROCEDURE_REQUEST_MAX},
-        {"GET", "/control/", handle_other_control_socket_command, 0},
-        {"POST", "/control/", handle_other_control_socket_command, CONTROL_BODY_MAX}};
+        {"GET", "/control/", handle_general_control_command, 0},
+        {"POST", "/control/", handle_general_control_command, CONTROL_BODY_MAX}};
     DEFER(buf_fini) struct buf none = {0};
     c->gate =
         (struct command_auth_middleware){.listener = AT_BANK_SOCKET,

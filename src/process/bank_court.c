@@ -4,7 +4,7 @@
 
 #include "base/refusal.h"
 #include "host/host.h"
-#include "jobs/court_record_delivery_job.h"
+#include "jobs/send_loan_records_to_court_job.h"
 #include "process/process_config.h"
 
 enum { CALL_THREADS = 2 };

@@ -23,4 +23,5 @@ struct bank_intake {
 enum gz_err bank_intake_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_intake *out);
 void        bank_intake_add_pages(struct bank_intake *i, struct pages *pages);
-void        bank_intake_close(struct bank_intake *i); /* Call after closing the web UI. */
+/* Stops the intake of batch files. Call after closing the web UI. */
+void        bank_intake_close(struct bank_intake *i);

@@ -105,7 +105,7 @@ static enum gz_err load_suit_settings(const char *path, const struct bank *bank,
     if (path[0] != 0) TRY(suit_settings_read(path, &file, why));
     if (path[0] != 0) TRY(warn_of_unknown_fields(path, file));
     DB_SESSION(db, bank->pool);
-    TRY(suit_settings_warn_of_unknown_loans(file, bank, db));
+    TRY(suit_settings_warn_of_unknown_contract_nos(file, bank, db));
     const enum gz_err e = settings_shelf_open(bank, db, file, out);
     if (e == GZ_CORRUPT) (void)buf_add_str(why, "网页上保存的设置无法打开：请从备份恢复数据库\n");
     return e;
@@ -133,7 +133,7 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     const struct litigation_context l = {
         .bank = bank,
         .settings_store = out->shelf,
-        .terms = out->flows == NULL ? NULL : flow_library_suit_vocabulary(out->flows),
+        .terms = out->flows == NULL ? NULL : flow_library_suit_term_translations(out->flows),
         .sealing = &out->sealing,
         .has_court = config_text(config, "court_url")[0] != 0,
         .delivers_records = process_is_set(config, "deliver_records"),

@@ -24,8 +24,8 @@ struct bank_litigation {
     struct reminder_channels        channels;
     struct job                     *reminders; /* NULL if neither mail nor chat is configured. */
     struct settings_shelf          *shelf;
-    /* The RPA robots' scripts. They are loaded here only because they define terms that suits use.
-     * NULL if they are invalid. */
+    /* The RPA robots' scripts, loaded here only for their table that translates bank values into
+     * lawsuit wording. NULL if they are invalid. */
     struct flow_library            *flows;
 };
 

@@ -2,7 +2,7 @@
 
 #include "api/litigation/lists/filed_suits_page.h"
 #include "api/litigation/lists/suit_handover_page.h"
-#include "api/litigation/lists/restore_followup_page.h"
+#include "api/litigation/lists/tasks_after_backup_restore_page.h"
 #include "api/litigation/lists/suit_draft_review_page.h"
 #include "api/litigation/lists/today_dashboard_page.h"
 #include "api/litigation/loan/personal_data_access_routes.h"

@@ -17,9 +17,10 @@ enum gz_err bank_operation_recall_exit(struct db_pool *pool)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err open_compliance_procedure_pages(const struct config    *config,
-                                                   struct bank_litigation *l, struct pages *pages,
-                                                   struct bank_operation *o)
+static enum gz_err register_compliance_procedure_routes(const struct config    *config,
+                                                        struct bank_litigation *l,
+                                                        struct pages           *pages,
+                                                        struct bank_operation  *o)
 {
     o->procedures = (struct procedure_route_context){
         l->page.bank, {l, bank_litigation_house}, .ctx = o->ctx, .on_recorded = o->recorded};
@@ -57,8 +58,8 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
                                 struct pages *pages, struct bank_operation *out)
 {
     DEFER(buf_fini) struct buf why = {0};
-    TRY(process_say("bank", "到期日不可用 (expires)", expiry_check_expires_setting(config, &why),
-                    &why));
+    TRY(process_say("bank", "到期日不可用 (expires)",
+                    expiry_validate_configured_items(config, &why), &why));
     out->about.config = config;
     out->about.bank = l->page.bank;
     TRY(process_say("bank", "声明书不可用 (declaration)", about_page_open(&out->about, &why),
@@ -67,7 +68,7 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
     TRY(expiry_watch_open(config, &out->expiries));
     out->page.has_notifications = reminder_channels_are_configured(&l->channels);
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
-    TRY(open_compliance_procedure_pages(config, l, pages, out));
+    TRY(register_compliance_procedure_routes(config, l, pages, out));
     return start_monitoring_jobs(config, l, out);
 }
 

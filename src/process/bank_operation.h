@@ -16,7 +16,8 @@ struct bank_operation {
     struct procedure_route_context procedures;
     /* The "about" page. The caller sets about.audit before calling bank_operation_open. */
     struct about_page              about;
-    /* The context for the callbacks below. The caller sets all three before bank_operation_open. */
+    /* The context pointer passed to the two callbacks that follow. Set it and both callbacks before
+     * bank_operation_open. */
     void                          *ctx;
     void (*recorded)(void *ctx);
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);

@@ -6,7 +6,7 @@
 #include "host/host.h"
 #include "process/process.h"
 
-static bool customers_have_own_port(const struct config *config)
+static bool customer_site_has_separate_port(const struct config *config)
 {
     return config_integer(config, "customer_port") != 0;
 }
@@ -28,7 +28,7 @@ const char *customer_address_config_error(const struct config *config)
     const char *url = config_text(config, "customer_url"),
                *staff = config_text(config, "pages_url");
     const size_t n = strlen(url);
-    if (customers_have_own_port(config) != (n > 0))
+    if (customer_site_has_separate_port(config) != (n > 0))
         return "customer_port 与 customer_url 须同时填写：请补上另一项";
     if (n == 0) return NULL;
     if (config_integer(config, "pages_port") == 0)
@@ -40,9 +40,9 @@ const char *customer_address_config_error(const struct config *config)
     return NULL;
 }
 
-bool customers_and_staff_share_gateway(const struct config *config)
+bool customer_and_staff_sites_share_https_gateway(const struct config *config)
 {
-    return config_integer(config, "pages_port") != 0 && !customers_have_own_port(config) &&
+    return config_integer(config, "pages_port") != 0 && !customer_site_has_separate_port(config) &&
            is_https(config_text(config, "pages_url"));
 }
 
@@ -51,7 +51,7 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
 {
     const char *defect = customer_address_config_error(config);
     const char *url =
-        config_text(config, customers_have_own_port(config) ? "customer_url" : "pages_url");
+        config_text(config, customer_site_has_separate_port(config) ? "customer_url" : "pages_url");
     if (defect != NULL) return process_say("bank", defect, GZ_MALFORMED, &(struct buf){0});
     TRY(job_open(&person_index_job, bank, NULL, &out->job));
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
@@ -76,10 +76,10 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
 enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
                                   const struct pages_owner *owner, const struct config *config)
 {
-    if (customers_and_staff_share_gateway(config))
+    if (customer_and_staff_sites_share_https_gateway(config))
         log_line(LOG_WARNING, "bank",
                  "customers share the staff's listener: set customer_port and customer_url");
-    if (!customers_have_own_port(config)) {
+    if (!customer_site_has_separate_port(config)) {
         pages->phone = &p->pages;
         return pages_start_web_server(pages, owner, config);
     }

@@ -35,7 +35,7 @@ enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
 const char *customer_address_config_error(const struct config *config);
 /* Whether customers and staff share one listener behind an HTTPS gateway, so that everybody who can
  * reach /phone can also reach the staff's sign-in page. */
-bool        customers_and_staff_share_gateway(const struct config *config);
+bool        customer_and_staff_sites_share_https_gateway(const struct config *config);
 
 /* Starts the job that sends messages to customers through the bank's app. The caller must first set
  * the suit settings store, p->site.shelf. A wrong setting is explained on standard error. */

@@ -1,7 +1,7 @@
 #include "process/bank_robots.h"
 
 #include "api/robot/motion_filing_robot_task.h"
-#include "app/litigation/deadline/new_business_suspension.h"
+#include "app/litigation/deadline/loan_work_during_business_suspension.h"
 #include "host/host.h"
 
 enum { ROBOT_THREADS = 4 };
@@ -19,9 +19,9 @@ static enum gz_err start_robot_result_merge_job(const struct config *config, voi
                                                 struct buf *why)
 {
     TRY(fonts_open(NULL, &r->fonts, why));
-    struct document_ocr_reader      reader = {.engine = config_text(config, "recognition"),
-                                              .rules = config_text(config, "recognition_rules")};
-    struct result_gathering_context g = {
+    struct document_ocr_reader            reader = {.engine = config_text(config, "recognition"),
+                                                    .rules = config_text(config, "recognition_rules")};
+    struct robot_result_gathering_context g = {
         .task_context = r->site.office, .fonts = r->fonts, .ctx = ctx, .on_recorded = recorded};
     return JOB_OPEN(robot_results_job, g.task_context.bank, &r->job, .gathering = g,
                     .reader = reader);

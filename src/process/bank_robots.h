@@ -8,7 +8,8 @@
 #include "jobs/robot_jobs.h"
 
 struct bank_robots {
-    /* Access to the suits; may be NULL. Set before bank_robots_open. */
+    /* Gives the robot jobs access to the bank's lawsuits; may be NULL. Set it before
+     * bank_robots_open. */
     struct litigation_pool *litigations;
 
     struct robot_route_context site;

@@ -4,9 +4,9 @@
 #include "host/alarm.h"
 #include "host/host.h"
 
-/* Updates the alarms about the court platform's filing receipts. Some other alarms end at a bank
- * only after a successful reconciliation. The platform runs no reconciliation, so they are cleared
- * here once an operator has acknowledged them. */
+/* Updates the alarm about filing receipts that have not reached the chain. Also clears acknowledged
+ * alarms that would normally end after the next reconciliation, because only banks run
+ * reconciliations, and the court platform does not. */
 static enum gz_err check_court_platform_alarms(void *court, struct db *db)
 {
     DEFER(alarm_list_fini) struct alarm_list list = {0};

@@ -66,48 +66,48 @@ static const char usage[] =
 /* The state of the court platform's process. The fields are opened in this order, and closed in
  * reverse. */
 struct court_platform_process {
-    struct config                *config;
-    struct process_genesis        genesis;
-    struct signer                *submission_signer, *receipt_signer, *http_signer;
-    struct unwrap_key            *seal_secret;
-    struct key                    seal_key;
-    struct admitted_filer_key    *admissions;
-    size_t                        admissions_n;
-    struct identity_provider_keys identity_keys;
-    struct expiry_watch          *expiries;
-    struct catalog               *catalog;
-    struct court_rules           *rules;
-    struct pair                  *pair; /* The active/standby pair; NULL on a single machine. */
-    json_t                       *directory;
-    struct vault                 *vaults[SIDES];
-    struct db_pool               *pool;
-    struct outage_watch           outage;
-    struct journal_watch          journal;
+    struct config                     *config;
+    struct process_genesis             genesis;
+    struct signer                     *submission_signer, *receipt_signer, *http_signer;
+    struct unwrap_key                 *seal_secret;
+    struct key                         seal_key;
+    struct admitted_filer_key         *admissions;
+    size_t                             admissions_n;
+    struct identity_provider_keys      identity_keys;
+    struct expiry_watch               *expiries;
+    struct catalog                    *catalog;
+    struct court_filing_rule_versions *rules;
+    struct pair                *pair; /* The active/standby pair; NULL on a single machine. */
+    json_t                     *directory;
+    struct vault               *vaults[SIDES];
+    struct db_pool             *pool;
+    struct outage_watch         outage;
+    struct journal_watch        journal;
     /* The file descriptor whose lock lets only one process submit to the chain; 0: no lock is
      * held. */
-    int                           sender;
-    struct log_service           *log;
-    struct member_watch          *members;
-    struct witness_clock_check   *clock;
-    struct bank                   records;
-    struct filing_text_cache     *kept;
-    struct filing_list_index     *index;
-    struct court                  court;
-    _Atomic int                   batches;
-    struct bank_alarms            alarms;
-    struct reminder_channels      channels;
-    struct job                   *messenger; /* Sends alarm messages; NULL without mail and chat. */
+    int                         sender;
+    struct log_service         *log;
+    struct member_watch        *members;
+    struct witness_clock_check *clock;
+    struct bank                 records;
+    struct filing_text_cache   *kept;
+    struct filing_list_index   *index;
+    struct court                court;
+    _Atomic int                 batches;
+    struct bank_alarms          alarms;
+    struct reminder_channels    channels;
+    struct job                 *messenger; /* Sends alarm messages; NULL without mail and chat. */
     /* The database lacks entries that the evidence log has, as after a restore. */
-    bool                          is_behind;
-    struct wal_job               *wal;
-    struct publish_job           *publisher;
-    struct process_audit          audit;
-    struct job                   *callbacks, *upkeep_job, *file_lister, *case_uploader;
-    struct filing_api_state      *site;
-    struct case_system_config     cases;
-    struct job                   *sandbox;
+    bool                        is_behind;
+    struct wal_job             *wal;
+    struct publish_job         *publisher;
+    struct process_audit        audit;
+    struct job                 *callbacks, *upkeep_job, *file_lister, *case_uploader;
+    struct filing_api_state    *site;
+    struct case_system_config   cases;
+    struct job                 *sandbox;
     /* Talks to the courts' case system; NULL if none is configured. */
-    struct job                   *case_system_sync;
+    struct job                 *case_system_sync;
     struct court_staff_api_context desk;
     struct process_backup          backup;
     struct http_server            *server, *socket;
@@ -213,7 +213,7 @@ static enum gz_err create_master_key_on_first_start(const struct court_platform_
     return master_create(&(struct master_source){.path = path}, why);
 }
 
-static enum gz_err open_database_and_vaults(struct court_platform_process *p)
+static enum gz_err open_database_and_encrypted_file_stores(struct court_platform_process *p)
 {
     DEFER(buf_fini) struct buf why = {0};
     struct db                 *writer = NULL;
@@ -323,9 +323,10 @@ static enum gz_err init_court_context(struct court_platform_process *p)
     return GZ_OK;
 }
 
-/* Removes files that a crash left in the encrypted file stores (vaults). This is skipped if the
- * database is older than the log, because the database then does not know all files. */
-static enum gz_err remove_orphaned_vault_files(struct court_platform_process *p)
+/* Removes encrypted files that a crash left behind and that the database does not refer to. This is
+ * skipped if the database is older than the evidence log, as after a restore, because it then does
+ * not know all files. */
+static enum gz_err remove_orphaned_encrypted_files(struct court_platform_process *p)
 {
     uint64_t removed = 0;
     DB_SESSION(db, p->pool);
@@ -337,7 +338,7 @@ static enum gz_err remove_orphaned_vault_files(struct court_platform_process *p)
     return GZ_OK;
 }
 
-static bool uses_sandbox_filing_policy(const struct court *court)
+static bool court_filing_rules_are_for_sandbox(const struct court *court)
 {
     const struct date                today = date_in_beijing(clock_now());
     const struct court_filing_rules *next = court_rules_next_version(court->rules, today);
@@ -359,7 +360,7 @@ static enum gz_err start_platform_background_jobs(struct court_platform_process 
     p->audit.page.court = &p->court;
     TRY(JOB_OPEN(callback_job, &p->records, &p->callbacks, callbacks));
     TRY(JOB_OPEN(filing_upkeep_job, &p->records, &p->upkeep_job, &p->court));
-    if (!uses_sandbox_filing_policy(&p->court)) return GZ_OK;
+    if (!court_filing_rules_are_for_sandbox(&p->court)) return GZ_OK;
     return JOB_OPEN(sandbox_job, &p->records, &p->sandbox, &p->court);
 }
 
@@ -378,12 +379,12 @@ static enum gz_err connect_to_court_case_system(struct court_platform_process *p
     return JOB_OPEN(case_system_job, &p->records, &p->case_system_sync, &p->court, &p->cases);
 }
 
-static void wake_case_system_job(void *ctx)
+static void wake_case_system_sync_job(void *ctx)
 {
     job_wake(((struct court_platform_process *)ctx)->case_system_sync);
 }
 
-static const char *get_publish_job_state_name(void *ctx)
+static const char *get_chain_publish_job_state_name(void *ctx)
 {
     return publish_state_name(publish_job_state(((struct court_platform_process *)ctx)->publisher));
 }
@@ -398,8 +399,8 @@ static void resume_chain_publish_job(void *ctx)
     publish_job_resume(((struct court_platform_process *)ctx)->publisher);
 }
 
-/* Handles a backup command from the local socket. The first argument points to the member `desk` of
- * struct court_platform_process, from whose offset the enclosing struct is computed. */
+/* Handles a backup command from the local socket. The first argument points to a member of struct
+ * court_platform_process, and the struct's address is computed from that member's offset. */
 static enum gz_err handle_backup_command(void *desk, const struct http_request *r,
                                          struct http_reply *reply)
 {
@@ -448,8 +449,8 @@ static enum gz_err open_local_command_socket(struct court_platform_process *p)
     DEFER(buf_fini) struct buf none = {0};
     p->desk = (struct court_staff_api_context){.court = &p->court,
                                                .ctx = p,
-                                               .on_case_system_work = wake_case_system_job,
-                                               .publish_state = get_publish_job_state_name,
+                                               .on_case_system_work = wake_case_system_sync_job,
+                                               .publish_state = get_chain_publish_job_state_name,
                                                .needs_chain_import = is_database_behind_chain_log,
                                                .on_chain_imported = resume_chain_publish_job};
     (void)pthread_mutex_init(&p->desk.action_lock, NULL);
@@ -567,15 +568,15 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     }
     TRY(expiry_watch_open_for_filer_keys(
         p->config, (struct admitted_filer_keys){p->admissions_n, p->admissions}, &p->expiries));
-    TRY(open_database_and_vaults(p));
+    TRY(open_database_and_encrypted_file_stores(p));
     TRY(process_say("court", "实名管理 (people)",
                     process_people_open(p->config, p->pool, p->vaults[SIDE_IDENTITY]), &why));
     TRY(lock_chain_submission_file(p));
     TRY(journal_watch_start(&p->journal, "court", p->vaults, NULL));
     if (p->pair == NULL) TRY(open_chain_mirror(p));
     TRY(init_court_context(p));
-    TRY(process_say("court", "保险库清理失败 (sweeping the vault)", remove_orphaned_vault_files(p),
-                    &why));
+    TRY(process_say("court", "保险库清理失败 (sweeping the vault)",
+                    remove_orphaned_encrypted_files(p), &why));
     TRY(court_platform_alarms_open(p->config, &p->court, &p->alarms));
     TRY(start_platform_background_jobs(p));
     TRY(connect_to_court_case_system(p));

@@ -35,7 +35,7 @@
         .preset = "3s", .sentence = "每台目录服务器的时限，超过后改用下一台"    \
     }
 
-/* Returns whether the setting staff_passwords is `directory`. */
+/* Returns true if the configuration has staff passwords checked against an LDAP directory. */
 bool        ldap_config_is_enabled(const struct config *c);
 /* Reads the LDAP settings, whether or not they are in use. *out borrows from c. GZ_MALFORMED:
  * *defects has a line for each error, and *out has no servers. */

@@ -76,7 +76,7 @@ static bool has_either_date_or_certificate(const struct config *expiry_setting)
     return date_decode(until, &day) == GZ_OK;
 }
 
-enum gz_err expiry_check_expires_setting(const struct config *config, struct buf *why)
+enum gz_err expiry_validate_configured_items(const struct config *config, struct buf *why)
 {
     const size_t before = why->n;
     for (size_t i = 0; i < config_count(config, "expires"); i++) {

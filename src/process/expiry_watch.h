@@ -15,8 +15,9 @@ extern const struct config_row expiry_fields[EXPIRY_FIELDS];
         .fields = expiry_fields, .fields_n = EXPIRY_FIELDS                                         \
     }
 
-/* Checks the setting `expires`. After GZ_MALFORMED, *why has a line for each error. */
-enum gz_err expiry_check_expires_setting(const struct config *config, struct buf *why);
+/* Validates the setting `expires`, which lists the dates and certificates whose expiry is
+ * monitored. After GZ_MALFORMED, *why has a line for each error. */
+enum gz_err expiry_validate_configured_items(const struct config *config, struct buf *why);
 /* Adds a line to *why for each certificate in `expires` that cannot be read now. */
 enum gz_err expiry_list_unreadable_certificates(const struct config *config, struct buf *why);
 

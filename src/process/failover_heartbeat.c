@@ -39,24 +39,26 @@ int heartbeat_count_missed(struct missed_heartbeat_counter *w, const char *path)
     return w->missed;
 }
 
-/* --- Writing a second heartbeat file beside the identity master key --------------------------- */
+/* --- Writing a heartbeat file to prove that both machines see the same master key file -------- */
 
-enum gz_err key_folder_heartbeat_init(struct key_folder_heartbeat *h, const struct config *c)
+enum gz_err master_key_mount_heartbeat_init(struct master_key_mount_heartbeat *h,
+                                            const struct config               *c)
 {
-    *h = (struct key_folder_heartbeat){.master_key_path = config_text(c, "identity_master_key"),
-                                       .grace_ms = config_integer(c, "lease_time")};
-    if (!failover_identity_key_has_own_storage(c)) return GZ_OK;
+    *h = (struct master_key_mount_heartbeat){.master_key_path =
+                                                 config_text(c, "identity_master_key"),
+                                             .grace_ms = config_integer(c, "lease_time")};
+    if (!is_identity_key_outside_shared_folder(c)) return GZ_OK;
     const int n = snprintf(h->path, sizeof h->path, "%s.heartbeat", h->master_key_path);
     return n < (int)sizeof h->path ? GZ_OK : GZ_LIMIT;
 }
 
-/* Writes the heartbeat file, but only if the identity master key is in its folder. A missing key
- * means that the volume is not mounted, except at a first start, which is about to create the
- * key. */
-static int64_t write_key_folder_heartbeat(void *ctx)
+/* Writes a heartbeat file beside the master key that encrypts personal data, but only if that key
+ * file exists. A missing key means that the volume is not mounted, except at the first start, which
+ * is about to create the key. */
+static int64_t write_heartbeat_file_beside_master_key(void *ctx)
 {
-    struct key_folder_heartbeat *h = ctx;
-    const bool                   was_well = h->failing_since_ms == 0;
+    struct master_key_mount_heartbeat *h = ctx;
+    const bool                         was_well = h->failing_since_ms == 0;
     if (was_well) h->failing_since_ms = clock_monotonic_ms();
     if (access(h->master_key_path, F_OK) == 0 && heartbeat_write(h->path, h->epoch) == GZ_OK)
         h->failing_since_ms = 0;
@@ -65,21 +67,22 @@ static int64_t write_key_folder_heartbeat(void *ctx)
     return h->interval_ms;
 }
 
-void key_folder_heartbeat_update_alarm(const struct key_folder_heartbeat *h)
+void alarm_if_master_key_mount_is_unwritable(const struct master_key_mount_heartbeat *h)
 {
     const int64_t now_ms = clock_monotonic_ms(), since_ms = h->failing_since_ms;
     alarm_set_if(ALARM_IDENTITY_KEY_AWAY, "", since_ms != 0 && now_ms - since_ms >= h->grace_ms);
 }
 
-enum gz_err key_folder_heartbeat_start(struct key_folder_heartbeat *h, int64_t epoch,
-                                       int64_t interval_ms)
+enum gz_err master_key_mount_heartbeat_start(struct master_key_mount_heartbeat *h, int64_t epoch,
+                                             int64_t interval_ms)
 {
     h->epoch = epoch;
     h->interval_ms = interval_ms;
-    return h->path[0] == 0 ? GZ_OK : worker_start(write_key_folder_heartbeat, h, &h->writer);
+    return h->path[0] == 0 ? GZ_OK
+                           : worker_start(write_heartbeat_file_beside_master_key, h, &h->writer);
 }
 
-void key_folder_heartbeat_stop(struct key_folder_heartbeat *h)
+void master_key_mount_heartbeat_stop(struct master_key_mount_heartbeat *h)
 {
     worker_stop(&h->writer);
 }

@@ -25,21 +25,24 @@ int heartbeat_count_missed(struct missed_heartbeat_counter *w, const char *path)
 /* A heartbeat file next to the master key that encrypts identifying data, used if that key is
  * outside the shared folder. It proves that both machines see the same key file. The standby must
  * not use a copy of the key, because the key is replaced whenever a loan's data is destroyed. */
-struct key_folder_heartbeat {
-    const char     *master_key_path; /* The path of the identity master key; borrowed. */
-    /* The heartbeat file's path; empty if the identity master key is in the shared folder. */
+struct master_key_mount_heartbeat {
+    /* The path of the master key that encrypts identifying data; borrowed. */
+    const char     *master_key_path;
+    /* The heartbeat file's path. It is empty if the master key is in the folder that both machines
+     * share, which has its own heartbeat file. */
     char            path[PATH_MAX];
     int64_t         epoch, interval_ms, grace_ms;
     /* When the writes of the heartbeat file began to fail or hang; 0 after a successful write. */
     _Atomic int64_t failing_since_ms;
     struct worker  *writer;
 };
-enum gz_err key_folder_heartbeat_init(struct key_folder_heartbeat *h, const struct config *c);
+enum gz_err master_key_mount_heartbeat_init(struct master_key_mount_heartbeat *h,
+                                            const struct config               *c);
 /* Starts a thread that keeps rewriting the heartbeat file. A separate thread is used so that a
  * hanging mount cannot delay the renewal of the lease; the process has the key in memory and can go
  * on serving. */
-enum gz_err key_folder_heartbeat_start(struct key_folder_heartbeat *h, int64_t epoch,
-                                       int64_t interval_ms);
+enum gz_err master_key_mount_heartbeat_start(struct master_key_mount_heartbeat *h, int64_t epoch,
+                                             int64_t interval_ms);
 /* Raises an alarm while writes of the heartbeat file fail or hang. Never blocks. */
-void        key_folder_heartbeat_update_alarm(const struct key_folder_heartbeat *h);
-void        key_folder_heartbeat_stop(struct key_folder_heartbeat *h);
+void        alarm_if_master_key_mount_is_unwritable(const struct master_key_mount_heartbeat *h);
+void        master_key_mount_heartbeat_stop(struct master_key_mount_heartbeat *h);

@@ -85,15 +85,15 @@ static void publish_failover_status(const struct failover_monitor *w)
     metric_set(METRIC_PAIR_TAKEOVERS, "", r->last_takeover.unplanned_count);
 }
 
-/* Updates the standby's alarms and metrics, because the standby runs no alarm-monitoring job. An
- * active machine with another software version may lack the failover metrics. The standby then sets
- * the metric that says that the service is up. */
+/* Updates the standby's alarms and metrics, because the standby runs no alarm-monitoring job. If
+ * the active machine runs another software version, it may lack the metric "the service is up", so
+ * the standby sets that metric in its place. */
 static void update_standby_metrics_and_alarms(const struct failover_monitor *w)
 {
     const struct lease_state *s = &w->status.lease;
     metric_set(METRIC_PAIR_SERVED, w->label,
                s->active.is_alive && strcmp(s->active.version, s->standby.version) != 0);
-    alarm_end_those_with_cause_gone(config_integer(w->config, "test_alarm_quiet"));
+    alarm_end_resolved_alarms(config_integer(w->config, "test_alarm_quiet"));
 }
 
 void failover_monitor_update_from_lease(struct failover_monitor *w, struct pg_lease *lease,
@@ -123,7 +123,7 @@ void failover_monitor_become_active(struct failover_monitor *w, struct pg_lease 
                                        pg_lease_read(lease, &state) == GZ_OK ? &state : NULL);
 }
 
-void failover_monitor_save_acknowledgements(struct failover_monitor *w, struct pg_lease *lease)
+void failover_save_alarm_acknowledgements(struct failover_monitor *w, struct pg_lease *lease)
 {
     if (pg_lease_is_connected(lease)) (void)!update_takeover_alarms(w, lease);
 }
@@ -144,7 +144,7 @@ static enum gz_err refuse_command_on_standby(void *ctx, const struct http_reques
                               BYTES_LIT("本机是备机：请在主机上执行，主机见 guzheng status"), NULL);
 }
 
-static enum gz_err open_standby_socket(const char *command, struct failover_monitor *w)
+static enum gz_err open_control_socket_on_standby(const char *command, struct failover_monitor *w)
 {
     static const struct http_route routes[] = {
         {"GET", "/control/status", alarm_handle_status_request, 0},
@@ -172,7 +172,7 @@ enum gz_err failover_monitor_open(const char *command, const struct config *c,
     metric_set(METRIC_PAIR_ACTIVE, "", 0);
     failover_monitor_update_from_lease(w, NULL, NULL);
     TRY(alarm_watch_open_metrics(command, c, &w->metrics));
-    TRY(open_standby_socket(command, w));
+    TRY(open_control_socket_on_standby(command, w));
     *out = w;
     w = NULL;
     return GZ_OK;

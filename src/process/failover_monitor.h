@@ -23,6 +23,6 @@ void failover_monitor_update_from_lease(struct failover_monitor *w, struct pg_le
 void failover_monitor_become_active(struct failover_monitor *w, struct pg_lease *lease);
 /* Stores the operator's latest acknowledgements of takeover alarms in the database. Call this
  * before the active machine releases its lease. */
-void failover_monitor_save_acknowledgements(struct failover_monitor *w, struct pg_lease *lease);
+void failover_save_alarm_acknowledgements(struct failover_monitor *w, struct pg_lease *lease);
 /* Shows in the metrics that this machine has finished starting as the active one. */
 void failover_monitor_mark_serving(const struct failover_monitor *w);

@@ -102,8 +102,8 @@ enum gz_err failover_list_files_to_sync(const char *config_path, struct buf *out
     for (const struct config_row *r = source.rows; r < source.rows + source.rows_n; r++)
         if (failover_setting_is_synced_file_path(c, r))
             TRY(add_file_to_sync_list(&list, config_text(c, r->name)));
-    for (size_t i = 0; backup_plan_nth_file_in_config_folder(role, i) != NULL; i++)
+    for (size_t i = 0; backup_plan_nth_extra_config_file_name(role, i) != NULL; i++)
         TRY(add_file_in_same_folder_to_sync_list(&list, config_path,
-                                                 backup_plan_nth_file_in_config_folder(role, i)));
+                                                 backup_plan_nth_extra_config_file_name(role, i)));
     return add_file_in_same_folder_to_sync_list(&list, config_text(c, "genesis"), POLICIES_FILE);
 }

@@ -34,7 +34,7 @@ static void log_database_state_change(const struct db_server_health *before,
         log_line(LOG_INFO, "database", "takes writes primary=%s", now->primary);
     else
         log_line(LOG_WARNING, "database", "takes no writes state=%s primary=%s cause=%s",
-                 outage_state_name(now->state), now->primary,
+                 outage_database_state_name(now->state), now->primary,
                  now->state == DB_SERVER_UNREACHABLE ? now->cause : "");
 }
 
@@ -72,7 +72,8 @@ void outage_watch_close(struct outage_watch *w)
     outage_stop_tracking();
 }
 
-/* A service's children inherit SYSTEMD_EXEC_PID, so compare it with our own PID. */
+/* Whether systemd started this very process. Child processes inherit the variable SYSTEMD_EXEC_PID,
+ * so it is compared with our own PID. */
 static bool is_systemd_service(void)
 {
     const char *pid = getenv("SYSTEMD_EXEC_PID");

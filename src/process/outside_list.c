@@ -2,10 +2,12 @@
 
 #include <string.h>
 
-/* Wraps the entries of the setting outside_witnesses in a minimal trust policy, so that the policy
- * parser can check them. Each entry has the syntax of a policy's `witness` line. */
-static enum gz_err build_external_witness_policy(const struct config *config, const struct key *log,
-                                                 size_t n, struct buf *text)
+/* Formats the setting outside_witnesses as a minimal trust policy (the file that lists the trusted
+ * log keys and witnesses), so that the parser for such files can check the entries. Each entry has
+ * the syntax of that file's `witness` line. */
+static enum gz_err format_external_witnesses_as_policy_text(const struct config *config,
+                                                            const struct key *log, size_t n,
+                                                            struct buf *text)
 {
     const char *first = config_text_at(config, "outside_witnesses", 0);
     TRY(buf_add_str(text, "log "));
@@ -33,7 +35,7 @@ enum gz_err outside_list_read(const struct config *config, const struct key *log
 {
     const size_t n = config_count(config, "outside_witnesses");
     if (n == 0) return GZ_OK;
-    TRY(build_external_witness_policy(config, log, n, &out->text));
+    TRY(format_external_witnesses_as_policy_text(config, log, n, &out->text));
     const size_t room = policy_arena_size(out->text.n);
     TRY(buf_reserve(&out->memory, room));
     struct arena arena = {out->memory.p, 0, room};

@@ -1,12 +1,13 @@
-/* Reads a node's setting outside_witnesses: witnesses that are not members of the chain. */
+/* Reads a chain node's setting outside_witnesses, which lists servers outside the consortium that
+ * cosign the evidence log. */
 #pragma once
 #include "core/policy.h"
 #include "host/config.h"
 
 struct outside_list {
     struct buf           text, memory;
-    /* A trust policy that lists the witnesses; NULL if there are none. It points into `text` and
-     * `memory`. */
+    /* The external witnesses' names, keys and URLs in parsed form; NULL if there are none. It
+     * points into `text` and `memory`. */
     const struct policy *policy;
 };
 /* Reads the setting outside_witnesses. `log` is any log key of the chain. *out must be zeroed, and

@@ -112,7 +112,8 @@ static void build_web_server_routes(struct pages *p)
     p->uploads.site = &p->staff;
     for (size_t i = 0; i < p->uploads.n; i++) {
         const struct streamed_upload_endpoint *u = p->uploads.list[i].upload;
-        /* streamed_upload.c enforces each upload's own size limit, with its own message. */
+        /* The route has no size limit (SIZE_MAX), because streamed_upload.c enforces each upload's
+         * own limit and gives a better message. */
         p->routes[PAGES_ROUTES + i] =
             (struct http_route){"POST", u->path, finish_file_upload, SIZE_MAX};
         p->received[i] = (struct http_upload){.prefix = u->path,

@@ -32,19 +32,19 @@ enum {
 };
 
 struct pair {
-    struct failover_node        self;
-    struct pg_lease            *lease;
-    struct failover_monitor    *watch;
-    struct config              *config; /* The process's configuration, which the caller owns. */
-    struct pair_demands         demands;
-    int64_t                     lease_ms;
-    char                        heartbeat_path[PATH_MAX];
-    struct key_folder_heartbeat identity;
-    bool                        was_stopped;
+    struct failover_node     self;
+    struct pg_lease         *lease;
+    struct failover_monitor *watch;
+    struct config           *config; /* The process's configuration, which the caller owns. */
+    struct pair_demands      demands;
+    int64_t                  lease_ms;
+    char                     heartbeat_path[PATH_MAX];
+    struct master_key_mount_heartbeat identity;
+    bool                              was_stopped;
     /* The lease's epoch, which grows with each takeover; 0 while this process is the standby. */
-    int64_t                     epoch;
-    struct worker              *renewing;
-    int64_t                     away_since_ms, differs_since_ms;
+    int64_t                           epoch;
+    struct worker                    *renewing;
+    int64_t                           away_since_ms, differs_since_ms;
 };
 
 /* --- Renewing the failover lease on the active machine ---------------------------------------- */
@@ -76,13 +76,13 @@ static int64_t renew_failover_lease(void *ctx)
         has_folder ? pg_lease_renew(p->lease, p->epoch, &state) : pg_lease_read(p->lease, &state);
     if (e == GZ_CONFLICT || (e == GZ_OK && state.epoch != p->epoch)) pg_lease_exit_after_takeover();
     if (e == GZ_OK) update_standby_alarms(p, &state);
-    key_folder_heartbeat_update_alarm(&p->identity);
+    alarm_if_master_key_mount_is_unwritable(&p->identity);
     failover_monitor_update_from_lease(p->watch, p->lease, e == GZ_OK ? &state : NULL);
     return p->lease_ms / RENEWALS_PER_LEASE;
 }
 
-/* Replaces the backup journal's state file with a copy, because the previously active process may
- * be frozen and still hold the lock on the old file. */
+/* Replaces the state file of the continuous backup with a fresh copy. After a failover, the
+ * previously active process may be frozen and still hold the lock on the old file. */
 static enum gz_err replace_backup_journal_state_file(const struct config *c)
 {
     DEFER(buf_fini) struct buf state = {0};
@@ -120,8 +120,9 @@ static enum gz_err register_as_standby(struct pair *p, struct standby_wait_state
  * same shared folders and have different machine IDs. Different IDs prevent a command on the
  * standby from using the active process's database and master keys. Cloned machines can have the
  * same ID, because an ID holds only the start of the host name. */
-static void check_standby_setup_on_renewal(const struct pair *p, const struct lease_state *s,
-                                           struct standby_wait_state *w)
+static void verify_shared_folders_and_distinct_host_ids(const struct pair         *p,
+                                                        const struct lease_state  *s,
+                                                        struct standby_wait_state *w)
 {
     if (p->identity.path[0] != 0 &&
         heartbeat_count_missed(&w->key_folder_heartbeat, p->identity.path) >= RENEWALS_PER_LEASE)
@@ -147,7 +148,7 @@ static enum gz_err take_lease_if_available(struct pair *p, struct standby_wait_s
     const int64_t now_ms = clock_monotonic_ms();
     failover_monitor_update_from_lease(p->watch, p->lease, &state);
     const bool is_renewed = state.renewals != w->renewals;
-    if (is_renewed) check_standby_setup_on_renewal(p, &state, w);
+    if (is_renewed) verify_shared_folders_and_distinct_host_ids(p, &state, w);
     if (is_renewed || w->is_database_unreachable) w->unchanged_since_ms = now_ms;
     if (w->refusal_reason != NULL) return GZ_CONFLICT;
     const bool is_free = state.active.installation_id[0] == 0;
@@ -191,7 +192,7 @@ static enum gz_err wait_for_lease_and_activate(struct pair *p, const struct conf
     TRY(failover_create_local_inbox_folders(c));
     p->lease_ms = config_integer(c, "lease_time");
     TRY(path_join(pair_state_folder(c), "heartbeat", p->heartbeat_path, sizeof p->heartbeat_path));
-    TRY(key_folder_heartbeat_init(&p->identity, c));
+    TRY(master_key_mount_heartbeat_init(&p->identity, c));
     TRY(pg_lease_open(&server, &p->self, p->lease_ms, &p->lease, why));
     TRY(wait_as_standby(p, why));
     log_line(LOG_INFO, "pair", "taking over epoch=%lld", (long long)p->epoch);
@@ -201,7 +202,7 @@ static enum gz_err wait_for_lease_and_activate(struct pair *p, const struct conf
         return refusef(why, GZ_IO, "共享目录 %s 无法读写：请检查挂载；已丢失的，请按手册恢复主备\n",
                        pair_state_folder(c));
     failover_monitor_become_active(p->watch, p->lease);
-    TRY(key_folder_heartbeat_start(&p->identity, p->epoch, p->lease_ms / RENEWALS_PER_LEASE));
+    TRY(master_key_mount_heartbeat_start(&p->identity, p->epoch, p->lease_ms / RENEWALS_PER_LEASE));
     return worker_start(renew_failover_lease, p, &p->renewing);
 }
 
@@ -245,11 +246,11 @@ void pair_close(struct pair **pair)
     if (p == NULL) return;
     worker_stop(&p->renewing);
     publish_security_settings_to_peer(p);
-    if (p->epoch != 0) failover_monitor_save_acknowledgements(p->watch, p->lease);
+    if (p->epoch != 0) failover_save_alarm_acknowledgements(p->watch, p->lease);
     if (p->lease != NULL) pg_lease_release(p->lease, p->epoch);
     failover_monitor_close(&p->watch);
     pg_lease_close(&p->lease);
-    key_folder_heartbeat_stop(&p->identity);
+    master_key_mount_heartbeat_stop(&p->identity);
     free(p);
     *pair = NULL;
 }

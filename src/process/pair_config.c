@@ -55,7 +55,7 @@ static bool paths_have_same_parent_folder(const char *path, const char *other)
            strcmp(folder, other_folder) == 0;
 }
 
-bool failover_identity_key_has_own_storage(const struct config *c)
+bool is_identity_key_outside_shared_folder(const struct config *c)
 {
     char shared[PATH_MAX];
     return realpath(pair_state_folder(c), shared) == NULL ||
@@ -78,7 +78,7 @@ static enum gz_err check_identity_master_key_folder(const struct config *c, stru
     char        folder[PATH_MAX];
     if (!resolve_folder_of(key, folder))
         return buf_addf(why, "identity_master_key 所在的目录无法访问（%s）：请先挂载\n", key);
-    if (failover_identity_key_has_own_storage(c) &&
+    if (is_identity_key_outside_shared_folder(c) &&
         paths_have_same_parent_folder(key, config_source(c).path))
         return buf_add_str(why, "identity_master_key 须位于两台机器共同挂载的目录，"
                                 "备机接管时要用到\n");
@@ -88,8 +88,8 @@ static enum gz_err check_identity_master_key_folder(const struct config *c, stru
 enum gz_err pair_check_config(const struct config *c, struct buf *why)
 {
     static const char *const needed[] = {"database_url", "object_store_url", "node_url"};
-    /* These paths must lie in the shared folder. `database` is among them because the backup
-     * journal's state is stored beside the database. */
+    /* These settings must name paths in the folder that both machines share. `database` is among
+     * them because the state of the continuous backup is stored beside the database. */
     static const char *const shared[] = {"master_key", "submitted", "database"};
     static const char *const local[] = {"folder", "vault_folder", "identity_folder", "socket"};
     const size_t             before = why->n;
@@ -129,7 +129,7 @@ enum gz_err failover_create_local_inbox_folders(const struct config *c)
 bool failover_setting_is_synced_file_path(const struct config *c, const struct config_row *setting)
 {
     return setting->type == CONFIG_PATH && has_setting(c, setting->name) &&
-           (backup_plan_setting_names_config_file(setting->name) ||
+           (backup_plan_is_config_file_setting(setting->name) ||
             bytes_ends(bytes_str(setting->name), BYTES_LIT("_file")));
 }
 

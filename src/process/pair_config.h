@@ -9,15 +9,15 @@ bool        pair_is_configured(const struct config *c);
 const char *pair_state_folder(const struct config *c);
 /* Returns true if the master key for identifying data (identity_master_key) lies outside
  * shared_folder, on storage of its own. */
-bool        failover_identity_key_has_own_storage(const struct config *c);
+bool        is_identity_key_outside_shared_folder(const struct config *c);
 /* Returns true if an active/standby pair keeps both master keys in one folder: the key for business
  * data and the key for data that identifies persons. */
 bool        failover_master_keys_share_folder(const struct config *c);
 /* Returns GZ_MALFORMED, with a line in *why for each setting that would not survive a takeover. */
 enum gz_err pair_check_config(const struct config *c, struct buf *why);
-/* Creates the inbox folders that lie below the configuration's folder, because a new standby has
- * only the settings files. An inbox elsewhere is not created: it is a mounted volume, and its
- * absence must be noticed. */
+/* Creates the folders for incoming batch files if they lie below the configuration's folder,
+ * because a new standby machine has only the settings files. Such a folder elsewhere is not
+ * created: it is a mounted volume, and its absence must be noticed. */
 enum gz_err failover_create_local_inbox_folders(const struct config *c);
 /* Whether this setting is the path of a key or rule file, which must be identical on both
  * machines. */

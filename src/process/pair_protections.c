@@ -75,20 +75,21 @@ enum gz_err failover_publish_security_settings(struct pg_lease *lease, const str
 
 /* --- Adopting the failover peer's stricter security settings ---------------------------------- */
 
-struct peer_settings_adoption {
+struct peer_security_settings_merge_state {
     struct config       *config;
     const json_t        *peer_settings;
     struct pair_demands *peer_demands;
 };
 
-static void log_setting_adopted_from_peer(struct peer_settings_adoption *t, const char *name)
+static void log_setting_adopted_from_peer(struct peer_security_settings_merge_state *t,
+                                          const char                                *name)
 {
     log_line(LOG_WARNING, "pair", "the other machine's stricter setting applies setting=%s", name);
     t->peer_demands->is_tightened = true;
 }
 
-static enum gz_err adopt_peer_security_switch(struct peer_settings_adoption *t, const char *name,
-                                              const char *off_value)
+static enum gz_err enable_security_setting_if_peer_requires(
+    struct peer_security_settings_merge_state *t, const char *name, const char *off_value)
 {
     const char *demanded = json_string_value(json_object_get(t->peer_settings, name));
     if (demanded == NULL || !has_config_setting(t->config, name) ||
@@ -100,7 +101,7 @@ static enum gz_err adopt_peer_security_switch(struct peer_settings_adoption *t, 
     return config_set_text(t->config, name, demanded);
 }
 
-static void disable_api_port_if_disabled_on_peer(struct peer_settings_adoption *t)
+static void disable_api_port_if_disabled_on_peer(struct peer_security_settings_merge_state *t)
 {
     if (json_object_get(t->peer_settings, "api_port") == NULL ||
         !has_config_setting(t->config, "api_port") || config_integer(t->config, "api_port") == 0)
@@ -109,7 +110,7 @@ static void disable_api_port_if_disabled_on_peer(struct peer_settings_adoption *
     config_set_integer(t->config, "api_port", 0);
 }
 
-static void remove_operator_keys_unknown_to_peer(struct peer_settings_adoption *t)
+static void remove_operator_keys_unknown_to_peer(struct peer_security_settings_merge_state *t)
 {
     const json_t *keys = json_object_get(t->peer_settings, "operators");
     if (keys == NULL || !has_config_setting(t->config, "operators")) return;
@@ -123,8 +124,8 @@ static void remove_operator_keys_unknown_to_peer(struct peer_settings_adoption *
 
 /* Gives each key the earlier of the two machines' expiry dates. A key that the other machine lacks
  * is marked as expired instead of being removed, so that the configuration stays valid. */
-static enum gz_err adopt_earlier_peer_key_expiry_dates(struct peer_settings_adoption *t,
-                                                       const char                    *setting)
+static enum gz_err adopt_earlier_peer_key_expiry_dates(struct peer_security_settings_merge_state *t,
+                                                       const char *setting)
 {
     const json_t *days = json_object_get(t->peer_settings, setting);
     if (days == NULL || !has_config_setting(t->config, setting)) return GZ_OK;
@@ -147,10 +148,10 @@ enum gz_err failover_adopt_stricter_peer_settings(struct pg_lease *lease, struct
     DEFER(json_unref) json_t *others = json_parse(buf_bytes(&text));
     if (others == NULL) return GZ_CORRUPT;
     JSON_EACH(other, others) {
-        struct peer_settings_adoption t = {c, other, out};
+        struct peer_security_settings_merge_state t = {c, other, out};
         for (size_t i = 0; i < COUNT_OF(protecting_switches); i++)
-            TRY(adopt_peer_security_switch(&t, protecting_switches[i].name,
-                                           protecting_switches[i].off));
+            TRY(enable_security_setting_if_peer_requires(&t, protecting_switches[i].name,
+                                                         protecting_switches[i].off));
         for (size_t i = 0; i < COUNT_OF(dated_key_lists); i++)
             TRY(adopt_earlier_peer_key_expiry_dates(&t, dated_key_lists[i]));
         disable_api_port_if_disabled_on_peer(&t);

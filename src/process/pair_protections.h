@@ -10,8 +10,8 @@ enum gz_err failover_publish_security_settings(struct pg_lease *lease, const str
 struct pair_demands {
     /* The other machine's configuration made at least one local setting stricter. */
     bool is_tightened;
-    /* The failover peer's configuration lists public keys of operators, even if they differ from
-     * ours. */
+    /* The other machine's configuration lists at least one operator's public key. The keys need not
+     * match this machine's. */
     bool has_operators;
 };
 /* Makes the security settings in *c at least as strict as those that the other machine has stored

@@ -6,8 +6,9 @@
 #include "process/pair_config.h"
 #include "process/process_store.h"
 
-struct backup_label process_backup_label(enum backed_up_process_type role, const struct config *c,
-                                         const struct process_genesis *g)
+struct backup_label process_build_backup_label(enum backed_up_process_type   role,
+                                               const struct config          *c,
+                                               const struct process_genesis *g)
 {
     struct backup_label l = {.role = role};
     (void)snprintf(l.organisation, sizeof l.organisation, "%s", config_text(c, "organisation"));
@@ -28,7 +29,7 @@ enum gz_err process_backup_open(struct process_backup *p, enum backed_up_process
     process_vault_options(c, vaults);
     settings.decryption_public_keys.vault = bank->vault;
     const struct backup_runner_options o = {
-        .source = {.label = process_backup_label(role, c, g),
+        .source = {.label = process_build_backup_label(role, c, g),
                    .config = c,
                    .readers = settings.decryption_public_keys,
                    .signer = bank->receipt_signer,

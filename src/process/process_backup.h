@@ -6,7 +6,8 @@
 
 struct process_backup {
     struct backup_runner *desk;
-    struct job           *job, *probe; /* NULL if no backup keys are configured. */
+    /* The background jobs for backups; NULL if no backup keys are configured. */
+    struct job           *job, *probe;
 };
 /* Reads the backup settings and, if backup keys are configured, starts the backup jobs. All
  * arguments are borrowed. Explains a failure on standard error. */
@@ -19,5 +20,6 @@ void        process_backup_stop(struct process_backup *p);
 void        process_backup_close(struct process_backup *p);
 
 /* Returns the label that identifies this process in each of its backups. */
-struct backup_label process_backup_label(enum backed_up_process_type role, const struct config *c,
-                                         const struct process_genesis *g);
+struct backup_label process_build_backup_label(enum backed_up_process_type   role,
+                                               const struct config          *c,
+                                               const struct process_genesis *g);

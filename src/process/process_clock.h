@@ -1,5 +1,5 @@
-/* Checks the system clock of a bank or court platform. The check may ask the witnesses named in the
- * trust policy for the time. */
+/* Checks the system clock of a bank or court platform. The check may ask the witnesses (the servers
+ * that cosign the evidence log) for the time. */
 #pragma once
 #include "core/policy.h"
 #include "host/config.h"

@@ -10,12 +10,12 @@
 #include "host/host.h"
 #include "host/worker.h"
 #include "process/pair_config.h"
-#include "process/failover_after_restore.h"
+#include "process/move_restored_data_to_shared_folder.h"
 #include "process/process.h"
 #include "process/process_store.h"
 #include "store/db/db_server.h"
 
-/* --- Reading the settings of the backup journal and the key custodians ------------------------ */
+/* --- Reading the settings for continuous backup and for master key escrow --------------------- */
 
 static enum gz_err copy_path_setting(const struct config *c, const char *setting,
                                      char out[PATH_MAX])
@@ -49,8 +49,9 @@ enum gz_err process_attach_journal(const struct config *c, const char *process_n
     struct vault_options          vaults[SIDES];
     process_vault_options(c, vaults);
     o.vault = vaults[SIDE_BUSINESS];
-    TRY(failover_move_restored_files_to_shared(c, why));
-    if (o.folder[0] == 0) return backup_journal_request_full_scan(config_text(c, "database"));
+    TRY(failover_move_restored_data_to_shared_folder(c, why));
+    if (o.folder[0] == 0)
+        return backup_journal_request_data_folder_scan(config_text(c, "database"));
     (void)snprintf(owner, sizeof owner, "%s %s", process_name, config_text(c, "organisation"));
     TRY(read_backup_journal_source_paths(c, &o.paths));
     TRY(backup_read_public_keys(c, "backup_keys", &o.readers, why));
@@ -58,7 +59,7 @@ enum gz_err process_attach_journal(const struct config *c, const char *process_n
         return refuse(why, GZ_MALFORMED,
                       "配置 journal_folder 时须同时配置 backup_keys：备份流水以这些公钥加密\n");
     TRY(backup_journal_attach_to_db(db, &o, why));
-    backup_journal_require_newest_db(db);
+    backup_journal_refuse_outdated_db_copy(db);
     return GZ_OK;
 }
 
@@ -70,7 +71,7 @@ enum gz_err process_read_keepers(const struct config *c, struct keepers *out, st
     return refuse(why, GZ_MALFORMED, "keeper_keys 须是两名保管人的两把公钥\n");
 }
 
-/* --- Monitoring the backup journal while the process runs ------------------------------------- */
+/* --- Monitoring the continuous backup to a second disk ---------------------------------------- */
 
 static int64_t update_backup_journal_disk_alarms(void *ctx)
 {
@@ -93,7 +94,7 @@ static int64_t check_postgres_standby(void *ctx)
 {
     const struct journal_watch *w = ctx;
     DEFER(db_close) struct db  *db = NULL;
-    if (db_session_open(w->pool, &db) == GZ_OK) backup_journal_poll_standby_db(db);
+    if (db_session_open(w->pool, &db) == GZ_OK) backup_journal_check_db_has_sync_standby(db);
     return JOURNAL_TICK_MS;
 }
 
@@ -113,9 +114,8 @@ static enum gz_err check_master_key_is_not_outdated(const struct journal_watch *
     return escrow_file_check_key_generation(w->keepers.folder, state.generation, why);
 }
 
-/* Runs the start-up checks that were skipped because the backup journal's disk was unavailable, and
- * exits the process if they would have prevented the start. Returns false until the journal can be
- * written. */
+/* Runs the start-up checks that were skipped because the backup disk was unavailable, and exits the
+ * process if they would have prevented the start. Returns false until that disk can be written. */
 static bool run_deferred_startup_checks(const struct journal_watch *w)
 {
     DEFER(buf_fini) struct buf      why = {0};
@@ -143,13 +143,15 @@ static bool is_master_key_escrow_outdated(const struct journal_watch *w)
                GZ_OK;
 }
 
-/* Does the work that was postponed while the backup journal's disk was unavailable: storing the
- * journal's position and writing the master keys to the escrow file. */
+/* Does the work that was postponed while the backup disk was unavailable. It notes in the database
+ * how far the writes have been copied to that disk, and writes the master keys to the escrow file
+ * there. */
 static void run_deferred_backup_journal_work(struct journal_watch *w)
 {
     DEFER(buf_fini) struct buf why = {0};
     if (w->is_position_due && w->started_without_disk && !run_deferred_startup_checks(w)) return;
-    if (w->is_position_due) backup_journal_store_position(w->db, w->vaults[SIDE_BUSINESS]);
+    if (w->is_position_due)
+        backup_journal_save_write_position_in_db(w->db, w->vaults[SIDE_BUSINESS]);
     w->is_position_due = false;
     w->is_seal_due = w->is_seal_due || is_master_key_escrow_outdated(w);
     if (!w->is_seal_due || backup_journal_get_health(w->db).error_text != NULL) return;
@@ -161,8 +163,9 @@ static void run_deferred_backup_journal_work(struct journal_watch *w)
     alarm_set_if(ALARM_JOURNAL_AWAY, "keeper_keys", w->is_seal_due);
 }
 
-/* Checks that the rows committed in PostgreSQL are being copied to the backup journal. An
- * unreachable server or disk, and a journal without its first backup, have their own alarms. */
+/* Checks that the rows committed in PostgreSQL are being copied to the backup disk, which receives
+ * every write between full backups. An unreachable server or disk, and a missing first backup, have
+ * their own alarms. */
 static int64_t check_rows_reach_backup_journal(void *ctx)
 {
     struct journal_watch *w = ctx;
@@ -188,12 +191,11 @@ enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name
     w->pool = pool;
     TRY(db_session_open(pool, &w->db));
     if (!backup_journal_get_health(w->db).is_enabled) return GZ_OK;
-    /* If the process is allowed to run without the backup journal's disk, test that disk first,
-     * because reading the key escrow file from it could hang. */
+    /* If the process is allowed to run without its backup disk, test that disk first, because
+     * reading the key escrow file from it could hang. */
     const bool may_skip = db_is_on_server(w->db) && config_text(c, "object_store_url")[0] != 0;
     const enum gz_err tried =
-        may_skip ? backup_journal_test_disk_if_required(w->db, &w->started_without_disk, &why)
-                 : GZ_OK;
+        may_skip ? backup_journal_test_write_to_disk(w->db, &w->started_without_disk, &why) : GZ_OK;
     TRY(process_say(process_name, "备份流水 (journal_folder)", tried, &why));
     if (!w->started_without_disk)
         TRY(process_say(process_name, "数据库不可用 (database)",
@@ -229,8 +231,8 @@ void journal_watch_close(struct journal_watch *w)
 {
     worker_stop(&w->rows_probe);
     worker_stop(&w->standby_probe);
-    /* This monitoring thread is stopped last, because it exits the process if the other two
-     * hang. */
+    /* This monitoring thread is stopped last, because it exits the process if stopping the two
+     * threads above hangs. */
     worker_stop(&w->probe);
     db_close(&w->db);
 }

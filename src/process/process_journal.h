@@ -24,40 +24,43 @@ enum gz_err process_attach_journal(const struct config *c, const char *process_n
  * goes into journal_folder. Returns GZ_MALFORMED unless there are two valid keys or none. */
 enum gz_err process_read_keepers(const struct config *c, struct keepers *out, struct buf *why);
 
-/* Monitors the backup journal of a running process. The struct is zeroed until it is opened. */
+/* Monitors the continuous backup, which copies every write to a second disk. The struct is zeroed
+ * until it is opened. */
 struct journal_watch {
     struct keepers       keepers;
     struct db_pool      *pool;
     /* A database session. Once the monitoring threads have started, only they use it. */
     struct db           *db;
     struct worker       *probe;
-    /* The thread that checks that PostgreSQL's rows reach the backup journal. The check may block,
-     * so it has its own thread. Unused with SQLite. */
+    /* The thread that checks that PostgreSQL's committed rows are copied to the backup disk. The
+     * check may block, so it has its own thread. Unused with SQLite. */
     struct worker       *rows_probe;
-    /* The last problem found in copying database rows to the backup journal. */
+    /* The last problem found in copying database rows to the backup disk. */
     const char          *rows_trouble;
     struct worker       *standby_probe;
     bool                 started_without_disk;
-    /* Work that waits until the backup journal's disk is available: storing the journal's position
-     * (is_position_due), and writing the master keys to the escrow file (is_seal_due). */
+    /* Work that waits until the backup disk is available: noting in the database how far writes
+     * have been copied (is_position_due), and writing the master keys to the escrow file
+     * (is_seal_due). */
     bool                 is_position_due, is_seal_due, has_seal_failed;
     struct vault *const *vaults;
     struct key_gate     *gate;
     _Atomic int64_t      stopping_since_ms; /* When the process began to shut down; 0 until then. */
 };
-/* Starts monitoring the backup journal; call this before any database write. Fails if the database
- * was restored from before a loan's data was destroyed. Also fails if the journal cannot be
- * written, unless the process may run without the journal's disk. Later write failures raise the
+/* Starts monitoring the continuous backup to a second disk; call this before any database write.
+ * Fails if the database was restored from before a loan's data was destroyed. Also fails if that
+ * disk cannot be written, unless the process may run without it. Later write failures raise the
  * alarm disk_refused or journal_away. Prints its own errors. */
 enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name,
                                const struct config *c, struct db_pool *pool);
-/* Writes the current master keys to the key custodians' escrow file in the backup journal's folder.
- * If that disk is unavailable, this is done later. Borrows `vaults` and `gate`, which may be NULL,
- * until journal_watch_close. */
+/* Writes the current master keys to the escrow file on the backup disk, from which two custodians
+ * can recover them. If that disk is unavailable, this is done later. The pointer arguments `vaults`
+ * and `gate` may be NULL, and are borrowed until journal_watch_close. */
 enum gz_err journal_watch_start(struct journal_watch *w, const char *process_name,
                                 struct vault *const vaults[SIDES], struct key_gate *gate);
-/* Call this first when the process stops. Threads may hang on the backup journal's disk, which
- * would delay the standby's takeover. In that case the process exits without waiting for them. */
+/* Call this first when the process stops. Threads may hang on the backup disk, which would delay
+ * the standby machine's takeover. In that case the process exits without waiting for them. */
 void        journal_watch_stop(struct journal_watch *w);
-/* Call this before closing the database pool. */
+/* Stops the threads that monitor the continuous backup. Call this before closing the database
+ * pool. */
 void        journal_watch_close(struct journal_watch *w);

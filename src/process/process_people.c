@@ -8,7 +8,7 @@
 #include "process/directory_config.h"
 #include "process/process.h"
 
-static bool config_requires_personal_accounts(const struct config *c)
+static bool config_requires_named_user_accounts(const struct config *c)
 {
     return strcmp(config_text(c, "people"), "named") == 0;
 }
@@ -17,14 +17,15 @@ enum gz_err process_people_are_named(const struct config *c, struct db *db, bool
 {
     enum staff_sign_in_mode stored;
     TRY(staff_sign_in_mode_get(db, &stored));
-    *out = stored == SIGN_IN_NAMED_ACCOUNTS || config_requires_personal_accounts(c);
+    *out = stored == SIGN_IN_NAMED_ACCOUNTS || config_requires_named_user_accounts(c);
     return GZ_OK;
 }
 
-static enum gz_err read_is_sandbox(const struct config *c, bool is_court, bool *out)
+static enum gz_err read_whether_sandbox_is_configured(const struct config *c, bool is_court,
+                                                      bool *out)
 {
-    DEFER(court_rules_close) struct court_rules *rules = NULL;
-    DEFER(buf_fini) struct buf                   why = {0};
+    DEFER(court_rules_close) struct court_filing_rule_versions *rules = NULL;
+    DEFER(buf_fini) struct buf                                  why = {0};
     if (is_court) TRY(court_rules_open(config_text(c, "policies"), &rules, &why));
     *out = is_court ? court_rules_in_force_on(rules, date_in_beijing(clock_now()))->is_sandbox
                     : process_is_set(c, "sandbox");
@@ -45,7 +46,7 @@ enum gz_err process_set_totp_issuer(const struct config *c)
     const bool is_court = config_source(c).rows == court_config;
     bool       is_sandbox;
     TRY(process_read_genesis(config_text(c, "genesis"), &genesis));
-    TRY(read_is_sandbox(c, is_court, &is_sandbox));
+    TRY(read_whether_sandbox_is_configured(c, is_court, &is_sandbox));
     totp_set_issuer_name(&(struct totp_issuer){config_text(c, "organisation"), is_court,
                                                is_sandbox || is_demo_installation(&genesis)});
     return GZ_OK;
@@ -58,8 +59,8 @@ enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
     bool is_named;
     TRY(process_set_totp_issuer(c));
     TRY(process_people_are_named(c, db, &is_named));
-    sign_in_mode_configure(is_named, identity);
-    sign_in_mode_set_database(pool);
+    real_name_login_configure(is_named, identity);
+    real_name_login_set_database_pool(pool);
     TRY(ldap_config_apply(c));
     TRY(staff_ldap_start_monitoring());
     /* Stores that personal accounts are required. A failure is tolerated, because the process must

@@ -17,4 +17,5 @@ enum gz_err process_set_totp_issuer(const struct config *c);
  * borrowed. */
 enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
                                 const struct vault *identity);
-void        process_people_close(void); /* Call this after closing the listeners. */
+/* Shuts down staff sign-in. Call after closing the listeners. */
+void        process_people_close(void);

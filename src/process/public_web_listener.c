@@ -67,7 +67,7 @@ static enum gz_err write_public_http_error(enum route_listener listener, struct 
 {
     char detail[REFUSAL_SIZE];
     (void)snprintf(detail, sizeof detail, "现在访问的人太多。请等一分钟再试。%s",
-                   request_limits_offline_advice(listener));
+                   request_limits_offline_alternative(listener));
     if (r.status == 503 && !outage_is_on()) r.detail = detail;
     return problem_write_refusal(&r, out);
 }
@@ -89,7 +89,7 @@ static size_t list_public_routes(struct public_listener *l)
         {"GET", l->paths.api, handle_public_app_api_request, 0},
         {"POST", l->paths.api, handle_public_app_api_request, PAGE_BODY_MAX},
         {"POST", l->paths.forms, finish_public_form_upload,
-         SIZE_MAX}, /* page_form_upload.c limits the size. */
+         SIZE_MAX}, /* No size limit here, because page_form_upload.c enforces one. */
         {"GET", l->paths.page, send_public_file, 0},
         {"GET", l->paths.prefix, send_public_file, 0},
         {"GET", "/open/api/", handle_public_verify_api, 0},

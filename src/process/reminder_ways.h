@@ -1,7 +1,7 @@
 /* Reads the mail and chat channels of a bank or the court platform from the configuration and the
  * secret files that it names (docs/ops/monitoring.md). Both channels are off by default. */
 #pragma once
-#include "app/reminder_channels.h"
+#include "app/reminder_mail_and_chat_settings.h"
 #include "process/process_config.h"
 
 enum { MAILBOX_FIELDS = 2 };

@@ -12,8 +12,8 @@ enum { BEAT_MS = 3000, ASK_S = 1, ASK_MS_MAX = 15 * 60 * 1000 };
 
 bool robot_flow_should_continue(void *ctx)
 {
-    struct robot_flow_host *h = ctx;
-    const int64_t           now = clock_monotonic_ms();
+    struct robot_flow_callback_context *h = ctx;
+    const int64_t                       now = clock_monotonic_ms();
     if (*h->is_ending) return false;
     if (h->task == 0 || now - h->last_heartbeat_ms < BEAT_MS) return h->should_continue;
     DEFER(json_unref) json_t *answer = NULL;
@@ -22,15 +22,15 @@ bool robot_flow_should_continue(void *ctx)
     json_decref(h->steps);
     h->steps = json_array();
     const enum gz_err e = robot_bank_call(h->link, "beat", request, &answer);
-    h->should_continue = e == GZ_OK && json_member_flag(answer, "goes_on");
+    h->should_continue = e == GZ_OK && json_member_bool(answer, "goes_on");
     return h->should_continue;
 }
 
 static enum gz_err ask_permission_to_submit(void *ctx, struct buf *why)
 {
-    struct robot_flow_host   *h = ctx;
-    DEFER(json_unref) json_t *answer = NULL;
-    json_t                   *request =
+    struct robot_flow_callback_context *h = ctx;
+    DEFER(json_unref) json_t           *answer = NULL;
+    json_t                             *request =
         json_pack("{s:I, s:[], s:b}", "task", (json_int_t)h->task, "steps", "submits", 1);
     TRY(robot_bank_call(h->link, "beat", request, &answer));
     const char *refusal = json_string_value(json_object_get(answer, "refusal"));
@@ -40,7 +40,7 @@ static enum gz_err ask_permission_to_submit(void *ctx, struct buf *why)
 
 static enum gz_err save_flow_state_at_bank(void *ctx, const json_t *saved)
 {
-    struct robot_flow_host *h = ctx;
+    struct robot_flow_callback_context *h = ctx;
     return robot_bank_call(h->link, "save",
                            json_pack("{s:I, s:O}", "task", (json_int_t)h->task, "saved", saved),
                            NULL);
@@ -56,8 +56,8 @@ static json_t *base64_json_string(struct bytes content)
 static enum gz_err send_screenshot_to_bank(void *ctx, const char *name, struct bytes png,
                                            int64_t *number)
 {
-    struct robot_flow_host   *h = ctx;
-    DEFER(json_unref) json_t *answer = NULL;
+    struct robot_flow_callback_context *h = ctx;
+    DEFER(json_unref) json_t           *answer = NULL;
     TRY(robot_bank_call(h->link, "file",
                         json_pack("{s:I, s:s, s:s, s:o}", "task", (json_int_t)h->task, "kind",
                                   "picture", "name", name, "content", base64_json_string(png)),
@@ -69,9 +69,9 @@ static enum gz_err send_screenshot_to_bank(void *ctx, const char *name, struct b
 static enum gz_err ask_staff_and_await_answer(void *ctx, const char *question, struct bytes png,
                                               struct buf *reply)
 {
-    struct robot_flow_host   *h = ctx;
-    DEFER(json_unref) json_t *asked = NULL;
-    const int64_t             until = clock_monotonic_ms() + ASK_MS_MAX;
+    struct robot_flow_callback_context *h = ctx;
+    DEFER(json_unref) json_t           *asked = NULL;
+    const int64_t                       until = clock_monotonic_ms() + ASK_MS_MAX;
     TRY(robot_bank_call(h->link, "ask",
                         json_pack("{s:I, s:s, s:o}", "task", (json_int_t)h->task, "text", question,
                                   "picture", base64_json_string(png)),
@@ -90,8 +90,8 @@ static enum gz_err ask_staff_and_await_answer(void *ctx, const char *question, s
 
 static void record_flow_step(void *ctx, const struct flow_step_report *n)
 {
-    struct robot_flow_host *h = ctx;
-    const json_int_t        now = time_to_ms(clock_now());
+    struct robot_flow_callback_context *h = ctx;
+    const json_int_t                    now = time_to_ms(clock_now());
     json_t *step = json_pack("{s:I, s:i, s:s, s:o}", "at", now, "line", (int)n->line, "verb",
                              n->verb, "what", json_of_bytes(n->argument));
     if (step == NULL) return;
@@ -101,24 +101,26 @@ static void record_flow_step(void *ctx, const struct flow_step_report *n)
     json_array_append_new(h->steps, step);
 }
 
-void robot_flow_host_init(struct robot_flow_host *h, struct robot_bank_connection *link,
-                          const _Atomic bool *is_ending, const char *folder)
+void robot_flow_callbacks_init(struct robot_flow_callback_context *h,
+                               struct robot_bank_connection *link, const _Atomic bool *is_ending,
+                               const char *folder)
 {
-    *h = (struct robot_flow_host){.link = link,
-                                  .is_ending = is_ending,
-                                  .should_continue = true,
-                                  .steps = json_array(),
-                                  .flow = {.ctx = h,
-                                           .should_continue = robot_flow_should_continue,
-                                           .save_state = save_flow_state_at_bank,
-                                           .permit_once_only_step = ask_permission_to_submit,
-                                           .ask_person = ask_staff_and_await_answer,
-                                           .report_step = record_flow_step,
-                                           .store_screenshot = send_screenshot_to_bank,
-                                           .download_folder = folder}};
+    *h = (struct robot_flow_callback_context){
+        .link = link,
+        .is_ending = is_ending,
+        .should_continue = true,
+        .steps = json_array(),
+        .flow = {.ctx = h,
+                 .should_continue = robot_flow_should_continue,
+                 .save_state = save_flow_state_at_bank,
+                 .permit_once_only_step = ask_permission_to_submit,
+                 .ask_person = ask_staff_and_await_answer,
+                 .report_step = record_flow_step,
+                 .store_screenshot = send_screenshot_to_bank,
+                 .download_folder = folder}};
 }
 
-void robot_flow_host_begin_task(struct robot_flow_host *h, int64_t task)
+void robot_flow_callbacks_begin_task(struct robot_flow_callback_context *h, int64_t task)
 {
     h->task = task;
     h->should_continue = true;
@@ -127,7 +129,7 @@ void robot_flow_host_begin_task(struct robot_flow_host *h, int64_t task)
     json_array_clear(h->steps);
 }
 
-void robot_flow_host_fini(struct robot_flow_host *h)
+void robot_flow_callbacks_fini(struct robot_flow_callback_context *h)
 {
     json_decref(h->steps);
     h->steps = NULL;

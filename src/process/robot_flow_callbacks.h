@@ -6,7 +6,7 @@
 #include "process/robot_bank_connection.h"
 #include "robot/flow_runner.h"
 
-struct robot_flow_host {
+struct robot_flow_callback_context {
     struct robot_bank_connection *link;
     int64_t                       task;      /* The current task; 0 if none. */
     const _Atomic bool           *is_ending; /* Set when the process is stopping. */
@@ -15,14 +15,17 @@ struct robot_flow_host {
     bool                          should_continue;
     bool                          has_no_answer; /* Nobody answered this task's question in time. */
     json_t                       *steps;         /* The steps run since the last heartbeat. */
-    /* The callbacks given to a running flow. Their context pointer is this robot_flow_host. */
+    /* The callbacks given to a running flow. Their context pointer is this
+     * robot_flow_callback_context. */
     struct flow_callbacks         flow;
 };
-/* `folder` receives downloaded files. All arguments are borrowed. */
-void robot_flow_host_init(struct robot_flow_host *h, struct robot_bank_connection *link,
-                          const _Atomic bool *is_ending, const char *folder);
-void robot_flow_host_begin_task(struct robot_flow_host *h, int64_t task);
-void robot_flow_host_fini(struct robot_flow_host *h);
+/* Initialises the callbacks that a running flow calls. `folder` receives downloaded files. All
+ * arguments are borrowed. */
+void robot_flow_callbacks_init(struct robot_flow_callback_context *h,
+                               struct robot_bank_connection *link, const _Atomic bool *is_ending,
+                               const char *folder);
+void robot_flow_callbacks_begin_task(struct robot_flow_callback_context *h, int64_t task);
+void robot_flow_callbacks_fini(struct robot_flow_callback_context *h);
 /* Returns false if the robot must abort its task. The browser polls this callback while waiting.
  * Also sends the heartbeat to the bank when one is due. */
 bool robot_flow_should_continue(void *ctx);

@@ -47,16 +47,16 @@ struct robot_process {
 };
 /* One browser and the thread that drives it. */
 struct browser_worker {
-    struct robot_process         *robot;
-    pthread_t                     thread;
-    char                          name[NAME_SIZE], folder[PATH_MAX], files_folder[PATH_MAX];
-    struct robot_bank_connection *bank;
-    struct robot_flow_host        flow_host;
-    struct browser               *browser; /* NULL if none is open. */
+    struct robot_process              *robot;
+    pthread_t                          thread;
+    char                               name[NAME_SIZE], folder[PATH_MAX], files_folder[PATH_MAX];
+    struct robot_bank_connection      *bank;
+    struct robot_flow_callback_context flow_host;
+    struct browser                    *browser; /* NULL if none is open. */
     /* True if the open browser was started so that it never resends a request. */
-    bool                          never_resends;
-    struct flow_login_session     session;
-    json_t                       *account; /* The account that is signed in. */
+    bool                               never_resends;
+    struct flow_login_session          session;
+    json_t                            *account; /* The account that is signed in. */
 };
 
 /* --- Running one task ------------------------------------------------------------------------- */
@@ -228,7 +228,7 @@ static enum gz_err run_leased_task(struct browser_worker *l, const json_t *lease
     json_t            *account = json_object_get(lease, "account");
     if (flow == NULL) return GZ_MISSING;
     robot_bank_set_task_lease(l->bank, json_member_int(task, "lease"));
-    robot_flow_host_begin_task(&l->flow_host, json_member_int(task, "id"));
+    robot_flow_callbacks_begin_task(&l->flow_host, json_member_int(task, "id"));
     TRY(prepare_browser_and_documents(l, flow, lease, parameters));
     if (!json_equal(l->account, account)) flow_login_session_end(&l->session);
     json_decref(l->account);
@@ -316,7 +316,7 @@ static enum gz_err start_browser_worker(struct robot_process *r, int number,
     TRY(path_join(l->folder, "files", l->files_folder, sizeof l->files_folder));
     TRY(folder_remove(l->files_folder)); /* Remove files that a killed process left. */
     TRY(robot_bank_connect(config_text(r->config, "socket"), name, &r->is_ending, &l->bank));
-    robot_flow_host_init(&l->flow_host, l->bank, &r->is_ending, l->files_folder);
+    robot_flow_callbacks_init(&l->flow_host, l->bank, &r->is_ending, l->files_folder);
     return pthread_create(&l->thread, NULL, run_browser_worker, l) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -325,7 +325,7 @@ static void stop_browser_worker(struct browser_worker *l)
     if (l->thread != 0) (void)pthread_join(l->thread, NULL);
     flow_login_session_end(&l->session);
     json_decref(l->account);
-    robot_flow_host_fini(&l->flow_host);
+    robot_flow_callbacks_fini(&l->flow_host);
     robot_bank_disconnect(&l->bank);
 }
 

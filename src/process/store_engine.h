@@ -1,7 +1,7 @@
-/* Records which database engine holds the data of a bank or court platform. The configuration alone
- * is not enough: if someone just added or removed database_url, the process would run on an empty
- * or old database. So a marker file in the data folder names the engine, and replacing that file
- * commits a move. */
+/* Records which database engine, SQLite or PostgreSQL, holds the data of a bank or court platform.
+ * A marker file in the data folder names the engine, and a migration takes effect by replacing that
+ * file. The configuration alone is not enough: if someone just added or removed database_url, the
+ * process would run on an empty or old database. */
 #pragma once
 #include "host/config.h"
 

@@ -158,7 +158,7 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
     DEFER(json_unref) json_t *wanted = build_webdriver_capabilities(b, profile);
     if (wanted == NULL) return GZ_MALFORMED;
     TRY(browser_launch_add_capabilities(wanted));
-    if (o->never_resends) TRY(browser_no_resend_add_settings(wanted));
+    if (o->never_resends) TRY(browser_add_options_to_prevent_resends(wanted));
     if (o->logs_server_addresses)
         json_object_set_new(wanted, "goog:loggingPrefs", json_pack("{s:s}", "performance", "ALL"));
     TRY(webdriver_open(b->driver.port, wanted, &b->web, why));
@@ -347,10 +347,10 @@ static enum gz_err poll_page_state(struct browser *b, json_t **answer)
     TRY(prepare_page_for_scripts(b));
     TRY(page_script_call(b->web, b->current_window, "arrive", arguments, answer));
     TRY(page_loading_remember_stalled_urls(&b->loading, *answer));
-    if (!json_member_flag(*answer, "hasFrames")) page_frames_clear(&b->frames);
-    else if (json_member_flag(*answer, "isSettled"))
+    if (!json_member_bool(*answer, "hasFrames")) page_frames_clear(&b->frames);
+    else if (json_member_bool(*answer, "isSettled"))
         TRY(page_frames_rediscover(&b->frames, b->web, b->current_window));
-    for (size_t i = 1; i < page_frames_count(&b->frames) && json_member_flag(*answer, "isSettled");
+    for (size_t i = 1; i < page_frames_count(&b->frames) && json_member_bool(*answer, "isSettled");
          i++) {
         json_decref(*answer);
         *answer = NULL;
@@ -371,12 +371,12 @@ static enum gz_err wait_until_page_stable(struct browser *b)
         const enum gz_err         e = poll_page_state(b, &answer);
         if (e == GZ_IO || did_page_time_out(b, e)) return e;
         if (e == GZ_MISSING) TRY(switch_to_newest_window(b));
-        b->is_page_stable = e == GZ_OK && json_member_flag(answer, "isSettled");
-        b->shows_error_page = json_member_flag(answer, "hasFailed");
+        b->is_page_stable = e == GZ_OK && json_member_bool(answer, "isSettled");
+        b->shows_error_page = json_member_bool(answer, "hasFailed");
         if (b->is_page_stable) return GZ_OK;
         if (!should_keep_waiting(b)) return GZ_BUSY;
         const int64_t waited = clock_monotonic_ms() - begun;
-        if (!json_member_flag(answer, "isLoading") && waited >= SETTLE_MS_MAX) return GZ_OK;
+        if (!json_member_bool(answer, "isLoading") && waited >= SETTLE_MS_MAX) return GZ_OK;
         if (waited >= PAGE_MS_MAX + SETTLE_MS_MAX) return page_loading_abort_as_timed_out(b->web);
         if (e != GZ_OK) pause_ms(POLL_MS); /* The page is being replaced. */
     }
@@ -391,14 +391,14 @@ static enum gz_err run_action_in_window_or_frames(struct browser *b, const char 
     if (page_frames_count(&b->frames) == 0) {
         DEFER(json_unref) json_t *arguments = json_pack("[s,O?,i]", action, options, (int)wait_ms);
         TRY(page_script_call(b->web, b->current_window, "run", arguments, value));
-        if (!json_member_flag(*value, "hasFrames")) return GZ_OK;
+        if (!json_member_bool(*value, "hasFrames")) return GZ_OK;
         json_decref(*value);
         *value = NULL;
     }
     if (!page_action_continues_in_same_frame(&b->frames, action, options))
         TRY(page_frames_rediscover(&b->frames, b->web, b->current_window));
     TRY(page_frames_run_action(&b->frames, b->web, action, options, value));
-    if (wait_ms > 0 && json_member_flag(*value, "again") &&
+    if (wait_ms > 0 && json_member_bool(*value, "again") &&
         json_object_get(*value, "point") == NULL)
         pause_ms(FRAMES_POLL_MS);
     return GZ_OK;
@@ -408,13 +408,13 @@ static enum gz_err run_action_when_loaded(struct browser *b, const char *action,
                                           const json_t *options, unsigned wait_ms, json_t **value)
 {
     TRY(run_action_in_window_or_frames(b, action, options, wait_ms, value));
-    if (json_member_flag(*value, "isLoading")) {
+    if (json_member_bool(*value, "isLoading")) {
         json_decref(*value);
         *value = NULL;
         TRY(wait_until_page_stable(b));
         TRY(run_action_in_window_or_frames(b, action, options, wait_ms, value));
     }
-    b->is_page_stable = json_is_object(*value) && !json_member_flag(*value, "again");
+    b->is_page_stable = json_is_object(*value) && !json_member_bool(*value, "again");
     json_decref(b->location);
     b->location = json_pack("{s:O?, s:O?}", "title", json_object_get(*value, "title"), "address",
                             json_object_get(*value, "address"));
@@ -438,7 +438,7 @@ static enum gz_err click_at_point(struct browser *b, const json_t *point)
 {
     static const char *const events[] = {"mouseMoved", "mousePressed", "mouseReleased"};
     b->is_page_stable = false;
-    for (size_t i = 0; i < (json_member_flag(point, "isHover") ? 1 : COUNT_OF(events)); i++) {
+    for (size_t i = 0; i < (json_member_bool(point, "isHover") ? 1 : COUNT_OF(events)); i++) {
         json_t *event = json_pack("{s:s, s:O, s:O, s:s, s:i}", "type", events[i], "x",
                                   json_object_get(point, "x"), "y", json_object_get(point, "y"),
                                   "button", i == 0 ? "none" : "left", "clickCount", i > 0);
@@ -475,10 +475,10 @@ static enum gz_err try_page_action_once(struct browser *b, const char *action,
     if (e != GZ_OK) return GZ_OK;
     TRY(convert_point_to_window_coords(b, *value));
     const json_t *point = json_object_get(*value, "point");
-    const bool    again = json_member_flag(*value, "again") || json_is_null(point);
+    const bool    again = json_member_bool(*value, "again") || json_is_null(point);
     if (json_is_object(point)) {
         TRY(click_at_point(b, point));
-        if (!json_member_flag(*value, "isQuick")) TRY(await_page_after_click(b));
+        if (!json_member_bool(*value, "isQuick")) TRY(await_page_after_click(b));
     }
     *is_finished = !again;
     return GZ_OK;
@@ -609,7 +609,7 @@ static bool is_download_still_expected(struct browser *b)
     DEFER(json_unref) json_t *answer = NULL;
     if (has_new_window(b) || page_loading_is_pending(b->web)) return true;
     return run_action_when_loaded(b, "awaitsFile", NULL, 0, &answer) == GZ_OK &&
-           json_member_flag(answer, "isAwaited");
+           json_member_bool(answer, "isAwaited");
 }
 
 /* Waits for a download as long as it makes progress, because a branch's network is slow and a file
@@ -660,7 +660,7 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
             const enum gz_err clicked = click_at_point(b, json_object_get(answer, "point"));
             if (clicked == GZ_MALFORMED) append_driver_error_reason(b, why);
             TRY(clicked);
-            if (!json_member_flag(answer, "again")) break;
+            if (!json_member_bool(answer, "again")) break;
         }
         if (clock_monotonic_ms() >= until) return GZ_MISSING;
         if (!should_keep_waiting(b)) return GZ_BUSY;
@@ -701,7 +701,7 @@ static enum gz_err mask_personal_data(struct browser *b, const json_t *names)
         DEFER(json_unref) json_t *covered = NULL;
         const enum gz_err         e = run_action_when_loaded(b, "cover", options, 0, &covered);
         if (e == GZ_IO || did_page_time_out(b, e)) return e;
-        if (e == GZ_OK && json_is_object(covered) && !json_member_flag(covered, "again"))
+        if (e == GZ_OK && json_is_object(covered) && !json_member_bool(covered, "again"))
             return GZ_OK;
     }
     return GZ_MISSING;

@@ -14,7 +14,8 @@ struct browser_options {
     const char *ca_certificates; /* The bank's own CA certificates (site_ca_certificates.h); NULL or
                                "" if none. */
     bool        is_visible;
-    bool never_resends; /* Never resend a request. This is slower (browser_resend_prevention.h). */
+    /* Keep Chromium from resending a request after a broken connection; slower. */
+    bool        never_resends;
     bool logs_server_addresses; /* Log the servers' addresses, for browser_loaded_only_local_pages.
                                  */
     /* The browser calls this while it waits, and aborts if the result is false. May be NULL. */

@@ -4,7 +4,7 @@
 
 enum { NEVER_PREDICT = 2 /* Chromium's NetworkPredictionOptions value for "never". */ };
 
-enum gz_err browser_no_resend_add_settings(json_t *capabilities)
+enum gz_err browser_add_options_to_prevent_resends(json_t *capabilities)
 {
     static const char no_spare[] = "--disable-features=PermitTcpSocketPoolConnectBackupJobs";
     json_t           *chromium = json_object_get(capabilities, "goog:chromeOptions");

@@ -7,7 +7,7 @@
 
 /* Adds the settings that keep Chromium from resending requests to the WebDriver capabilities, which
  * must already have goog:chromeOptions with args and prefs. */
-enum gz_err browser_no_resend_add_settings(json_t *capabilities);
+enum gz_err browser_add_options_to_prevent_resends(json_t *capabilities);
 /* Turns off HTTP keep-alive. Call this in a new session before its first page. It applies to all
  * windows, including pop-ups. Returns GZ_MISSING, with the reason in *why, if this browser does not
  * support it. */

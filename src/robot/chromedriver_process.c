@@ -45,7 +45,8 @@ static enum gz_err make_driver_environment(struct bytes overrides, struct buf *o
     return buf_add(out, (struct bytes){(const uint8_t *)&none, sizeof none});
 }
 
-/* Runs in the forked child, where only async-signal-safe functions may be called. */
+/* Executes chromedriver in the forked child, where only async-signal-safe functions may be
+ * called. */
 static void exec_chromedriver(const char *program, char *const *environment, int stdout_fd,
                               pid_t parent)
 {

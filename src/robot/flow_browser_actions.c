@@ -10,7 +10,7 @@
 #include "robot/download_unpacking.h"
 #include "robot/flow_website_form_draft.h"
 #include "robot/flow_missing_label_report.h"
-#include "robot/flow_label_learning.h"
+#include "robot/flow_ask_about_unknown_labels.h"
 #include "robot/flow_runner_internal.h"
 #include "robot/flow_page_value_extraction.h"
 #include "robot/flow_file_upload_step.h"
@@ -221,7 +221,7 @@ static enum gz_err fill_form_fields(struct flow_runner *p, const struct flow_act
     if (!requires_all_fields)
         TRY(flow_draft_clear_obsolete_fields(p, a, json_object_get(options, "fields")));
     TRY(flow_runner_run_page_action(p, "fill", options, flow_action_timeout_ms(a), &filled, why));
-    flow_runner_watch_password_refusal(p, json_object_get(filled, "hints"));
+    flow_runner_watch_for_rejected_password(p, json_object_get(filled, "hints"));
     const json_t *unknown = json_object_get(filled, "unknown");
     JSON_EACH(item, unknown)
         json_array_append_new(p->out->unparsed_values,
@@ -414,7 +414,7 @@ static const flow_action_handler handlers[FLOW_VERBS_N] = {
     [VERB_UPLOAD] = flow_run_file_upload_step,
     [VERB_NOTE_DRAFT] = flow_draft_remember_form_contents,
     [VERB_FIND_DRAFT] = flow_draft_reopen_on_website,
-    [VERB_EMPTY] = flow_draft_clear_form_lists,
+    [VERB_EMPTY] = flow_delete_rows_of_lists_in_web_form,
     [VERB_FAULTS] = do_check_page_errors_step,
     [VERB_PICTURE] = do_screenshot_step,
     [VERB_BACK] = do_browser_back_step,
@@ -426,8 +426,9 @@ static const flow_action_handler handlers[FLOW_VERBS_N] = {
 /* Runs a step in learning mode, in which a person identifies the page labels that the robot does
  * not know. Asks the person before the step, and again if the step fails, since the page may have
  * loaded late. */
-static enum gz_err do_step_in_learning_mode(struct flow_runner *p, const struct flow_action *a,
-                                            json_t **answer, struct buf *why)
+static enum gz_err do_step_asking_user_about_unknown_labels(struct flow_runner       *p,
+                                                            const struct flow_action *a,
+                                                            json_t **answer, struct buf *why)
 {
     bool is_taught;
     TRY(flow_ask_about_unknown_labels(p, a, LABEL_SEARCH_BEFORE_STEP, &is_taught));
@@ -446,7 +447,7 @@ enum gz_err flow_runner_do_action(struct flow_runner *p, const struct flow_actio
     assert(handlers[a->verb] != NULL);
     flow_clear_old_missing_label_reports(p);
     const enum gz_err e = p->execution->callbacks->label_prompt != NULL
-                              ? do_step_in_learning_mode(p, a, answer, why)
+                              ? do_step_asking_user_about_unknown_labels(p, a, answer, why)
                               : handlers[a->verb](p, a, answer, why);
     if (e != GZ_MISSING) return e;
     if (json_object_get(a->options, "可没有") == NULL)

@@ -57,7 +57,7 @@ static enum gz_err upload_files_into_field(struct flow_runner *p, const char *fi
         DEFER(json_unref) json_t *found = NULL;
         DEFER(json_unref) json_t *some = json_array();
         TRY(flow_runner_run_page_action(p, "slot", options, FLOW_WAIT_MS, &found, why));
-        const bool takes_many = json_member_flag(found, "takesMany");
+        const bool takes_many = json_member_bool(found, "takesMany");
         for (const size_t end = takes_many ? json_array_size(files) : i + 1; i < end; i++) {
             const char *path = json_string_value(json_array_get(files, i));
             const char *slash = path == NULL ? NULL : strrchr(path, '/');

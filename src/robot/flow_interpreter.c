@@ -16,9 +16,11 @@ struct interpreter_frame {
     const struct yaml_node *next_step; /* The next step to run in this frame's list of steps. */
     /* The step that defines the running loop; NULL if this frame is a plain list of steps. */
     const struct yaml_node *loop_step;
-    enum flow_verb          verb; /* The type of the running loop: for-each, repeat or once-only. */
-    /* For a for-each loop, the items to visit. For a once-only step, the variables as they were
-     * before the check for duplicates. */
+    /* The type of the step that owns this frame: a for-each loop, a repeat loop, or a step that
+     * must run only once. */
+    enum flow_verb          verb;
+    /* For a for-each loop, the items to visit. For a step that submits a filing, the flow's
+     * variables as they were before the robot searched the website for duplicates. */
     json_t                 *items;
     /* For a loop, the number of iterations so far. For a step that must run only once, such as a
      * submission, its current stage (an ONCE_ constant). */
@@ -83,8 +85,8 @@ static void pop_all_stack_frames(struct flow_interpreter *r)
     while (r->depth > 0) pop_stack_frame(r);
 }
 
-/* Copies the variables without the session and account, which all runs share and which are never
- * saved. */
+/* Copies a flow's variables without the login session and the account's credentials, which all runs
+ * share and which are never saved. */
 static json_t *copy_variables_without_credentials(const json_t *vars)
 {
     json_t *shallow = json_copy((json_t *)(uintptr_t)vars);
@@ -183,7 +185,7 @@ json_t *flow_interpreter_resume_state(const struct flow_interpreter *r)
                      json_object_size(r->form_draft) == 0 ? NULL : r->form_draft);
 }
 
-json_t *flow_interpreter_form_draft(struct flow_interpreter *r)
+json_t *flow_interpreter_get_web_form_draft(struct flow_interpreter *r)
 {
     return r->form_draft;
 }
@@ -347,8 +349,8 @@ static enum gz_err advance_repeat_loop(struct flow_interpreter *r, struct interp
     return push_step_list(r, yaml_get(p->loop_step, "步骤"));
 }
 
-static bool is_once_only_step_proven_done(const struct flow_interpreter *r,
-                                          const struct yaml_node        *step)
+static bool has_receipt_of_submit_step(const struct flow_interpreter *r,
+                                       const struct yaml_node        *step)
 {
     return !is_empty_json_value(flow_look_up_variable(r->vars, yaml_get(step, "凭")->text));
 }
@@ -364,13 +366,13 @@ static struct bytes receipt_variable_name(const struct yaml_node *step)
 /* Returns true if the search for an earlier submission (option 先查) uses the variable ${别件编号},
  * which lists filing numbers to ignore. Only such a search can also find duplicates after the
  * submission. */
-static bool precheck_supports_duplicate_search(const struct yaml_node *precheck)
+static bool precheck_can_exclude_known_filings(const struct yaml_node *precheck)
 {
     static const char others[] = "${别件编号";
     if (precheck->kind == YAML_SCALAR)
         return memmem(precheck->text.p, precheck->text.n, others, sizeof others - 1) != NULL;
     for (const struct yaml_node *m = precheck->first; m != NULL; m = m->next)
-        if (precheck_supports_duplicate_search(m)) return true;
+        if (precheck_can_exclude_known_filings(m)) return true;
     return false;
 }
 
@@ -454,14 +456,14 @@ static enum gz_err check_duplicates_after_submission(struct flow_interpreter  *r
      * number. */
     json_object_clear(r->form_draft);
     if (!json_is_object(once)) {
-        if (precheck_supports_duplicate_search(yaml_get(p->loop_step, "先查")))
+        if (precheck_can_exclude_known_filings(yaml_get(p->loop_step, "先查")))
             return store_submission_receipt(r, p->loop_step, act);
         pop_stack_frame(r);
         return GZ_OK;
     }
     if (p->iteration_or_stage == ONCE_COMPARE && p->items != NULL)
         TRY(record_duplicate_filing_number(r, p, once));
-    if (!json_member_flag(once, "is_over")) return begin_duplicate_filing_search(r, p, once);
+    if (!json_member_bool(once, "is_over")) return begin_duplicate_filing_search(r, p, once);
     json_object_set(r->vars, json_string_value(json_object_get(once, "proof")),
                     json_object_get(once, "value"));
     pop_stack_frame(r);
@@ -514,7 +516,7 @@ bool flow_interpreter_skip_duplicate_check(struct flow_interpreter *r, struct by
     json_t     *once;
     (void)unwind_stack_to_duplicate_check(r);
     json_object_foreach(r->begun_once_only_steps, name, once) {
-        if (!json_is_object(once) || json_member_flag(once, "is_over")) continue;
+        if (!json_is_object(once) || json_member_bool(once, "is_over")) continue;
         json_object_set_new(once, "is_over", json_true());
         json_object_set_new(once, "unchecked", json_of_bytes(why));
         has_skipped = true;
@@ -532,7 +534,7 @@ json_t *flow_interpreter_list_submissions(const struct flow_interpreter *r)
             json_pack("{s:O, s:O, s:O}", "proof", json_object_get(once, "proof"), "number",
                       json_object_get(once, "number"), "others", json_object_get(once, "others"));
         json_t *unchecked = json_object_get(once, "unchecked");
-        if (!json_member_flag(once, "is_over")) unchecked = json_string("");
+        if (!json_member_bool(once, "is_over")) unchecked = json_string("");
         else json_incref(unchecked);
         if (unchecked != NULL) json_object_set_new(result, "unchecked", unchecked);
         json_array_append_new(all, result);
@@ -556,7 +558,7 @@ static enum gz_err advance_once_only_step(struct flow_interpreter *r, struct int
         p->iteration_or_stage = ONCE_PRECHECKED;
         return push_step_list(r, yaml_get(step, "先查"));
     }
-    if (is_once_only_step_proven_done(r, step)) return check_duplicates_after_submission(r, p, act);
+    if (has_receipt_of_submit_step(r, step)) return check_duplicates_after_submission(r, p, act);
     if (p->iteration_or_stage == ONCE_PRECHECKED && was_begun &&
         ++r->precheck_attempts < ONCE_CHECKS) {
         p->iteration_or_stage = ONCE_CHECK;

@@ -46,7 +46,7 @@ void        flow_rewind_to_checkpoint(struct flow_interpreter *r);
 json_t     *flow_interpreter_resume_state(const struct flow_interpreter *r);
 /* Returns the borrowed JSON object that describes the draft that the website keeps of a form. The
  * object is saved with the run and survives restarts. */
-json_t     *flow_interpreter_form_draft(struct flow_interpreter *r);
+json_t     *flow_interpreter_get_web_form_draft(struct flow_interpreter *r);
 /* Returns a new object with the variables listed in 结果 (results). */
 json_t     *flow_interpreter_output_values(const struct flow_interpreter *r);
 /* Returns a new array that describes each successful once-only step (a step that must never be

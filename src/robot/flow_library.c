@@ -15,9 +15,9 @@
 enum { ID_SIZE = 65 };
 
 struct flow_library {
-    struct label_dictionary *dictionary;
-    struct suit_vocabulary  *terms;
-    size_t                   n;
+    struct label_dictionary       *dictionary;
+    struct suit_term_translations *terms;
+    size_t                         n;
     struct {
         char         id[ID_SIZE];
         struct flow *flow;
@@ -43,7 +43,8 @@ static enum gz_err add_yaml_file_to_library(struct flow_library *s, const char *
     char id[ID_SIZE];
     if (!flow_id_from_path(path, id)) return GZ_OK;
     if (strcmp(id, "words") == 0) return label_dictionary_parse(path, text, &s->dictionary, why);
-    if (strcmp(id, "suit-terms") == 0) return suit_vocabulary_parse(path, text, &s->terms, why);
+    if (strcmp(id, "suit-terms") == 0)
+        return suit_term_translations_parse(path, text, &s->terms, why);
     if (s->n == FLOW_LIBRARY_MAX) return GZ_LIMIT;
     TRY(flow_parse_yaml(path, text, &s->list[s->n].flow, why));
     memcpy(s->list[s->n++].id, id, sizeof id);
@@ -93,7 +94,7 @@ static enum gz_err load_built_in_flows(struct flow_library *s, struct buf *why)
 
 /* Loads the built-in table that translates bank values into lawsuit terms, if the flows folder has
  * no suit-terms.yaml. */
-static enum gz_err load_default_suit_vocabulary(struct flow_library *s, struct buf *why)
+static enum gz_err load_default_suit_term_translations(struct flow_library *s, struct buf *why)
 {
     for (size_t i = 0; i < built_in_flows_n && s->terms == NULL; i++)
         if (strstr(built_in_flows[i].name, "suit-terms") != NULL)
@@ -112,7 +113,7 @@ enum gz_err flow_library_open(const char *folder, struct flow_library **out, str
     else {
         TRY(e);
         TRY(load_flows_from_folder(s, folder, &files, why));
-        TRY(load_default_suit_vocabulary(s, why));
+        TRY(load_default_suit_term_translations(s, why));
     }
     *out = s;
     s = NULL;
@@ -124,7 +125,7 @@ void flow_library_close(struct flow_library **s)
     if (*s == NULL) return;
     for (size_t i = 0; i < (*s)->n; i++) flow_free(&(*s)->list[i].flow);
     label_dictionary_free(&(*s)->dictionary);
-    suit_vocabulary_free(&(*s)->terms);
+    suit_term_translations_free(&(*s)->terms);
     free(*s);
     *s = NULL;
 }
@@ -134,7 +135,8 @@ const struct label_dictionary *flow_library_dictionary(const struct flow_library
     return s->dictionary;
 }
 
-const struct suit_vocabulary *flow_library_suit_vocabulary(const struct flow_library *s)
+const struct suit_term_translations *flow_library_suit_term_translations(
+    const struct flow_library *s)
 {
     return s->terms;
 }

@@ -2,7 +2,7 @@
  * if that folder is missing or has none. Read-only once opened. */
 #pragma once
 #include "robot/flow_definition.h"
-#include "robot/suit_vocabulary.h"
+#include "robot/suit_term_translation.h"
 #include "robot/label_dictionary.h"
 
 enum { FLOW_LIBRARY_MAX = 200 }; /* The most flows that a library holds. */
@@ -13,9 +13,10 @@ struct flow_library;
 enum gz_err flow_library_open(const char *folder, struct flow_library **out, struct buf *why);
 /* Destructor, for scope-exit cleanup with DEFER. */
 void        flow_library_close(struct flow_library **s);
-const struct label_dictionary *flow_library_dictionary(const struct flow_library *s);
-const struct suit_vocabulary  *flow_library_suit_vocabulary(const struct flow_library *s);
-size_t                         flow_library_count(const struct flow_library *s);
+const struct label_dictionary       *flow_library_dictionary(const struct flow_library *s);
+const struct suit_term_translations *flow_library_suit_term_translations(
+    const struct flow_library *s);
+size_t             flow_library_count(const struct flow_library *s);
 /* Returns the flow at index i. *id receives its file name without .yaml. */
 const struct flow *flow_library_at(const struct flow_library *s, size_t i, const char **id);
 /* Returns the flow whose file name, without .yaml, is `id`, or NULL. */

@@ -42,8 +42,8 @@ static bool yaml_list_contains(const struct yaml_node *list, struct bytes name)
     return false;
 }
 
-static enum gz_err note_login_step_for_lint(void *ctx, const struct yaml_node *step,
-                                            enum flow_verb verb)
+static enum gz_err collect_login_steps_for_lint(void *ctx, const struct yaml_node *step,
+                                                enum flow_verb verb)
 {
     struct flow_lint_state *a = ctx;
     if (verb == VERB_FILL && node_contains_text(step->first, "${账号.密码}"))
@@ -87,7 +87,7 @@ static enum gz_err warn_about_weak_login_detection(struct flow_lint_state *a)
 {
     static const char *const usual[] = {FLOW_USUAL_LOST};
     const char              *first = NULL;
-    TRY(flow_visit_steps(a->f->login, note_login_step_for_lint, a));
+    TRY(flow_visit_steps(a->f->login, collect_login_steps_for_lint, a));
     if (a->password_step == NULL) return GZ_OK;
     if (a->f->session_expiry_texts == NULL) {
         TRY(append_lint_warning_prefix(a, a->f->login->line));
@@ -115,7 +115,8 @@ static bool value_refers_to_parameter(const struct yaml_node *value,
            bytes_eq(bytes_slice(text, 2, text.n - 1), parameter->text);
 }
 
-static void track_searched_parameter(struct flow_lint_state *a, const struct yaml_node *fields)
+static void remember_parameter_typed_into_search(struct flow_lint_state *a,
+                                                 const struct yaml_node *fields)
 {
     if (a->searched_parameter != NULL || a->f->parameters == NULL) return;
     for (const struct yaml_node *p = a->f->parameters->first; p != NULL; p = p->next)
@@ -129,8 +130,8 @@ static void track_searched_parameter(struct flow_lint_state *a, const struct yam
 
 /* Returns true if the click depends on a variable other than the one searched for, such as each
  * customer of the loan. Such a click leaves the record that the search found. */
-static bool click_leaves_searched_record(const struct flow_lint_state *a,
-                                         const struct yaml_node       *step)
+static bool click_navigates_away_from_search_result(const struct flow_lint_state *a,
+                                                    const struct yaml_node       *step)
 {
     return node_contains_text(step, "${") &&
            !node_contains_text(step, (const char *)a->search_field->text.p);
@@ -139,15 +140,15 @@ static bool click_leaves_searched_record(const struct flow_lint_state *a,
 /* Suggests the option 核对 (verify), which compares the page with the number searched for, on a
  * read step after a search. The option is not mandatory, because some pages do not repeat the
  * number; the robot then relies on seeing the page change. */
-static enum gz_err warn_if_read_ignores_search_term(void *ctx, const struct yaml_node *step,
-                                                    enum flow_verb verb)
+static enum gz_err warn_if_search_result_is_not_verified(void *ctx, const struct yaml_node *step,
+                                                         enum flow_verb verb)
 {
     struct flow_lint_state *a = ctx;
-    if (verb == VERB_FILL) track_searched_parameter(a, step->first);
+    if (verb == VERB_FILL) remember_parameter_typed_into_search(a, step->first);
     if (a->searched_parameter == NULL) return GZ_OK;
     const char *given = (const char *)a->searched_parameter->text.p;
     if (verb == VERB_READ || verb == VERB_UPLOAD || verb == VERB_FORM ||
-        (verb == VERB_CLICK && click_leaves_searched_record(a, step)))
+        (verb == VERB_CLICK && click_navigates_away_from_search_result(a, step)))
         a->searched_parameter = NULL;
     if (verb != VERB_READ || yaml_get(step, "核对") != NULL) return GZ_OK;
     const char *name = yaml_list_contains(step->first, a->search_field->key)
@@ -247,9 +248,9 @@ static const json_t *find_read_step_with_same_output(const json_t *read_steps,
     return NULL;
 }
 
-/* Returns true if the flow shares its file name, flow name, system or a result with the given
- * built-in flow. */
-static bool replaces_built_in_flow(const struct flow *f, const json_t *built_in_flow)
+/* Returns true if the flow looks like a replacement for the given built-in flow: it has the same
+ * file name, flow name or target system, or returns an output of the same name. */
+static bool flow_seems_to_replace_built_in_flow(const struct flow *f, const json_t *built_in_flow)
 {
     const char *slash = strrchr(f->path, '/');
     if (strcmp(slash == NULL ? f->path : slash + 1, json_member_str(built_in_flow, "file")) == 0 ||
@@ -332,13 +333,13 @@ enum gz_err flow_lint_warnings(const struct flow *f, struct buf *out)
     struct flow_lint_state    a = {.f = f, .out = out};
     if (models == NULL || readings == NULL) return GZ_MEMORY;
     TRY(warn_about_weak_login_detection(&a));
-    TRY(flow_visit_steps(f->steps, warn_if_read_ignores_search_term, &a));
+    TRY(flow_visit_steps(f->steps, warn_if_search_result_is_not_verified, &a));
     /* Only a flow that files with a court is advised to check for error messages. On pages that are
      * only read, red text such as 未结清 (not settled) is data, not an error. */
     if (f->purpose == FLOW_FILE) TRY(flow_visit_steps(f->steps, warn_if_error_check_missing, &a));
     JSON_EACH(one, readings) TRY(warn_if_no_required_fields(&a, models, one));
     JSON_EACH(one, models) {
-        if (f->purpose == FLOW_COLLECT && replaces_built_in_flow(f, one))
+        if (f->purpose == FLOW_COLLECT && flow_seems_to_replace_built_in_flow(f, one))
             TRY(warn_of_differences_from_built_in(&a, one, readings));
     }
     return GZ_OK;

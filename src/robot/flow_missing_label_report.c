@@ -27,7 +27,7 @@ static json_t *labels_without_personal_data(const json_t *choices)
     json_t *labels = json_array();
     JSON_EACH(choice, choices) {
         if (json_array_size(labels) == LABELS_SHOWN_MAX) break;
-        if (!json_member_flag(choice, "isPrivate"))
+        if (!json_member_bool(choice, "isPrivate"))
             json_array_append(labels, json_object_get(choice, "word"));
     }
     return labels;
@@ -37,7 +37,7 @@ static const json_t *likely_replacement_label(const json_t *missing_label)
 {
     const json_t *first = json_array_get(json_object_get(missing_label, "choices"), 0);
     const bool    is_usable =
-        json_member_flag(first, "isLikely") && !json_member_flag(first, "isPrivate");
+        json_member_bool(first, "isLikely") && !json_member_bool(first, "isPrivate");
     return is_usable ? first : NULL;
 }
 
@@ -74,8 +74,8 @@ static json_t *optional_field_names(const struct flow_action *a)
 static bool is_missing_field_optional(const json_t *optional_names, const json_t *missing_label)
 {
     const char *name = json_string_value(json_object_get(missing_label, "name"));
-    /* A missing label without a name belongs to a form field that the flow does not fill in, so it
-     * counts as optional. */
+    /* A missing label has no name if it belongs to a form field that the flow does not fill in.
+     * Such a field counts as optional. */
     return name == NULL || name_array_contains(optional_names, name);
 }
 
@@ -120,7 +120,7 @@ enum gz_err flow_record_missing_labels(struct flow_runner *p, const struct flow_
 void flow_clear_old_missing_label_reports(struct flow_runner *p)
 {
     for (size_t i = json_array_size(p->out->missing_labels); i-- > 0;)
-        if (json_member_flag(json_array_get(p->out->missing_labels, i), "stops"))
+        if (json_member_bool(json_array_get(p->out->missing_labels, i), "stops"))
             json_array_remove(p->out->missing_labels, i);
 }
 
@@ -151,7 +151,7 @@ enum gz_err flow_write_missing_label_advice(const json_t *missing_label, struct 
     return buf_addf(
         out, "。%s，请将 %s 第 %d 行%s：%s", likely[0] != 0 ? "核对无误后" : "如有其他名称",
         json_member_str(change, "file"), suggested_dictionary_edit_line(missing_label),
-        json_member_flag(change, "is_new") ? "添加" : "改为", json_member_str(change, "text"));
+        json_member_bool(change, "is_new") ? "添加" : "改为", json_member_str(change, "text"));
 }
 
 /* Adds to *why a one-line summary of the missing labels and their likely replacements, for display

@@ -11,8 +11,8 @@ static const char *const element_type_names[FLOW_VERBS_N] = {
     [VERB_WAIT] = "文字",  [VERB_FILL] = "输入框", [VERB_ASK] = "输入框",    [VERB_FORM] = "表单",
     [VERB_READ] = "标签",  [VERB_TABLE] = "栏目",  [VERB_UPLOAD] = "材料"};
 
-/* Describes a field for the page script. Adds the member "expected", which lists values that help
- * to recognise the field's label on the page. */
+/* Describes a form field for the script that searches the page for its label. The member "expected"
+ * lists values that the field is likely to hold, which help to recognise it. */
 static json_t *describe_expected_label(const struct flow_runner *p, const char *name,
                                        const json_t *value)
 {
@@ -65,8 +65,8 @@ static json_t *describe_expected_labels(const struct flow_runner *p, const struc
         }
     } else {
         json_object_foreach(a->argument, name, value) {
-            /* In learning mode, the value to be typed helps to identify a form field. Login values
-             * are not used: they are no clue to a label, and must not appear in questions to
+            /* The value to be typed helps to suggest which form field is meant. Login values are
+             * not passed on: they are no clue to a label, and must not appear in questions to
              * staff. */
             const json_t *clue = a->verb == VERB_FORM && !p->is_signing_in ? value : NULL;
             if (a->verb == VERB_UPLOAD || !(json_is_array(value) || json_is_object(value)))

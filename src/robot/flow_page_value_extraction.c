@@ -55,7 +55,7 @@ static struct sheet_unit money_unit_near_value(const struct flow_action *a,
         const struct sheet_unit unit = sheet_unit_stated(buf_bytes(&text));
         const bool              is_plain = unit.says == UNIT_YUAN && unit.power == 0;
         if (unit.says == UNIT_UNSAID) continue;
-        if (is_plain || json_member_flag(one, "isSure")) return unit;
+        if (is_plain || json_member_bool(one, "isSure")) return unit;
         return (struct sheet_unit){UNIT_UNCLEAR, 0};
     }
     return (struct sheet_unit){0};

@@ -49,7 +49,7 @@ void flow_recorder_free(struct flow_recorder **r)
  * changes in the first window while another window is in front. */
 static enum gz_err record_visible_data(struct flow_recorder *r, const json_t *act)
 {
-    if (r->is_in_other_window && json_member_flag(act, "first")) return GZ_OK;
+    if (r->is_in_other_window && json_member_bool(act, "first")) return GZ_OK;
     r->is_in_other_window = json_is_false(json_object_get(act, "first"));
     json_decref(r->visible_data);
     r->visible_data = json_incref(json_object_get(act, "reads"));
@@ -136,7 +136,7 @@ static void drop_click_superseded_by_new_one(struct flow_recorder *r, const json
 
 /* Detects that the person read a page, left it, and reopened it by the same route. Drops the
  * detour, so that the page simply stays open, and returns true. */
-static bool drop_detour_if_page_reopened(struct flow_recorder *r, const json_t *click)
+static bool drop_steps_that_left_and_reopened_page(struct flow_recorder *r, const json_t *click)
 {
     const size_t n = json_array_size(r->steps);
     size_t       opened = n, left;
@@ -225,9 +225,9 @@ static void drop_earlier_input_of_same_field(json_t *step, const json_t *act)
 
 static enum gz_err record_field_input(struct flow_recorder *r, const json_t *act)
 {
-    const bool  is_login = json_member_flag(act, "login");
+    const bool  is_login = json_member_bool(act, "login");
     const char *name = json_member_str(act, "name");
-    recorder_classify_timeout_phrases(r, act);
+    recorder_classify_session_timeout_messages(r, act);
     if (is_login) begin_login_attempt(r);
     else if (r->purpose != FLOW_FILE) drop_abandoned_search(r, act);
     json_t *steps = is_login ? r->login : r->steps;
@@ -266,17 +266,17 @@ static json_t *build_click_step(const json_t *action)
                                            {"heads", "@heads"},   {"list", "@list"}};
     const char *name = json_member_str(action, "name"), *near = json_member_str(action, "near");
     json_t     *over = json_object_get(action, "over");
-    json_t     *step = json_member_flag(action, "agrees")
+    json_t     *step = json_member_bool(action, "agrees")
                            ? json_pack("{s:s, s:s}", "读完", name, "最多", "60")
                            : json_pack("{s:s}", "点击", name);
-    if (*near != 0 && !json_member_flag(action, "agrees"))
+    if (*near != 0 && !json_member_bool(action, "agrees"))
         json_object_set_new(step, "在", json_string(near));
-    if (json_array_size(over) > 0 && !json_member_flag(action, "agrees"))
+    if (json_array_size(over) > 0 && !json_member_bool(action, "agrees"))
         json_object_set(step, "悬停", over);
-    if (json_member_flag(action, "isNotice"))
+    if (json_member_bool(action, "isNotice"))
         json_object_update_new(step, json_pack("{s:s, s:s}", "最多", "1", "可没有", "是"));
-    if (json_member_flag(action, "submits")) json_object_set_new(step, "@submits", json_true());
-    if (json_member_flag(action, "changes")) json_object_set_new(step, "@changes", json_true());
+    if (json_member_bool(action, "submits")) json_object_set_new(step, "@submits", json_true());
+    if (json_member_bool(action, "changes")) json_object_set_new(step, "@changes", json_true());
     for (size_t i = 0; i < COUNT_OF(known); i++)
         json_object_set(step, known[i][1], json_object_get(action, known[i][0]));
     return step;
@@ -284,13 +284,13 @@ static json_t *build_click_step(const json_t *action)
 
 static enum gz_err record_click_action(struct flow_recorder *r, const json_t *act)
 {
-    recorder_classify_timeout_phrases(r, act);
-    if (json_member_flag(act, "login")) {
+    recorder_classify_session_timeout_messages(r, act);
+    if (json_member_bool(act, "login")) {
         begin_login_attempt(r);
         r->is_in_login_attempt = false;
         return add_step(r->login, build_click_step(act));
     }
-    if (r->unmask_reason != NULL && json_member_flag(act, "isReason")) {
+    if (r->unmask_reason != NULL && json_member_bool(act, "isReason")) {
         /* This click chose the reason that the website demands before it reveals masked data. Store
          * that reason, and do not record the click as a step. */
         free(r->unmask_reason);
@@ -303,7 +303,7 @@ static enum gz_err record_click_action(struct flow_recorder *r, const json_t *ac
     DEFER(json_unref) json_t *step = build_click_step(act);
     if (r->purpose != FLOW_FILE) {
         if (was_seen && json_array_size(r->steps) == n) drop_superseded_tab_click(r, act);
-        if (drop_detour_if_page_reopened(r, step)) return GZ_OK;
+        if (drop_steps_that_left_and_reopened_page(r, step)) return GZ_OK;
         drop_click_superseded_by_new_one(r, step);
     }
     return add_step(r->steps, json_incref(step));
@@ -312,7 +312,7 @@ static enum gz_err record_click_action(struct flow_recorder *r, const json_t *ac
 static enum gz_err record_row_selection(struct flow_recorder *r, const json_t *act)
 {
     r->is_searching = true;
-    if (json_member_flag(act, "isOnly") &&
+    if (json_member_bool(act, "isOnly") &&
         json_object_get(last_recorded_step(r->steps), "选中") != NULL)
         truncate_recorded_steps(r->steps, json_array_size(r->steps) - 1);
     return add_step(r->steps, json_pack("{s:s, s:O*}", "选中", json_member_str(act, "near"),
@@ -324,14 +324,14 @@ static enum gz_err record_row_selection(struct flow_recorder *r, const json_t *a
  * suit; in other flows it may be data. */
 static enum gz_err drop_cancelled_or_rejected_click(struct flow_recorder *r, const json_t *act)
 {
-    const bool is_sure = !json_member_flag(act, "isRed") || r->purpose == FLOW_FILE;
+    const bool is_sure = !json_member_bool(act, "isRed") || r->purpose == FLOW_FILE;
     if (is_sure && is_click(last_recorded_step(r->steps)))
         truncate_recorded_steps(r->steps, json_array_size(r->steps) - 1);
     return GZ_OK;
 }
 
 /* Drops the clicks that only chose a field's value, as in a date picker. */
-static enum gz_err drop_picker_clicks(struct flow_recorder *r, const json_t *act)
+static enum gz_err drop_clicks_that_only_picked_a_value(struct flow_recorder *r, const json_t *act)
 {
     for (json_int_t n = json_member_int(act, "clicks");
          n > 0 && is_click(last_recorded_step(r->steps)); n--)
@@ -375,8 +375,8 @@ static enum gz_err record_download_action(struct flow_recorder *r, const json_t 
 
 /* Searches the flow's parameters for the map of upload files that contains `file`, and appends that
  * map's dotted variable path to `path`. */
-static bool find_upload_parameter_path(const json_t *value, const char *slot, const char *file,
-                                       struct buf *path)
+static bool find_parameter_holding_uploaded_file(const json_t *value, const char *slot,
+                                                 const char *file, struct buf *path)
 {
     const size_t  from = path->n;
     const json_t *paths = json_object_get(value, slot), *member;
@@ -386,7 +386,7 @@ static bool find_upload_parameter_path(const json_t *value, const char *slot, co
     json_object_foreach((json_t *)(uintptr_t)value, key, member) {
         path->n = from;
         if (buf_addf(path, "%s%s", from == 0 ? "" : ".", key) == GZ_OK &&
-            find_upload_parameter_path(member, slot, file, path))
+            find_parameter_holding_uploaded_file(member, slot, file, path))
             return true;
     }
     path->n = from;
@@ -402,7 +402,7 @@ static enum gz_err record_upload_action(struct flow_recorder *r, const json_t *a
     json_t                    *files = json_object_get(act, "files");
     const char                *file = json_string_value(json_array_get(files, 0));
     if (file == NULL) return GZ_OK;
-    if (!find_upload_parameter_path(r->parameter_values, slot, file, &path)) {
+    if (!find_parameter_holding_uploaded_file(r->parameter_values, slot, file, &path)) {
         if (r->upload_files == NULL) r->upload_files = json_object();
         json_object_set(r->upload_files, slot, files);
         TRY(buf_add_str(&path, RECORDER_PAPERS));
@@ -423,7 +423,7 @@ static enum gz_err record_site_message_after_click(struct flow_recorder *r, cons
 
 /* Adds an error check after each click that sends a form. Skips clicks after which the site showed
  * a message even on success, since the robot would take that for a rejection. */
-static void add_error_check_steps(struct flow_recorder *r)
+static void add_error_checks_after_form_submits(struct flow_recorder *r)
 {
     for (size_t i = 1; i < json_array_size(r->steps); i++) {
         const json_t *before = json_array_get(r->steps, i - 1), *step = json_array_get(r->steps, i);
@@ -442,7 +442,7 @@ static enum gz_err finish_flow_recording(struct flow_recorder *r, const json_t *
     (void)act;
     TRY(recorder_add_steps_for_viewed_data(r));
     recorder_extract_once_per_login_steps(r);
-    if (r->purpose == FLOW_FILE) add_error_check_steps(r);
+    if (r->purpose == FLOW_FILE) add_error_checks_after_form_submits(r);
     while (r->purpose != FLOW_FILE && has_read_or_upload_step_since(r, 0) &&
            (is_click(last_recorded_step(r->steps)) ||
             json_object_get(last_recorded_step(r->steps), "后退") != NULL))
@@ -462,12 +462,12 @@ static const struct {
             {"undone", drop_cancelled_or_rejected_click},
             {"reveal", record_reveal_masked_values},
             {"download", record_download_action},
-            {"picked", drop_picker_clicks},
+            {"picked", drop_clicks_that_only_picked_a_value},
             {"back", record_back_button},
             {"end", finish_flow_recording},
             {"remark", record_site_message_after_click},
             {"signs", recorder_store_login_success_texts},
-            {"lost", recorder_store_timeout_phrase}};
+            {"lost", recorder_store_session_timeout_message}};
 
 /* Tracks which browser window the person is using. When the person returns to the first window,
  * adds a step that closes the other windows. */

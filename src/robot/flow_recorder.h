@@ -39,7 +39,8 @@ void        flow_recorder_free(
  * its neighbours). */
 enum gz_err flow_recorder_add_user_action(struct flow_recorder *r, const json_t *action);
 
-/* Returns the first step after the login as a new {"name","isField","page"}, or NULL. */
+/* Describes the first button or field that the recorded flow uses after login, as a new JSON object
+ * {"name","isField","page"}, or returns NULL. */
 json_t       *recorder_first_step(const struct flow_recorder *r);
 size_t        recorder_step_count(const struct flow_recorder *r); /* The number of steps so far. */
 /* Returns the names of the fields whose typed values are constants in the flow. */
@@ -65,4 +66,4 @@ enum gz_err recorder_write_review_report(const struct flow_recorder *r, const st
 bool        recorder_has_guessed_labels(const struct flow_recorder *r);
 /* Returns a new array of the account fields that the login uses, such as 用户 (user) and 密码
  * (password). */
-json_t     *recorder_account_field_names(const struct flow_recorder *r);
+json_t     *recorder_list_login_credential_fields(const struct flow_recorder *r);

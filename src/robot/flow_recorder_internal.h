@@ -32,7 +32,8 @@ struct flow_recorder {
     char             *unmask_reason; /* The reason given for revealing masked values, or NULL. */
     json_t           *upload_files;
     json_t           *sign_in_page_text,
-        *signed_in_labels; /* The sign-in page's text, and labels from the page after it. */
+        /* The login page's text, and the labels seen after a successful login. */
+        *signed_in_labels;
     /* Sets of phrases that suggest an expired session. Pending phrases were just seen, harmless
      * ones were on pages where the person kept working, and confirmed ones were followed by a new
      * login. */
@@ -90,10 +91,10 @@ const json_t *recorder_find_matching_built_in_step(const struct flow_recorder *r
 
 /* --- Recording the login and expired sessions (recorder_login_steps.c) ------------------------ */
 enum gz_err recorder_store_login_success_texts(struct flow_recorder *r, const json_t *act);
-enum gz_err recorder_store_timeout_phrase(struct flow_recorder *r, const json_t *act);
+enum gz_err recorder_store_session_timeout_message(struct flow_recorder *r, const json_t *act);
 /* Decides whether recently seen phrases really meant an expired session, which they do only if a
  * login follows. Call this for each click and each typed field. */
-void        recorder_classify_timeout_phrases(struct flow_recorder *r, const json_t *act);
+void        recorder_classify_session_timeout_messages(struct flow_recorder *r, const json_t *act);
 /* The text that shows a successful login, or NULL. */
 const char *recorder_login_success_text(const struct flow_recorder *r);
 /* recorder_session_expiry_phrases returns the phrases that show an expired session, and

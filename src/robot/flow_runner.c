@@ -139,7 +139,7 @@ static enum gz_err detect_password_refusal(struct flow_runner *p)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-void flow_runner_watch_password_refusal(struct flow_runner *p, json_t *password_hints)
+void flow_runner_watch_for_rejected_password(struct flow_runner *p, json_t *password_hints)
 {
     if (!p->is_signing_in || password_hints == NULL) return;
     if (p->password_hints == NULL) p->password_hints = json_incref(password_hints);
@@ -176,8 +176,8 @@ static enum gz_err diagnose_missing_element(struct flow_runner *p, struct buf *w
     if (!p->is_signing_in && dialog_text_contains_any(p, lost)) return report_session_lost(why);
     TRY(browser_check_for_error_page(p->execution->browser, why));
     TRY(browser_run_page_action(p->execution->browser, "trouble", options, 0, &found, &none));
-    if (!p->is_signing_in && json_member_flag(found, "lost")) return report_session_lost(why);
-    if (json_member_flag(found, "broken")) return report_site_failure(p, why);
+    if (!p->is_signing_in && json_member_bool(found, "lost")) return report_session_lost(why);
+    if (json_member_bool(found, "broken")) return report_site_failure(p, why);
     return json_member_int(found, "calm") >= CALM_MS ? GZ_MISSING : GZ_OK;
 }
 
@@ -467,7 +467,7 @@ static enum gz_err run_flow_with_retries(struct flow_runner *p, struct flow_inte
         enum gz_err e = GZ_OK;
         p->out->status = FLOW_ACTION_DUE;
         if (!p->execution->session->is_open && !is_past_submission) e = sign_in_to_website(p, why);
-        /* A stop or postpone step among the login steps has ended the run, so the main steps are
+        /* The login steps have already stopped or postponed the run, so the flow's main steps are
          * skipped. */
         if (e == GZ_OK && p->out->status != FLOW_ACTION_DUE) return GZ_OK;
         if (e == GZ_OK) e = run_flow_steps(p, run, why);
@@ -498,7 +498,7 @@ enum gz_err flow_execute(const struct flow_execution_inputs *execution, struct f
     collect_personal_data_to_mask(&p, BYTES_LIT(""), execution->parameters);
     TRY(flow_interpreter_new(execution->flow, execution->flow->steps, vars, execution->resume_state,
                              &run));
-    p.draft = flow_interpreter_form_draft(run);
+    p.draft = flow_interpreter_get_web_form_draft(run);
     enum gz_err e = run_flow_with_retries(&p, run, why);
     if (e != GZ_OK && browser_has_exited_or_hung(execution->browser)) {
         e = GZ_IO;

@@ -9,12 +9,12 @@ struct flow_runner {
     json_t                             *vars;
     json_t                             *texts_to_mask; /* Personal data to mask in screenshots. */
     json_t      *previous_dialog_text;                 /* The dialog texts of the previous step. */
-    /* The last click's options; NULL if it must not be repeated. */
+    /* The options with which to retry the robot's last click; NULL if it must not be retried. */
     json_t      *last_click;
     /* True once a step that must run only once, such as a submission, has begun. No click is
      * retried after that. */
     bool         has_begun_once_only_step;
-    unsigned     failed_line; /* The line at which an element was last missing. */
+    unsigned     failed_line; /* The line in the flow's file whose element was last not found. */
     /* True during the login steps, when a password field on the page does not mean that the session
      * has expired. */
     bool         is_signing_in;
@@ -60,7 +60,7 @@ enum gz_err flow_runner_take_screenshot(struct flow_runner *p, const char *capti
                                         int64_t *number);
 /* Starts watching for a rejected password. Call this after filling in a form. `password_hints` is
  * what the page says about passwords at that moment, or NULL if the form has no password field. */
-void        flow_runner_watch_password_refusal(struct flow_runner *p, json_t *password_hints);
+void        flow_runner_watch_for_rejected_password(struct flow_runner *p, json_t *password_hints);
 /* Call this after a successful read, which proves that the password was accepted. */
 void        flow_runner_mark_login_successful(struct flow_runner *p);
 /* Forgets the last click, so that the robot does not repeat it when expected content fails to
@@ -69,6 +69,7 @@ void        flow_runner_forget_last_click(struct flow_runner *p);
 /* Sleeps for the given seconds. Returns GZ_BUSY if the run is aborted meanwhile. */
 enum gz_err flow_runner_sleep(const struct flow_runner *p, unsigned seconds);
 unsigned    flow_action_timeout_ms(const struct flow_action *a);
-/* Describes a field for the page script as {"name","words","value","type"}. */
+/* Describes a form field for the script in the page: its name, synonyms ("words"), value and
+ * type. */
 json_t     *flow_runner_describe_field(const struct flow_runner *p, const char *name,
                                        const json_t *value);

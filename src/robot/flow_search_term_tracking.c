@@ -50,7 +50,7 @@ static json_t *find_search_term_used_by_action(const struct flow_runner  *p,
 
 /* Returns true if the action moves from the record that was searched for to a different one, for
  * example from a loan to one of its customers. */
-static bool action_leaves_searched_record(const struct flow_action *a)
+static bool action_navigates_away_from_search_result(const struct flow_action *a)
 {
     if (a->verb == VERB_FILL) return false;
     return a->verb != VERB_CLICK || json_object_get(a->options, "在") != NULL ||
@@ -70,7 +70,7 @@ void flow_track_search_term(struct flow_runner *p, const struct flow_action *a)
         sought = find_search_term_used_by_action(p, a, a->argument, WORD_NUMBER);
     if (sought == NULL)
         sought = find_search_term_used_by_action(p, a, p->execution->parameters, WORD_TEXT);
-    if (sought == NULL && !action_leaves_searched_record(a)) return;
+    if (sought == NULL && !action_navigates_away_from_search_result(a)) return;
     json_decref(p->search_term);
     p->search_term = sought;
     p->is_starting_search = sought != NULL;

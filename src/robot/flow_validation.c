@@ -164,9 +164,9 @@ static bool yaml_has_key_or_item(const struct yaml_node *node, struct bytes name
 
 /* Checks that the options 必有 (required), 可缺 (optional) and 核对 (verify) list only fields that
  * the step reads. */
-static enum gz_err check_option_names_only_read_fields(struct flow_validation_state *c,
-                                                       const struct yaml_node       *read_fields,
-                                                       const struct yaml_node       *option)
+static enum gz_err check_option_lists_only_fields_step_reads(struct flow_validation_state *c,
+                                                             const struct yaml_node *read_fields,
+                                                             const struct yaml_node *option)
 {
     for (const struct yaml_node *m = option->first; m != NULL; m = m->next) {
         const struct bytes name = option->kind == YAML_MAP ? m->key : m->text;
@@ -238,7 +238,7 @@ static enum gz_err validate_step_option_or_sublist(struct flow_validation_state 
     if (wrong != NULL) return report_flow_error(c, member->line, member->key, wrong);
     TRY(check_node_variables_are_declared(c, member));
     if (space_separated_list_contains("必有 可缺 核对", key))
-        return check_option_names_only_read_fields(c, step->first, member);
+        return check_option_lists_only_fields_step_reads(c, step->first, member);
     if (strcmp(key, "存为") == 0 || strcmp(key, "叫") == 0)
         return declare_step_variable(c, member->line, member->text);
     if (strcmp(key, "直到") == 0) return validate_step_conditions(c, member);
@@ -296,8 +296,8 @@ static bool has_only_stop_step(const struct yaml_node *list)
 /* A step that must run only once, such as submitting a filing, counts as done when the variable
  * named in its option 凭 (proof) is set. Both its pre-check (先查) and its nested steps must set
  * that variable, or the step would be repeated. */
-static enum gz_err check_once_only_step_sets_receipt(struct flow_validation_state *c,
-                                                     const struct yaml_node       *step)
+static enum gz_err check_submit_step_sets_receipt_variable(struct flow_validation_state *c,
+                                                           const struct yaml_node       *step)
 {
     const struct yaml_node *proof = yaml_get(step, "凭"), *precheck = yaml_get(step, "先查"),
                            *steps = yaml_get(step, "步骤");
@@ -341,7 +341,7 @@ static enum gz_err validate_flow_step(struct flow_validation_state *c, const str
     TRY(check_required_step_options(c, step, verb));
     if (verb == VERB_ONCE) {
         c->once_only_step_count++;
-        TRY(check_once_only_step_sets_receipt(c, step));
+        TRY(check_submit_step_sets_receipt_variable(c, step));
     }
     /* Check the step's options first, and its nested steps second. Nested steps may use variables
      * that the options declare, even if the options come later in the file. */

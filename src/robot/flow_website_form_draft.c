@@ -25,7 +25,7 @@ static enum gz_err click_button_if_present(struct flow_runner *p, const char *na
     return GZ_OK;
 }
 
-static enum gz_err record_draft_number_and_labels(struct flow_runner *p, struct buf *why)
+static enum gz_err remember_web_form_draft_number_and_labels(struct flow_runner *p, struct buf *why)
 {
     const bool                is_first = p->draft_number_pages_left == NUMBERED_PAGES;
     DEFER(json_unref) json_t *open = NULL;
@@ -48,7 +48,7 @@ enum gz_err flow_draft_remember_form_contents(struct flow_runner *p, const struc
     DEFER(json_unref) json_t *before = json_deep_copy(p->draft);
     const char               *name;
     json_t                   *value;
-    if (p->draft_number_pages_left > 0) TRY(record_draft_number_and_labels(p, why));
+    if (p->draft_number_pages_left > 0) TRY(remember_web_form_draft_number_and_labels(p, why));
     json_object_foreach(a->argument, name, value) {
         if (json_is_string(value))
             json_object_set_new(json_object_get(p->draft, "names"), name, json_true());
@@ -88,7 +88,7 @@ static enum gz_err find_and_open_saved_draft(struct flow_runner *p, const struct
     for (int page = 0; page < BOX_PAGES_MAX && has_moved; page++) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(flow_runner_run_page_action(p, "ownDraft", options, LOAD_MS, &found, why));
-        *is_open = json_member_flag(found, "isFound");
+        *is_open = json_member_bool(found, "isFound");
         if (*is_open || (page > 1 && json_equal(before, json_object_get(found, "sign")))) break;
         json_decref(before);
         before = json_incref(json_object_get(found, "sign"));
@@ -108,7 +108,7 @@ static enum gz_err return_to_first_form_page(struct flow_runner *p, struct buf *
     for (int step = 0; step < STEPS_MAX && has_moved; step++) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(flow_runner_run_page_action(p, "isFirstStep", options, LOAD_MS, &found, why));
-        if (json_member_flag(found, "isIt")) return GZ_OK;
+        if (json_member_bool(found, "isIt")) return GZ_OK;
         TRY(click_button_if_present(p, "上一步", &has_moved, why));
     }
     return refuse(why, GZ_CONFLICT,
@@ -131,8 +131,9 @@ enum gz_err flow_draft_reopen_on_website(struct flow_runner *p, const struct flo
     return GZ_OK;
 }
 
-enum gz_err flow_draft_clear_form_lists(struct flow_runner *p, const struct flow_action *a,
-                                        json_t **answer, struct buf *why)
+enum gz_err flow_delete_rows_of_lists_in_web_form(struct flow_runner       *p,
+                                                  const struct flow_action *a, json_t **answer,
+                                                  struct buf *why)
 {
     DEFER(json_unref)
     json_t *options = json_pack(

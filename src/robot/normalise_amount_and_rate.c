@@ -173,8 +173,9 @@ static const struct interest_rate_keyword rate_periods[] = {{"月利", 12},
 static const struct interest_rate_keyword rate_units[] = {
     {"%", 0}, {"％", 0}, {"百分", 0}, {"‰", 1}, {"千分", 1}, {"万分", 2}, {"‱", 2}, {NULL, -1}};
 
-/* Searches the three texts, in order, for any of the keywords (such as % or 月利, monthly
- * interest). Returns the number that the table gives for the first keyword found, or -1. */
+/* Searches the three texts, in order, for a keyword from the table, such as % or 月利 (monthly
+ * interest). Returns the first match's number (periods per year, or extra decimal places), or
+ * -1. */
 static int find_rate_keyword_value(const struct interest_rate_keyword *keywords,
                                    const struct bytes                  texts[3])
 {

@@ -205,8 +205,9 @@ enum gz_err normalise_field_value(const struct dictionary_entry *entry,
     *result = NORMALISE_DONE;
     if (text.n == 0) return GZ_OK;
     /* A value in a code table's own 代码 (code) column is kept as it is.
-     * For other fields, known codes are looked up before the test for an empty value. A dash
-     * usually means "no value", but it may also be a code, such as the one for a reversal. */
+     * For other fields, the text is first looked up as a code, and only then tested for meaning
+     * "empty". A dash usually means "no value", but it may also be a code, such as the one for a
+     * reversal. */
     if (entry != NULL && bytes_eq(entry->name, BYTES_LIT("代码"))) return buf_add(out, text);
     const size_t before = out->n;
     if (sort == WORD_CODE) TRY(append_code_meaning(entry, from, codes, out));

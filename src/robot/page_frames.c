@@ -114,7 +114,7 @@ enum gz_err page_frames_rediscover(struct page_frames *f, struct webdriver *w, c
         const json_t *inner = frame_json_field(f, place, "inner");
         JSON_EACH(item, inner) {
             json_t *frame = find_trusted_child_frame(f, item, frames);
-            f->has_unusable_frame |= frame == NULL && json_member_flag(item, "isLarge");
+            f->has_unusable_frame |= frame == NULL && json_member_bool(item, "isLarge");
             if (frame == NULL || page_frames_count(f) == PAGE_FRAMES_MAX) continue;
             json_object_set_new(frame, "parent", json_integer((json_int_t)place));
             if (json_equal(json_object_get(frame, "id"), answered))
@@ -194,8 +194,8 @@ static bool frame_filled_no_form_field(const json_t *answer)
 static bool frame_found_wanted_element(const json_t *answer)
 {
     const json_t *point = json_object_get(answer, "point");
-    return json_is_object(point) || json_member_flag(answer, "isLoading") ||
-           !(json_is_null(point) || json_member_flag(answer, "again") ||
+    return json_is_object(point) || json_member_bool(answer, "isLoading") ||
+           !(json_is_null(point) || json_member_bool(answer, "again") ||
              frame_filled_no_form_field(answer));
 }
 

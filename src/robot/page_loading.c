@@ -26,7 +26,7 @@ bool page_loading_is_pending(struct webdriver *w)
 enum gz_err page_loading_abort_as_timed_out(struct webdriver *w)
 {
     TRY(webdriver_call_devtools(w, "Page.stopLoading", json_object(), NULL));
-    return webdriver_record_timeout(w);
+    return webdriver_fail_with_timeout(w);
 }
 
 /* --- Skipping images and scripts that never load ---------------------------------------------- */

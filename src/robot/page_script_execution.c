@@ -52,7 +52,8 @@ static enum gz_err call_in_isolated_context(struct webdriver *w, json_int_t cont
     TRY(webdriver_call_devtools(w, "Runtime.callFunctionOn", params, &answer));
     const json_t *fault = json_object_get(json_object_get(answer, "exceptionDetails"), "exception");
     if (fault != NULL)
-        return webdriver_record_error(w, json_string_value(json_object_get(fault, "description")));
+        return webdriver_fail_with_message(
+            w, json_string_value(json_object_get(fault, "description")));
     json_t *value = json_object_get(json_object_get(answer, "result"), "value");
     *result = value == NULL ? json_null() : json_incref(value);
     return GZ_OK;

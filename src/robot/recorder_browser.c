@@ -95,7 +95,7 @@ enum gz_err recorder_browser_open(const struct recorder_browser_options *o,
     DEFER(json_unref) json_t *wanted = build_recording_browser_capabilities(b, profile);
     TRY(browser_launch_add_capabilities(wanted));
     /* The browser must never resend a request, because the person may submit a real filing. */
-    TRY(browser_no_resend_add_settings(wanted));
+    TRY(browser_add_options_to_prevent_resends(wanted));
     TRY(webdriver_open(b->driver.port, wanted, &b->web, why));
     TRY(browser_disable_keep_alive(b->web, why));
     TRY(get_window_handles(b, &handles));
@@ -235,7 +235,7 @@ static enum gz_err read_actions_from_browser_log(struct recorder_browser *b, con
         if (name == NULL) json_decref(act);
         else insert_action_in_time_order(actions, act, json_member_int(entry, "timestamp"));
         if (name != NULL && b->title == NULL && strcmp(name, "page") == 0 &&
-            json_member_flag(act, "first") && json_string_length(json_object_get(act, "title")) > 0)
+            json_member_bool(act, "first") && json_string_length(json_object_get(act, "title")) > 0)
             b->title = json_incref(json_object_get(act, "title"));
     }
     return GZ_OK;
@@ -255,8 +255,8 @@ enum gz_err recorder_browser_poll_actions(struct recorder_browser *b, json_t *ac
 
 /* Looks for the element of the recorded flow's first step in cross-origin frames, as in a portal,
  * which the top page's scripts cannot see into. */
-static bool is_first_step_possible_in_a_frame(struct recorder_browser *b,
-                                              const json_t            *script_arguments)
+static bool can_run_first_flow_step_in_any_frame(struct recorder_browser *b,
+                                                 const json_t            *script_arguments)
 {
     DEFER(json_unref) json_t *account = json_pack("{s:s}", "地址", b->options.url);
     DEFER(page_frames_fini)
@@ -272,8 +272,8 @@ static bool is_first_step_possible_in_a_frame(struct recorder_browser *b,
 }
 
 /* Opens the URL and returns true if the recorded flow's first step can be done there. */
-static bool is_first_step_possible_at_url(struct recorder_browser *b, const char *url,
-                                          const json_t *first_step)
+static bool can_run_first_flow_step_at_url(struct recorder_browser *b, const char *url,
+                                           const json_t *first_step)
 {
     DEFER(json_unref) json_t *page = json_pack("{s:s}", "url", url);
     DEFER(json_unref) json_t *given = json_pack("[O]", first_step);
@@ -285,7 +285,7 @@ static bool is_first_step_possible_at_url(struct recorder_browser *b, const char
         if (page_script_call(b->web, b->first_window, "canBegin", given, &can) == GZ_IO)
             return false;
         if (json_is_boolean(can)) return json_is_true(can);
-        if (is_first_step_possible_in_a_frame(b, given)) return true;
+        if (can_run_first_flow_step_in_any_frame(b, given)) return true;
         (void)nanosleep(&pause, NULL);
     }
     return false;
@@ -300,9 +300,9 @@ const char *recorder_browser_find_start_page(struct recorder_browser *b, const j
     const char                *host = strstr(b->options.url, "://");
     if (webdriver_send_command(b->web, "/window", window, NULL) != GZ_OK) return NULL;
     if (webdriver_send_command(b->web, "/timeouts", wait, NULL) != GZ_OK) return NULL;
-    if (is_first_step_possible_at_url(b, b->options.url, first_step)) return "首页";
+    if (can_run_first_flow_step_at_url(b, b->options.url, first_step)) return "首页";
     if (at == NULL || host == NULL) return NULL;
     const size_t origin = (size_t)(host - b->options.url) + 3 + strcspn(host + 3, "/");
     if (buf_addf(&own, "%.*s%s%c", (int)origin, b->options.url, at, 0) != GZ_OK) return NULL;
-    return is_first_step_possible_at_url(b, (const char *)own.p, first_step) ? at : NULL;
+    return can_run_first_flow_step_at_url(b, (const char *)own.p, first_step) ? at : NULL;
 }

@@ -11,8 +11,9 @@ struct recorder_browser_options {
      * certificates. */
     const char   *chromedriver_path, *chromium_path, *work_folder, *ca_certificates;
     const char   *url;
-    /* What the recording script must know to name labels and values: {"dictionary": [[name,
-     * synonym, …]], "values": [{"name","value","type"}], "models": see web/robot/model.js} */
+    /* The data with which the recording script recognises labels and typed values: {"dictionary":
+     * [[name, synonym, …]], "values": [{"name","value","type"}], "models": the data that the
+     * built-in flows read (web/robot/model.js)}. */
     const json_t *script_data;
     /* If the port is not 0, the browser runs without a window, and a test program acts as the
      * person through this debugging port. */

@@ -200,9 +200,10 @@ static void move_trailing_steps(json_t *from, size_t first_index, json_t *to)
  * an "add" button. If the person also did these steps before the first item, they are moved into
  * the loop. Otherwise the form was already open for the first item, so their clicks are marked as
  * optional. */
-static void add_open_next_item_steps_to_loop(const json_t *steps, const struct loop_step_range *t,
-                                             size_t trailing_step_count, json_t *steps_before_loop,
-                                             json_t *body)
+static void add_steps_that_open_form_for_next_item(const json_t                 *steps,
+                                                   const struct loop_step_range *t,
+                                                   size_t  trailing_step_count,
+                                                   json_t *steps_before_loop, json_t *body)
 {
     static const char *const adds[] = {"添加", "新增", "增加", NULL};
     const size_t             have = json_array_size(steps_before_loop);
@@ -263,7 +264,7 @@ static size_t add_for_each_loop(const json_t *steps, size_t at,
         json_array_append(out_steps, fill);
         return at + 1;
     }
-    add_open_next_item_steps_to_loop(steps, &t, closing, out_steps, body);
+    add_steps_that_open_form_for_next_item(steps, &t, closing, out_steps, body);
     json_array_append(body, fill);
     for (size_t i = 0; i < closing; i++)
         json_array_append(body, json_array_get(steps, t.last + 1 + i));

@@ -17,22 +17,22 @@ enum gz_err recorder_store_login_success_texts(struct flow_recorder *r, const js
     return GZ_OK;
 }
 
-enum gz_err recorder_store_timeout_phrase(struct flow_recorder *r, const json_t *act)
+enum gz_err recorder_store_session_timeout_message(struct flow_recorder *r, const json_t *act)
 {
     json_t *set =
-        json_member_flag(act, "login") ? r->confirmed_expiry_texts : r->pending_expiry_texts;
+        json_member_bool(act, "login") ? r->confirmed_expiry_texts : r->pending_expiry_texts;
     return json_put(set, json_member_str(act, "words"), json_true());
 }
 
 /* A phrase like 会话超时 (session timeout) means an expired session only if a login follows.
  * Elsewhere it may just be the name of a setting. */
-void recorder_classify_timeout_phrases(struct flow_recorder *r, const json_t *act)
+void recorder_classify_session_timeout_messages(struct flow_recorder *r, const json_t *act)
 {
-    const bool is_login = json_member_flag(act, "login");
+    const bool is_login = json_member_bool(act, "login");
     if (is_login && r->sign_in_page_text == NULL)
         r->sign_in_page_text = json_incref(json_object_get(act, "text"));
     if (!is_login &&
-        (json_member_flag(act, "isNotice") || strstr(json_member_str(act, "name"), "登录")))
+        (json_member_bool(act, "isNotice") || strstr(json_member_str(act, "name"), "登录")))
         return;
     r->has_acted_since_login |= !is_login && json_array_size(r->login) > 0;
     json_object_update(is_login ? r->confirmed_expiry_texts : r->harmless_expiry_texts,

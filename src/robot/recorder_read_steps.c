@@ -55,10 +55,10 @@ static const json_t *find_last_recorded_click(const struct flow_recorder *r)
 
 /* --- Matching the viewed data to a read step -------------------------------------------------- */
 
-/* Returns the built-in read step that matches the data on the viewed page, or NULL. A table with
- * only generic columns matches only if the person clicked the expected tab, since a list of
- * customers looks like one of guarantors. A repayment plan never matches, although it has the same
- * columns as actual repayments. */
+/* Returns the step of a built-in flow that reads the same data as the person is viewing, or NULL. A
+ * table with only generic columns matches only if the person clicked the expected tab, since a list
+ * of customers looks like one of guarantors. A repayment plan never matches, although it has the
+ * same columns as actual repayments. */
 static const json_t *match_built_in_read_step(const struct flow_recorder *r,
                                               const json_t               *viewed_data)
 {
@@ -70,10 +70,10 @@ static const json_t *match_built_in_read_step(const struct flow_recorder *r,
     if (model == NULL || r->purpose != FLOW_COLLECT) return NULL;
     for (size_t i = 0; i < COUNT_OF(plans); i++)
         if (strstr(json_member_str(click, "点击"), plans[i]) != NULL) return NULL;
-    if (*json_member_str(model, "result") == 0 && !json_member_flag(model, "isLogin")) return NULL;
+    if (*json_member_str(model, "result") == 0 && !json_member_bool(model, "isLogin")) return NULL;
     const bool is_behind_tab =
         name_array_contains(json_object_get(click, "@known"), json_member_str(model, "via"));
-    return json_member_flag(seen, "isSure") || is_behind_tab ? model : NULL;
+    return json_member_bool(seen, "isSure") || is_behind_tab ? model : NULL;
 }
 
 /* Returns the recorded step that already reads the data on the viewed page, or NULL. One step reads
@@ -96,9 +96,9 @@ static json_t *find_recorded_read_step(const struct flow_recorder *r, const json
     return NULL;
 }
 
-/* Returns true if the person chose a row in this list. Such a list is only for navigation and is
- * never read, even on a later visit. */
-static bool is_navigation_only_list(const struct flow_recorder *r, const json_t *viewed_data)
+/* Returns true if the person selected a row in this table during the recording. Such a table serves
+ * only for navigation, so the generated flow never reads it. */
+static bool is_table_used_only_to_navigate(const struct flow_recorder *r, const json_t *viewed_data)
 {
     JSON_EACH(step, r->steps)
         if (json_equal(json_object_get(step, "@heads"), json_object_get(viewed_data, "heads")))
@@ -111,13 +111,12 @@ static void set_step_option_if_not_empty(json_t *step, const char *name, json_t 
     if (json_array_size(value) + json_object_size(value) > 0) json_object_set(step, name, value);
 }
 
-/* Builds a read step with all fields of the matching built-in step, since another loan's page may
- * show more fields than the recorded page.
- * Normally, a field is marked as required only if it was found on the recorded page, by a known or
- * a guessed label.
- * If most labels were guessed and the page also has unrecognised ones, all of the built-in step's
- * required fields stay required. A missed field may be essential: without 交易类型 (transaction
- * type), a reversal looks like a payment. */
+/* Builds a recorded flow's read step from the built-in flow's step for the same data. It takes over
+ * all fields, since another loan's page may show more of them.
+ * Normally only fields that were found on the recorded page stay required. If the recorder had to
+ * guess most labels and left others unrecognised, all required fields stay required, because it may
+ * have missed an essential one. For example, without 交易类型 (transaction type) a reversal looks
+ * like a payment. */
 static json_t *build_read_step_from_built_in(const json_t *built_in_step, json_t *page_match)
 {
     DEFER(json_unref) json_t *there = json_copy(json_object_get(page_match, "found"));
@@ -162,7 +161,8 @@ static enum gz_err add_read_step_if_new(struct flow_recorder *r, const json_t *v
     if (model != NULL && find_step_by_output_name(r, json_member_str(model, "as")) != NULL)
         model = NULL;
     if (step == NULL && model == NULL &&
-        (!recorded_step_has_key(viewed_data, "names") || is_navigation_only_list(r, viewed_data)))
+        (!recorded_step_has_key(viewed_data, "names") ||
+         is_table_used_only_to_navigate(r, viewed_data)))
         return GZ_OK;
     if (step == NULL) {
         step = model == NULL
@@ -170,7 +170,7 @@ static enum gz_err add_read_step_if_new(struct flow_recorder *r, const json_t *v
                    : build_read_step_from_built_in(model, json_object_get(viewed_data, "model"));
         TRY(add_step(r->steps, step));
     }
-    if (json_member_flag(viewed_data, "isMasked"))
+    if (json_member_bool(viewed_data, "isMasked"))
         json_object_set_new(step, "@masked", json_true());
     if (r->unmask_reason == NULL || !recorded_step_has_key(step, "读取")) return GZ_OK;
     json_object_set_new(step, "看明文", json_string(r->unmask_reason));
@@ -197,7 +197,7 @@ void recorder_extract_once_per_login_steps(struct flow_recorder *r)
 {
     size_t at = 0, from;
     while (at < json_array_size(r->steps) &&
-           !json_member_flag(recorder_find_matching_built_in_step(r, json_array_get(r->steps, at)),
+           !json_member_bool(recorder_find_matching_built_in_step(r, json_array_get(r->steps, at)),
                              "isLogin"))
         at++;
     for (from = at; from > 0; from--) {

@@ -100,7 +100,7 @@ static enum gz_err report_read_step_warnings(const struct flow_recorder *r, cons
         TRY(append_name_list_sentence(where, json_object_get(seen, "codes"),
                                       " 显示的是代码：请重新录制，登录后先打开系统的代码表\n",
                                       out));
-    if (json_member_flag(step, "@masked") && !recorded_step_has_key(step, "看明文"))
+    if (json_member_bool(step, "@masked") && !recorded_step_has_key(step, "看明文"))
         TRY(buf_addf(out, "%s部分值被遮盖；如需读取明文，请在该步骤添加一行 看明文: 诉讼\n",
                      where));
     return GZ_OK;
@@ -123,12 +123,12 @@ static enum gz_err warn_about_risky_recorded_clicks(const struct flow_recorder *
          * filing flow already checks for an earlier submission before it clicks. */
         const bool is_search = recorded_step_has_key(json_array_get(r->steps, i - 1), "填写") &&
                                json_array_size(read_steps) > 0;
-        if (json_member_flag(one, "@changes") ||
-            (json_member_flag(one, "@submits") && r->purpose != FLOW_FILE && !is_search))
+        if (json_member_bool(one, "@changes") ||
+            (json_member_bool(one, "@submits") && r->purpose != FLOW_FILE && !is_search))
             TRY(buf_addf(out,
                          "  “%s”可能会改动系统中的数据，且试运行也会点击：如系误点，请删去该步骤\n",
                          *name != 0 ? name : json_member_str(one, "读完")));
-        if (r->purpose == FLOW_FILE && json_member_flag(one, "@remark") &&
+        if (r->purpose == FLOW_FILE && json_member_bool(one, "@remark") &&
             recorded_step_has_key(json_array_get(r->steps, i - 1), "填写"))
             TRY(buf_addf(out, "  点击“%s”后网站平时即有提示框或红字，因此未写入“检查报错”\n",
                          name));
@@ -181,7 +181,7 @@ bool recorder_has_guessed_labels(const struct flow_recorder *r)
     return false;
 }
 
-json_t *recorder_account_field_names(const struct flow_recorder *r)
+json_t *recorder_list_login_credential_fields(const struct flow_recorder *r)
 {
     static const char mark[] = "${账号.";
     json_t           *names = json_array(), *value;

@@ -268,16 +268,16 @@ enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const j
     return type != NULL && strcmp(type, "success") == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
-enum gz_err webdriver_record_error(struct webdriver *w, const char *why)
+enum gz_err webdriver_fail_with_message(struct webdriver *w, const char *why)
 {
     TRY(store_shortened_error_message(why == NULL ? "no reason" : why, &w->error_text));
     return GZ_MALFORMED;
 }
 
-enum gz_err webdriver_record_timeout(struct webdriver *w)
+enum gz_err webdriver_fail_with_timeout(struct webdriver *w)
 {
     w->is_unresponsive = w->is_unresponsive || is_browser_hung(w);
-    return w->is_unresponsive ? GZ_IO : webdriver_record_error(w, timed_out);
+    return w->is_unresponsive ? GZ_IO : webdriver_fail_with_message(w, timed_out);
 }
 
 /* Returns true if the last command timed out. This tests the error's message and not its code,

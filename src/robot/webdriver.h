@@ -35,10 +35,10 @@ enum gz_err  webdriver_call_devtools(struct webdriver *w, const char *method, js
 enum gz_err  webdriver_send_delete(struct webdriver *w, const char *path, json_t **value);
 /* Records an error that the caller found inside a response, and returns GZ_MALFORMED.
  * webdriver_error_text then gives its first line. */
-enum gz_err  webdriver_record_error(struct webdriver *w, const char *why);
+enum gz_err  webdriver_fail_with_message(struct webdriver *w, const char *why);
 /* Records that a site timed out, and returns GZ_MALFORMED. Returns GZ_IO if the browser itself
  * hangs. */
-enum gz_err  webdriver_record_timeout(struct webdriver *w);
+enum gz_err  webdriver_fail_with_timeout(struct webdriver *w);
 /* Returns true if the last error was a timeout. */
 bool         webdriver_last_command_timed_out(const struct webdriver *w);
 struct bytes webdriver_error_text(const struct webdriver *w);

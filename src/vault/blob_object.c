@@ -94,7 +94,7 @@ enum gz_err blob_object_fetch_head(struct vault *v, const char *name, int *fd)
     /* A download without a valid format version may be a gateway's error page rather than a damaged
      * blob, so check that the right store is answering. */
     if (pread(held, &version, 1, 0) != 1 || version > BLOB_STREAM_VERSION)
-        TRY(object_store_verify_is_right_store(vault_objects(v)));
+        TRY(object_store_verify_server_identity(vault_objects(v)));
     *fd = held;
     held = -1;
     return GZ_OK;

@@ -84,7 +84,7 @@ static enum gz_err fetch_blob_to_file(struct vault *v, const char *name, uint64_
     return e;
 }
 
-/* --- moving all of a vault's encrypted files, in parallel batches ----------------------------- */
+/* --- moving all encrypted files, in parallel batches ------------------------------------------ */
 
 struct blob_move_batch {
     struct vault *vault;

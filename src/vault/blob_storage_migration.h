@@ -1,4 +1,4 @@
-/* Moves a vault's encrypted files (blobs) from its folder to its object store, or back. Each copy
+/* Moves the encrypted files (blobs) from the local folder to the object store, or back. Each copy
  * is read back and compared byte by byte. Nothing is overwritten on either side, so the same call
  * resumes after an error or a kill. GZ_BUSY: the store is unavailable. GZ_IO: the local disk
  * failed. */
@@ -12,9 +12,9 @@ struct blob_move_totals {
     uint64_t differing;
 };
 
-/* Uploads the vault's encrypted files to the object store, and deletes each file once its copy has
- * been read back. Other processes may use the vault meanwhile. */
+/* Uploads all local encrypted files to the object store, and deletes each file once its copy has
+ * been read back. Other processes may use the files meanwhile. */
 enum gz_err blob_move_to_object_store(struct vault *v, struct blob_move_totals *out);
-/* Downloads the vault's encrypted files from the object store into its folder. The objects are
- * kept, because earlier backups need them. The caller holds vault_lock. */
+/* Downloads all encrypted files from the object store into the local folder. The objects are kept,
+ * because earlier backups need them. The caller holds vault_lock. */
 enum gz_err blob_move_to_local_files(struct vault *v, struct blob_move_totals *out);

@@ -15,7 +15,7 @@
 struct envelope {
     struct gcry_cipher_handle *cipher;
     struct hash                header_hash;
-    uint64_t   piece_index, offset; /* The index and file offset of the next piece. */
+    uint64_t   piece_index, offset; /* The index and file offset of the next encrypted chunk. */
     bool       has_ended;
     int        fd; /* The file being read, or -1 when writing. */
     struct buf sealed, plain;
@@ -141,8 +141,8 @@ struct raw_envelope_header {
     uint8_t                text[ENVELOPE_HEAD_MAX];
     size_t                 n;
     struct envelope_header parsed;
-    /* The data key, encrypted for each recipient and for the vault, as Base64 strings that point
-     * into the header's text. */
+    /* The data key, encrypted for each recipient and with the master key, as Base64 strings that
+     * point into the header's text. */
     struct bytes           recipient_keys[ENVELOPE_KEYS_MAX], vault_wrapped_key;
 };
 

@@ -20,7 +20,7 @@ enum {
     ENVELOPE_KEYS_MAX = 8,
     ENVELOPE_LABEL_MAX = 400,
     ENVELOPE_HEAD_MAX = 8 * 1024,
-    ENVELOPE_PIECE_MAX = 1024 * 1024, /* The largest piece, in plaintext bytes. */
+    ENVELOPE_PIECE_MAX = 1024 * 1024, /* The largest plaintext chunk, in bytes. */
     ENVELOPE_PIECE_OVERHEAD = 4 + VAULT_TAG_SIZE,
 };
 
@@ -28,7 +28,7 @@ enum {
 struct envelope_recipients {
     size_t        keys_n;
     struct key    keys[ENVELOPE_KEYS_MAX]; /* The recipients' public keys, of purpose KEY_BACKUP. */
-    /* A vault whose current master key can also open the envelope, or NULL. */
+    /* An encrypted store whose current master key can also decrypt the envelope, or NULL. */
     struct vault *vault;
 };
 /* Adds a recipient's public key. GZ_MALFORMED: it is not a KEY_BACKUP key. GZ_CONFLICT: it is
@@ -46,12 +46,13 @@ enum gz_err envelope_begin_encryption(const struct envelope_recipients *recipien
                                       const char *kind, const char *label, struct envelope **out,
                                       struct buf *header_out);
 enum envelope_piece_position { ENVELOPE_NOT_LAST, ENVELOPE_LAST };
-/* Encrypts and appends the next piece, of 0 to ENVELOPE_PIECE_MAX bytes. Each call consumes a piece
- * index. If writing the output fails, write the same bytes again or start a new envelope. */
+/* Encrypts and appends the next chunk, of 0 to ENVELOPE_PIECE_MAX bytes. Chunks are numbered, so if
+ * writing the output fails, write the same encrypted bytes again or start a new envelope. */
 enum gz_err envelope_encrypt_piece(struct envelope *e, struct bytes plain,
                                    enum envelope_piece_position position, struct buf *sealed);
 
-/* The parsed header. It is not authenticated until a piece has been decrypted. */
+/* The envelope's parsed header. It is not authenticated until a chunk of content has been
+ * decrypted. */
 struct envelope_header {
     char       label[ENVELOPE_LABEL_MAX + 1];
     size_t     keys_n;
@@ -61,8 +62,8 @@ struct envelope_header {
  * GZ_IO: it cannot be read. */
 enum gz_err envelope_read_header(int fd, const char *kind, struct envelope_header *out);
 
-/* The key that opens an envelope: a recipient's private key, or a vault's master key. Set exactly
- * one member. */
+/* The key that decrypts an envelope: a recipient's private key, or the master key of an encrypted
+ * store (vault). Set exactly one member. */
 struct envelope_decryption_key {
     const struct unwrap_key *key;
     struct vault            *vault;
@@ -73,11 +74,11 @@ struct envelope_decryption_key {
 enum gz_err envelope_open_for_decryption(int fd, const char *kind,
                                          const struct envelope_decryption_key *key,
                                          struct envelope                     **out);
-/* Returns the next verified piece, valid until the next call. GZ_MISSING: the file has ended, which
- * means truncation unless envelope_has_reached_last_piece. GZ_MISMATCH: the piece was altered, or
- * data follows the last piece. GZ_IO: reading failed. */
+/* Returns the next decrypted and verified chunk, valid until the next call. GZ_MISSING: the file
+ * has ended; it is truncated unless envelope_has_reached_last_piece is true. GZ_MISMATCH: the chunk
+ * was altered, or data follows the last chunk. GZ_IO: reading failed. */
 enum gz_err envelope_read_next_piece(struct envelope *e, struct bytes *piece);
-/* Whether the last piece was written or read. */
+/* Returns whether the envelope's last encrypted chunk has been written or read. */
 bool        envelope_has_reached_last_piece(const struct envelope *e);
-/* Returns how many bytes of header and pieces have been produced, or read and verified. */
+/* Returns how many bytes of the encrypted envelope have been produced, or read and verified. */
 uint64_t    envelope_bytes_processed(const struct envelope *e);

@@ -186,9 +186,9 @@ static enum gz_err explain_escrow_open_error(const char *folder, enum gz_err e, 
     return report_escrow_file_error(why, e == GZ_IO ? e : GZ_MISMATCH, folder, "无法读取或已损坏");
 }
 
-/* Picks, for each of the two vaults, the escrowed master key that matches the database. Both the
- * current escrow file and the one written for a key rotation are tried, because an interrupted
- * rotation may have switched only one vault. */
+/* Picks the escrowed master keys, one for business data and one for identity data, that match the
+ * database. Both the current escrow file and the one written for a key rotation are tried, because
+ * an interrupted rotation may have switched only one of the keys. */
 static enum gz_err choose_matching_master_keys(const char *folder, const struct unwrap_key *key,
                                                const struct vault_state           states[SIDES],
                                                struct master_keys_of_both_vaults *out,

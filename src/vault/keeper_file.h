@@ -23,15 +23,15 @@ static inline bool keepers_are_named(const struct keepers *k)
 }
 
 bool        keeper_file_is_in(const char *folder);
-/* Checks that the database is not older than the escrowed master keys. Destroying a loan changes
- * the keys. GZ_ERASED (backup_void): the escrow file has newer keys, so this database still holds
- * destroyed loans. GZ_IO: the file is unreadable. A missing file gives GZ_OK. */
+/* Detects a database that was restored from a backup older than the escrowed master keys. The keys
+ * change whenever a loan's data is destroyed. GZ_ERASED (backup_void): the database is older, so it
+ * still holds destroyed loans. GZ_IO: the escrow file is unreadable. A missing file gives GZ_OK. */
 enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why);
 
-/* Replaces the escrow file with the current master keys. GZ_ERASED: the file has a newer key
- * generation than the database. GZ_CONFLICT: the file holds another vault's keys. GZ_IO: reading or
- * writing failed. */
+/* Rewrites the escrow file, the key custodians' copy of the master keys, with the current keys.
+ * GZ_ERASED: the file has newer keys than the database. GZ_CONFLICT: it holds unrelated keys.
+ * GZ_IO: reading or writing failed. */
 enum gz_err keeper_file_seal(const struct keepers *k, struct vault *const vaults[SIDES],
                              struct db *db, struct buf *why);
 /* Writes the new master keys to a second escrow file beside the current one. Call it in the

@@ -6,6 +6,6 @@
  * process then identifies itself by their shared folder, instead of by its host name and vault
  * folder. "" keeps the default. Call this before a vault starts. */
 void object_store_share_ownership(const char *shared_folder);
-/* Suppresses the alarm that another installation owns the vault's objects, for a command that is
- * about to take over the ownership. Call this before a vault starts. */
-void object_store_suppress_ownership_alarm(void);
+/* Suppresses the alarm that another installation owns the stored objects, for a command that is
+ * about to take over the ownership. Call this before the encrypted file store starts. */
+void object_store_mute_alarm_about_other_owner(void);

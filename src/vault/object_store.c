@@ -34,7 +34,7 @@ struct object_store {
     struct s3_client *s3;
     const char       *subject;
     char              folder[PATH_MAX], mark[PATH_MAX];
-    char              place[PLACE_SIZE]; /* The prefix of all of this vault's object keys. */
+    char              place[PLACE_SIZE]; /* The prefix of all object keys of this store. */
     char              address[ADDRESS_SIZE];
     /* The name of this installation. The object "owner" in the store holds the same text if this
      * installation owns the stored objects. */
@@ -44,7 +44,7 @@ struct object_store {
     _Atomic unsigned  failing;
     _Atomic int64_t   failed_ms;
     _Atomic bool      is_ending, are_lists_ending;
-    pthread_mutex_t   lock;      /* Protects `discarded`. */
+    pthread_mutex_t   lock;      /* Protects the list of objects to delete. */
     struct buf        discarded; /* The NUL-terminated names of objects to delete. */
 };
 
@@ -65,8 +65,8 @@ static bool send_store_request(const struct object_store *s, enum s3_method meth
     return s3_run_calls(s->s3, c, 1) == NULL;
 }
 
-static bool upload_installation_name_as_object(const struct object_store *s,
-                                               const char *object_name, struct s3_call *c)
+static bool upload_object_containing_installation_name(const struct object_store *s,
+                                                       const char *object_name, struct s3_call *c)
 {
     init_s3_call(s, S3_PUT, object_name, c);
     c->body_buffer_or_file = (struct s3_span){.p = s->own_name.p, .n = s->own_name.n};
@@ -98,7 +98,7 @@ static bool fetch_ownership_marker_object(const struct object_store *s, struct s
 
 static bool test_store_is_writable(const struct object_store *s, struct s3_call *c)
 {
-    return upload_installation_name_as_object(s, TRIAL_OBJECT, c) &&
+    return upload_object_containing_installation_name(s, TRIAL_OBJECT, c) &&
            send_store_request(s, S3_DELETE, TRIAL_OBJECT, c);
 }
 
@@ -110,8 +110,9 @@ static _Atomic int64_t report_failure_until_ms;
 
 /* Raises the object store's alarm when reading or writing starts to fail, but not again for each
  * failed request. */
-static void raise_failure_alarm(struct object_store *s, const struct s3_call *c,
-                                unsigned failure_flags)
+static void raise_alarm_when_object_store_starts_failing(struct object_store  *s,
+                                                         const struct s3_call *c,
+                                                         unsigned              failure_flags)
 {
     if (c->outcome == S3_NO_RESPONSE) failure_flags = FAILS_ALL;
     if (s->is_ending ||
@@ -121,7 +122,7 @@ static void raise_failure_alarm(struct object_store *s, const struct s3_call *c,
 }
 
 /* Raises a momentary alarm for one failed read, without blocking further requests. */
-static enum gz_err report_failed_read(const struct s3_call *c)
+static enum gz_err raise_alarm_for_failed_object_read(const struct s3_call *c)
 {
     if (c->outcome == S3_LOCAL_ERROR) return GZ_IO;
     report_failure_until_ms = clock_monotonic_ms() + WATCH_MS;
@@ -137,9 +138,9 @@ static enum gz_err report_failed_s3_call(struct object_store *s, const struct s3
 {
     if (c->outcome == S3_LOCAL_ERROR) return GZ_IO;
     if (s->watch == NULL || (failure_flags == 0 && c->outcome != S3_NO_RESPONSE))
-        return report_failed_read(c);
+        return raise_alarm_for_failed_object_read(c);
     s->failed_ms = clock_monotonic_ms();
-    raise_failure_alarm(s, c, failure_flags);
+    raise_alarm_when_object_store_starts_failing(s, c, failure_flags);
     worker_wake(s->watch);
     return GZ_BUSY;
 }
@@ -171,7 +172,7 @@ static void delete_queued_objects(struct object_store *s)
 
 static bool expects_claim;
 
-void object_store_suppress_ownership_alarm(void)
+void object_store_mute_alarm_about_other_owner(void)
 {
     expects_claim = true;
 }
@@ -185,7 +186,7 @@ static int64_t monitor_object_store(void *ctx)
     DEFER(s3_call_fini) struct s3_call c = {0};
     if (clock_monotonic_ms() - s->failed_ms < WATCH_FAILING_MS) return WATCH_FAILING_MS;
     if (!fetch_ownership_marker_object(s, &c)) {
-        raise_failure_alarm(s, &c, FAILS_ALL);
+        raise_alarm_when_object_store_starts_failing(s, &c, FAILS_ALL);
         return WATCH_FAILING_MS;
     }
     alarm_set_if(ALARM_OBJECT_STORE_UNCLAIMED, s->subject,
@@ -209,9 +210,9 @@ bool object_store_is_marked(const char *folder)
            access(path, F_OK) == 0;
 }
 
-/* Derives the object key prefix and the URL for this vault's objects from a hash of the vault's
- * file VAULT_CHECK_FILE. A vault that does not exist yet lacks that file, and gets a prefix that is
- * never used. */
+/* Derives the key prefix and the URL of the stored objects from a hash of the file VAULT_CHECK_FILE
+ * in the local storage folder. Before the first start that file is missing, and the resulting
+ * prefix is never used. */
 static enum gz_err derive_key_prefix_and_url(struct object_store *s, const struct s3_settings *o)
 {
     DEFER(buf_fini) struct buf check = {0};
@@ -338,7 +339,7 @@ void object_store_share_ownership(const char *shared_folder)
 /* Builds the name that identifies this installation as the owner of the stored objects. It consists
  * of the host name and the vault folder's path and inode, so that a copy of the folder gets a
  * different name. */
-static enum gz_err build_installation_name(struct object_store *s)
+static enum gz_err build_name_identifying_this_installation(struct object_store *s)
 {
     char        host[HOST_NAME_MAX + 1] = "(pair)", path[PATH_MAX];
     const bool  is_pair = pair_folder[0] != 0;
@@ -355,8 +356,9 @@ static enum gz_err build_installation_name(struct object_store *s)
 static bool test_all_store_operations(const struct object_store *s, struct s3_call *c)
 {
     return test_store_is_readable(s, c) &&
-           (c->outcome == S3_DONE || upload_installation_name_as_object(s, OWNER_OBJECT, c)) &&
-           upload_installation_name_as_object(s, TRIAL_OBJECT, c) &&
+           (c->outcome == S3_DONE ||
+            upload_object_containing_installation_name(s, OWNER_OBJECT, c)) &&
+           upload_object_containing_installation_name(s, TRIAL_OBJECT, c) &&
            test_listing_pagination(s, c) && send_store_request(s, S3_DELETE, TRIAL_OBJECT, c);
 }
 
@@ -364,7 +366,7 @@ enum gz_err object_store_start(struct object_store *s, struct db_follower *f, st
 {
     DEFER(s3_call_fini) struct s3_call c = {0};
     DEFER(buf_fini) struct buf         marked = {0}, mark = {0};
-    TRY(build_installation_name(s));
+    TRY(build_name_identifying_this_installation(s));
     TRY(buf_add_all(&mark, s->address, "\n"));
     if (object_store_is_marked(s->folder)) TRY(file_read(s->mark, ADDRESS_SIZE, &marked));
     const bool is_known = bytes_eq(buf_bytes(&marked), buf_bytes(&mark));
@@ -374,13 +376,13 @@ enum gz_err object_store_start(struct object_store *s, struct db_follower *f, st
                            ? fetch_ownership_marker_object(s, &c) && test_store_is_writable(s, &c)
                            : test_all_store_operations(s, &c);
     if (!works && (!is_known || c.outcome == S3_REFUSED)) return append_s3_failure_message(&c, why);
-    if (!works) raise_failure_alarm(s, &c, FAILS_ALL);
+    if (!works) raise_alarm_when_object_store_starts_failing(s, &c, FAILS_ALL);
     if (!is_known) TRY(file_replace(s->mark, buf_bytes(&mark), MARK_MODE));
     TRY(db_follower_note(f, s->mark));
     return worker_start(monitor_object_store, s, &s->watch);
 }
 
-enum gz_err object_store_remove_local_marker_file(struct object_store *s)
+enum gz_err object_store_delete_local_in_use_marker(struct object_store *s)
 {
     return unlink(s->mark) == 0 || errno == ENOENT ? folder_sync(s->folder) : GZ_IO;
 }
@@ -430,7 +432,7 @@ enum gz_err object_store_put(struct object_store *s, const struct stored_object 
     return e;
 }
 
-enum gz_err object_store_verify_is_right_store(struct object_store *s)
+enum gz_err object_store_verify_server_identity(struct object_store *s)
 {
     DEFER(s3_call_fini) struct s3_call c = {0};
     return fetch_ownership_marker_object(s, &c) ? GZ_OK : report_failed_s3_call(s, &c, FAILS_ALL);
@@ -447,7 +449,7 @@ enum gz_err object_store_get(struct object_store *s, const char *name, struct s3
         return GZ_OK;
     }
     if (c.outcome != S3_NO_KEY && c.outcome != S3_TOO_LARGE) return report_failed_s3_call(s, &c, 0);
-    TRY(object_store_verify_is_right_store(s));
+    TRY(object_store_verify_server_identity(s));
     return c.outcome == S3_NO_KEY ? GZ_MISSING : GZ_LIMIT;
 }
 
@@ -491,7 +493,7 @@ static enum gz_err visit_listing_page(struct object_store *s, struct s3_cursor *
     DEFER(s3_call_fini) struct s3_call     c = {0};
     DEFER(s3_cursor_fini) struct s3_cursor next = {0}, again = {0};
     if (!fetch_listing_page(s, "", (struct s3_listing_page_request){cursor, 0}, &c, &next))
-        return s->are_lists_ending ? GZ_BUSY : report_failed_read(&c);
+        return s->are_lists_ending ? GZ_BUSY : raise_alarm_for_failed_object_read(&c);
     listing->store_time_s = c.date_s;
     TRY(s3_xml_parse_listing_page(buf_bytes(&c.response_body), cursor, visit_listed_object, listing,
                                   &again));
@@ -506,7 +508,7 @@ enum gz_err object_store_list(struct object_store *s, object_visitor visit, void
     struct object_listing_context          l = {.key_prefix = s->place, .visit = visit, .ctx = ctx};
     do TRY(visit_listing_page(s, &at, &l));
     while (at.text.n > 0);
-    return object_store_verify_is_right_store(
+    return object_store_verify_server_identity(
         s); /* Verify the store, because an empty listing may mean that it was wiped. */
 }
 

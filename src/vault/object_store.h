@@ -15,7 +15,7 @@
 #define OBJECT_STORE_MARK "object-store"
 
 struct object_store_options {
-    struct s3_settings s3;      /* A NULL or empty url means no store. */
+    struct s3_settings s3;      /* A NULL or empty url disables the object store. */
     const char        *subject; /* Names this store in alarms. Must be a string literal. */
 };
 struct object_store;
@@ -36,24 +36,24 @@ void        object_store_close(struct object_store **s); /* Use with DEFER. */
 enum gz_err object_store_check(const struct object_store_options *o, const char *folder,
                                struct buf *why);
 bool        object_store_is_marked(const char *folder);
-/* Enables writing to the object store. It tests the store, creates the ownership object and the
- * local marker file if they are missing, and starts a monitor thread. f, which copies data to a
- * backup disk, is notified of the marker file. GZ_DENIED: the store refuses access, or is the wrong
- * one. GZ_BUSY: it is unavailable, and has never worked at this address. */
+/* Tests the object store, enables writing and starts a monitor thread. If missing, it creates the
+ * object that names the owning installation, and a local file that notes the store's address. f
+ * copies that file to a backup disk. GZ_DENIED: the store refuses access, or is the wrong one.
+ * GZ_BUSY: it is unavailable, and has never worked at this address. */
 enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why);
-/* Removes the file that records that the vault's files are in an object store. Call it once the
- * vault's folder holds all of them again. */
-enum gz_err object_store_remove_local_marker_file(struct object_store *s);
-/* Returns the URL under which the vault's objects are stored. */
+/* Removes the local file that says that the encrypted files are in an object store. Call it once
+ * the local folder holds all of them again. */
+enum gz_err object_store_delete_local_in_use_marker(struct object_store *s);
+/* Returns the URL under which the encrypted files are stored. */
 const char *object_store_address(const struct object_store *s);
 
 /* Checks that the server that answers is the configured object store, not a gateway or another
  * store. Call it before trusting a response that an object is missing. */
-enum gz_err object_store_verify_is_right_store(struct object_store *s);
-/* Checks that this installation owns the vault's objects, and so may delete them. GZ_DENIED:
- * another installation is the owner. */
+enum gz_err object_store_verify_server_identity(struct object_store *s);
+/* Checks that this installation owns the stored objects, and so may delete them. GZ_DENIED: another
+ * installation is the owner. */
 enum gz_err object_store_check_owner(struct object_store *s);
-/* Makes this installation the owner of the vault's objects, who alone may delete them. */
+/* Makes this installation the owner of the stored objects. Only the owner may delete them. */
 enum gz_err object_store_claim_for_installation(struct object_store *s);
 
 struct stored_object {
@@ -69,7 +69,8 @@ enum gz_err object_store_put(struct object_store *s, const struct stored_object 
  * the object's size on return. GZ_LIMIT: the object is larger. GZ_MISSING: the object does not
  * exist. */
 enum gz_err object_store_get(struct object_store *s, const char *name, struct s3_span *into);
-/* Deletes an object, which need not exist. The caller must check the ownership. */
+/* Deletes an object, which need not exist. The caller must first check that this installation owns
+ * the stored objects. */
 enum gz_err object_store_remove(struct object_store *s, const char *name);
 /* Queues an object for deletion by the monitor thread, for callers that must not wait. If that
  * fails, a later clean-up removes the object. */

@@ -12,7 +12,7 @@
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/notification_connection.h"
+#include "host/mail_and_chat_curl_connection.h"
 
 enum {
     URL_SIZE = 512,

@@ -55,7 +55,7 @@ enum s3_outcome {
 };
 struct s3_listing_page_request {
     const struct s3_cursor *cursor;
-    unsigned                keys_max; /* 0 uses the store's own page size. */
+    unsigned                keys_max; /* The most keys per page. 0 uses the S3 server's default. */
 };
 struct s3_call {
     enum s3_method method;

@@ -7,7 +7,8 @@
 enum { LAST_COSIGNED_SEARCH_MAX = 4096 };
 
 struct cosigned {
-    uint64_t size, time; /* The tree size, and Unix seconds by the witness's clock. */
+    /* The log size that a witness cosigned, and when, in Unix seconds by its own clock. */
+    uint64_t size, time;
 };
 /* Returns whether the signed checkpoint `signed_checkpoint` has a valid cosignature by k, and fills
  * *out if so. */

@@ -2,16 +2,18 @@
 
 #include "witness/log_inside.h"
 
-struct entry_cosigning_time log_find_cosigning_time(struct log_service *s, uint64_t index)
+struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_service *s,
+                                                                 uint64_t            index)
 {
     DEFER(http_client_free) struct http_client *http = NULL;
     struct kept_checkpoint                      kept = {0};
     uint64_t                                    first = 0;
     (void)!checkpoint_store_covering(s->store, index, NULL, &kept);
-    struct entry_cosigning_time known = {kept.quorum_time,
-                                         s->node_url[0] == 0 || kept.size == index + 1};
+    struct first_cosigning_time_of_log_entry known = {kept.quorum_time, s->node_url[0] == 0 ||
+                                                                            kept.size == index + 1};
     if (known.time == 0 || known.is_known_earliest || http_client_new(&http) != GZ_OK ||
         log_remote_first_time(&s->remote, http, index, &first) != GZ_OK)
         return known;
-    return (struct entry_cosigning_time){first < known.time ? first : known.time, true};
+    return (struct first_cosigning_time_of_log_entry){first < known.time ? first : known.time,
+                                                      true};
 }

@@ -4,7 +4,7 @@
 #pragma once
 #include "witness/log_service.h"
 
-struct entry_cosigning_time {
+struct first_cosigning_time_of_log_entry {
     /* When the entry was first cosigned, in Unix seconds. 0 if it is not cosigned yet. */
     uint64_t time;
     /* True if `time` is certain to be the entry's first cosigning. False if the remote log server
@@ -13,4 +13,5 @@ struct entry_cosigning_time {
 };
 /* Finds when the witnesses first cosigned the entry at this log index. It may block for up to
  * REMOTE_LOOKUP_MS while it queries a remote log server. */
-struct entry_cosigning_time log_find_cosigning_time(struct log_service *s, uint64_t index);
+struct first_cosigning_time_of_log_entry log_find_cosigning_time(struct log_service *s,
+                                                                 uint64_t            index);

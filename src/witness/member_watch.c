@@ -21,8 +21,9 @@ struct member_watch {
     /* The cosigned log size at the last poll. Only the polling thread uses this member and
      * still_ms. */
     uint64_t            cosigned;
-    int64_t             still_ms; /* Since when entries have waited without progress, or 0. */
-    pthread_mutex_t     lock;     /* Protects `seen`. */
+    /* Since when log entries have waited without any new cosignature, or 0. */
+    int64_t             still_ms;
+    pthread_mutex_t     lock; /* Protects the witnesses' last polled status (`seen`). */
     struct members_seen seen;
 };
 
@@ -97,7 +98,7 @@ static bool has_quorum(const struct policy *policy, const struct members_seen *s
 
 /* Returns since when new log entries have waited without cosigning progress, or 0 if the wait is
  * still short. Courts may answer polls and yet cosign nothing. */
-static int64_t cosigning_stalled_since(struct member_watch *w)
+static int64_t time_since_when_cosigning_is_stalled(struct member_watch *w)
 {
     const int64_t     now_ms = clock_monotonic_ms();
     struct log_status log;
@@ -123,7 +124,7 @@ static void assess_witness_lag_and_quorum(struct member_watch *w, const struct p
                        (is_settled || m->cosigned_s + MEMBER_SLOW_S < newest.quorum_time);
     }
     seen->has_quorum = has_quorum(policy, seen);
-    seen->waits_since = cosigning_stalled_since(w);
+    seen->waits_since = time_since_when_cosigning_is_stalled(w);
 }
 
 static int64_t poll_all_witnesses(void *ctx)

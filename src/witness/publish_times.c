@@ -16,17 +16,18 @@ void publish_times_taken(struct publish_times *p, uint64_t size, int64_t now_ms)
     p->waiting_n++;
 }
 
-static struct hourly_publish_delay *stats_slot_of_hour(struct publish_times *p, int64_t hour)
+static struct hourly_cosigning_delay_stats *stats_slot_of_hour(struct publish_times *p,
+                                                               int64_t               hour)
 {
-    struct hourly_publish_delay *h = &p->hours[hour % PUBLISH_HOURS];
-    if (h->hour != hour) *h = (struct hourly_publish_delay){.hour = hour};
+    struct hourly_cosigning_delay_stats *h = &p->hours[hour % PUBLISH_HOURS];
+    if (h->hour != hour) *h = (struct hourly_cosigning_delay_stats){.hour = hour};
     return h;
 }
 
 void publish_times_cosigned(struct publish_times *p, uint64_t size, int64_t now_ms, int64_t now_s)
 {
-    struct hourly_publish_delay *h = stats_slot_of_hour(p, now_s / HOUR_S);
-    size_t                       n = 0;
+    struct hourly_cosigning_delay_stats *h = stats_slot_of_hour(p, now_s / HOUR_S);
+    size_t                               n = 0;
     for (; n < p->waiting_n && p->waiting[n].size <= size; n++) {
         const uint64_t wait = (uint64_t)(now_ms - p->waiting[n].since_ms);
         h->entries += p->waiting[n].entries;
@@ -37,8 +38,9 @@ void publish_times_cosigned(struct publish_times *p, uint64_t size, int64_t now_
     memmove(p->waiting, p->waiting + n, p->waiting_n * sizeof p->waiting[0]);
 }
 
-struct hourly_publish_delay publish_delay_stats_of_hour(const struct publish_times *p, int64_t hour)
+struct hourly_cosigning_delay_stats get_cosigning_delay_stats_of_hour(const struct publish_times *p,
+                                                                      int64_t hour)
 {
-    const struct hourly_publish_delay *h = &p->hours[hour % PUBLISH_HOURS];
-    return h->hour == hour ? *h : (struct hourly_publish_delay){.hour = hour};
+    const struct hourly_cosigning_delay_stats *h = &p->hours[hour % PUBLISH_HOURS];
+    return h->hour == hour ? *h : (struct hourly_cosigning_delay_stats){.hour = hour};
 }

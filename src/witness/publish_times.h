@@ -10,7 +10,7 @@ enum {
      * Further batches are not measured. */
     PUBLISH_WAITING_MAX = 256,
 };
-struct hourly_publish_delay {
+struct hourly_cosigning_delay_stats {
     int64_t  hour;     /* The hour, as Unix seconds divided by 3600. */
     uint64_t entries;  /* The number of entries measured. */
     uint64_t total_ms; /* The total time that the entries waited to be cosigned. */
@@ -24,7 +24,7 @@ struct publish_times {
         int64_t  since_ms;
         /* The groups of entries that wait to be cosigned, in ascending order of log size. */
     } waiting[PUBLISH_WAITING_MAX];
-    struct hourly_publish_delay hours[PUBLISH_HOURS];
+    struct hourly_cosigning_delay_stats hours[PUBLISH_HOURS];
 };
 /* Records that the log has grown to `size` entries. The first call only sets the baseline. now_ms
  * must be monotonic. */
@@ -33,5 +33,5 @@ void publish_times_taken(struct publish_times *p, uint64_t size, int64_t now_ms)
 void publish_times_cosigned(struct publish_times *p, uint64_t size, int64_t now_ms, int64_t now_s);
 /* Returns how long log entries waited to be cosigned in the given hour. `entries` is 0 if nothing
  * was measured. */
-struct hourly_publish_delay publish_delay_stats_of_hour(const struct publish_times *p,
-                                                        int64_t                     hour);
+struct hourly_cosigning_delay_stats get_cosigning_delay_stats_of_hour(const struct publish_times *p,
+                                                                      int64_t hour);

@@ -11,7 +11,7 @@ static void assert_restored(const char *current, const char *released)
     DEFER(json_unref) json_t *answer = json_loads(current, 0, NULL);
     DEFER(json_unref) json_t *expected = json_loads(released, 0, NULL);
     bool                      is_changed = false;
-    assert_ok(legacy_captions_restore(answer, &is_changed));
+    assert_ok(legacy_captions_substitute_in_json(answer, &is_changed));
     if (!json_equal(answer, expected)) fail_msg("%s did not become %s", current, released);
     assert_int_equal(is_changed, strcmp(current, released) != 0);
 }

@@ -41,12 +41,12 @@ static void assert_limits(enum route_listener door, int64_t idle_minutes, int64_
 static void each_listener_and_mode_has_its_limits(void **state)
 {
     (void)state;
-    sign_in_mode_configure(true, NULL);
+    real_name_login_configure(true, NULL);
     assert_limits(AT_BANK_PAGES, 15, 8);
     assert_limits(AT_COURT_PAGES, 15, 8);
     assert_limits(AT_CUSTOMER_PAGES, 10, 1);
     assert_limits(AT_BANK_SOCKET, 480, 8);
-    sign_in_mode_configure(false, NULL);
+    real_name_login_configure(false, NULL);
     assert_limits(AT_BANK_PAGES, 30, 12);
     assert_limits(AT_CUSTOMER_PAGES, 30, 12);
     assert_limits(AT_PARTY_PAGES, 10, 1);

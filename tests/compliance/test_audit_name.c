@@ -70,13 +70,14 @@ static void only_details_of_the_table_are_stored(void **state)
     struct bytes      copy = BYTES_LIT("authority-2.pdf"), typed = BYTES_LIT("林晓岚.pdf"),
                  empty = BYTES_LIT(""), unknown = {0};
     (void)state;
-    assert_string_equal(audit_find_matching_condition(paper, "", read_given, &copy),
+    assert_string_equal(audit_find_condition_met_by_request(paper, "", read_given, &copy),
                         "{name}=authority*");
-    assert_string_equal(audit_find_matching_condition(paper, "", read_given, &typed), "");
-    assert_string_equal(audit_find_matching_condition("POST /api/import", "", read_given, &empty),
-                        "confirmed=");
-    assert_string_equal(audit_find_matching_condition("POST /api/import", "", read_given, &unknown),
-                        "");
+    assert_string_equal(audit_find_condition_met_by_request(paper, "", read_given, &typed), "");
+    assert_string_equal(
+        audit_find_condition_met_by_request("POST /api/import", "", read_given, &empty),
+        "confirmed=");
+    assert_string_equal(
+        audit_find_condition_met_by_request("POST /api/import", "", read_given, &unknown), "");
 }
 
 /* The OpenAPI documents do not list these acts. */

@@ -12,10 +12,10 @@ static const char printed[] = NAME CLAIM TAIL;
 
 static void assert_compared(const char *scanned, const char *difference)
 {
-    DEFER(comparable_text_fini) struct comparable_text a = {0}, b = {0};
-    DEFER(buf_fini) struct buf                         words = {0};
-    assert_ok(comparable_text_prepare(bytes_str(printed), &a));
-    assert_ok(comparable_text_prepare(bytes_str(scanned), &b));
+    DEFER(comparable_text_fini) struct normalised_text_for_comparison a = {0}, b = {0};
+    DEFER(buf_fini) struct buf                                        words = {0};
+    assert_ok(normalise_text_for_comparison(bytes_str(printed), &a));
+    assert_ok(normalise_text_for_comparison(bytes_str(scanned), &b));
     assert_err(scan_compare_with_printed_text(&a, &b, 1, &words),
                difference[0] == 0 ? GZ_OK : GZ_MISMATCH);
     assert_ok(buf_add_byte(&words, 0));
@@ -43,25 +43,29 @@ static void another_text_is_told(void **state)
 
 static void a_second_reading_mends_the_first(void **state)
 {
-    DEFER(comparable_text_fini) struct comparable_text a = {0}, b = {0}, c = {0};
-    DEFER(buf_fini) struct buf                         words = {0};
+    DEFER(comparable_text_fini) struct normalised_text_for_comparison a = {0}, b = {0}, c = {0};
+    DEFER(buf_fini) struct buf                                        words = {0};
     (void)state;
-    assert_ok(comparable_text_prepare(bytes_str(printed), &a));
-    assert_ok(comparable_text_prepare(BYTES_LIT(NAME TAIL "8888\n"), &b));
-    assert_ok(comparable_text_prepare(BYTES_LIT(CLAIM TAIL), &c));
-    assert_ok(scan_compare_with_printed_text(&a, (struct comparable_text[]){b, c}, 2, &words));
-    assert_err(scan_compare_with_printed_text(&a, (struct comparable_text[]){c, c}, 2, &words),
+    assert_ok(normalise_text_for_comparison(bytes_str(printed), &a));
+    assert_ok(normalise_text_for_comparison(BYTES_LIT(NAME TAIL "8888\n"), &b));
+    assert_ok(normalise_text_for_comparison(BYTES_LIT(CLAIM TAIL), &c));
+    assert_ok(scan_compare_with_printed_text(&a, (struct normalised_text_for_comparison[]){b, c}, 2,
+                                             &words));
+    assert_err(scan_compare_with_printed_text(&a, (struct normalised_text_for_comparison[]){c, c},
+                                              2, &words),
                GZ_MISMATCH);
 }
 
 static enum gz_err compare_draft(const char *now, const char *before, const char *scanned)
 {
-    DEFER(comparable_text_fini) struct comparable_text page = {0}, former = {0}, read = {0};
-    DEFER(buf_fini) struct buf                         words = {0};
-    assert_ok(comparable_text_prepare(bytes_str(now), &page));
-    assert_ok(comparable_text_prepare(bytes_str(before), &former));
-    assert_ok(comparable_text_prepare(bytes_str(scanned), &read));
-    assert_ok(comparable_text_mark_changes(&page, &former));
+    DEFER(comparable_text_fini)
+    struct normalised_text_for_comparison page = {0},
+                                          former = {0}, read = {0};
+    DEFER(buf_fini) struct buf words = {0};
+    assert_ok(normalise_text_for_comparison(bytes_str(now), &page));
+    assert_ok(normalise_text_for_comparison(bytes_str(before), &former));
+    assert_ok(normalise_text_for_comparison(bytes_str(scanned), &read));
+    assert_ok(mark_text_changed_since_previous_version(&page, &former));
     return scan_compare_with_printed_text(&page, &read, 1, &words);
 }
 
@@ -78,15 +82,16 @@ static void a_print_of_the_former_draft_is_told(void **state)
 
 static void another_paper_is_not_alike(void **state)
 {
-    DEFER(comparable_text_fini) struct comparable_text a = {0}, b = {0}, blank = {0};
+    DEFER(comparable_text_fini) struct normalised_text_for_comparison a = {0}, b = {0}, blank = {0};
     (void)state;
-    assert_ok(comparable_text_prepare(bytes_str(printed), &a));
-    assert_ok(comparable_text_prepare(BYTES_LIT("营业执照\n统一社会信用代码\n第1页，共1页"), &b));
-    assert_ok(comparable_text_prepare(BYTES_LIT(" ·\n1"), &blank));
+    assert_ok(normalise_text_for_comparison(bytes_str(printed), &a));
+    assert_ok(
+        normalise_text_for_comparison(BYTES_LIT("营业执照\n统一社会信用代码\n第1页，共1页"), &b));
+    assert_ok(normalise_text_for_comparison(BYTES_LIT(" ·\n1"), &blank));
     assert_int_equal(comparable_text_similarity(&a, &a), SHEET_SAME);
     assert_true(comparable_text_similarity(&a, &b) < SHEET_ALIKE);
     assert_true(comparable_text_is_blank(&blank) && !comparable_text_is_blank(&b));
-    assert_err(comparable_text_prepare(BYTES_LIT("\xe8\xa2"), &blank), GZ_MALFORMED);
+    assert_err(normalise_text_for_comparison(BYTES_LIT("\xe8\xa2"), &blank), GZ_MALFORMED);
 }
 
 static void a_rare_character_at_a_line_start_costs_no_neighbour(void **state)

@@ -5,9 +5,9 @@
 #include "app/decoded_filing_status.h"
 #include "app/docket_decoding.h"
 #include "app/litigation/filing/update_filing_state.h"
-#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/defendant_deadlines.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/docket_to_history_events.h"
 #include "fuzz.h"
 #include "held_fixture.h"
@@ -54,9 +54,9 @@ static void read_for_staff(const struct suit_as_filed *held, const struct docket
 static void read_for_defendant(struct suit_as_filed *held, const struct court_case_progress *course,
                                unsigned place)
 {
-    struct defendant_deadlines                 days;
-    const struct defendant_participant_numbers places = {UINT64_C(1) << place, DEFENDANTS};
-    struct case_status                         all;
+    struct defendant_deadlines                        days;
+    const struct participant_numbers_of_one_defendant places = {UINT64_C(1) << place, DEFENDANTS};
+    struct case_status                                all;
     if (case_status_compute_for_day(
             &(struct case_status_input){.court_record = course, .defendant = &places}, today,
             &all) != GZ_OK)

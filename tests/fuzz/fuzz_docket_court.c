@@ -36,14 +36,14 @@ static void check_days(const struct court_case_progress *course)
     }
     DOCKET_EACH(e, &course->docket) {
         require(date_is_real(docket_entry_event_date(e)));
-        (void)lost_docket_step_required_permission(e);
+        (void)permission_to_reenter_docket_entry(e);
     }
 }
 
 static void enter_and_strike(const json_t *before, const struct docket_entry_draft *e)
 {
     DEFER(json_unref) json_t        *status = json_deep_copy(before), *entry = docket_entry_json(e);
-    DEFER(json_unref) json_t        *strike = docket_cancellation_fields(entry), *kept = NULL;
+    DEFER(json_unref) json_t        *strike = docket_fields_to_cancel_entry(entry), *kept = NULL;
     DEFER(docket_fini) struct docket docket = {0};
     json_t                          *list = json_object_get(status, "docket");
     if (!json_is_array(list)) return;
@@ -61,8 +61,7 @@ static void read_as_form(const struct docket_form_case_context *c, const json_t 
 {
     const json_t *said = json_object_get(status, "said");
     DEFER(json_unref)
-    json_t *members = NULL,
-           *offered = docket_available_forms_json(c, 0, UINT64_MAX);
+    json_t *members = NULL, *offered = docket_available_forms_json(c, 0, UINT64_MAX);
     DEFER(buf_fini) struct buf      why = {0};
     const struct docket_entry_form *form = docket_form_for_code(json_member_str(said, "code"));
     require(offered != NULL);
@@ -102,7 +101,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     DEFER(json_unref) json_t *trail = filing_history_labelled_docket(&decoded, NULL, roll);
     require(json_array_size(trail) == json_array_size(json_object_get(status, "docket")));
     for (size_t i = 0; i < COUNT_OF(kinds); i++)
-        (void)court_case_why_filing_is_barred(course, kinds[i]);
+        (void)court_case_explain_why_filing_is_barred(course, kinds[i]);
     check_days(course);
     read_as_form(&(struct docket_form_case_context){course, roll, today}, status);
     read_as_event(status, roll, json_object_get(status, "said"));

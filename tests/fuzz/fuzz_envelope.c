@@ -12,7 +12,7 @@ static void check_label(const struct backup_label *label)
     char                text[BACKUP_LABEL_SIZE], name[BACKUP_NAME_SIZE] = "";
     backup_label_encode(label, text);
     REQUIRE_OK(backup_label_decode(text, &again));
-    require(backup_labels_have_same_owner(label, &again));
+    require(backup_labels_are_of_same_process(label, &again));
     require(again.generation == label->generation && again.made_ms == label->made_ms);
     backup_file_name(label, name);
     require(strchr(name, '/') == NULL);

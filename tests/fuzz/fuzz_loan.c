@@ -40,10 +40,10 @@ static void check_next_look(struct loan_calc_input q, const struct loan_calc_res
 static void check_course(const struct loan_calc_input *q)
 {
     DEFER(buf_fini) struct buf memory = {0};
-    struct derived_events      course;
-    require(derived_events_find(q, BYTES_LIT("HT"), &memory, &course) == GZ_OK);
+    struct derived_loan_events course;
+    require(loan_derive_events_from_records(q, BYTES_LIT("HT"), &memory, &course) == GZ_OK);
     if (course.n == 0) return;
-    for (const struct derived_event *t = course.events; t < course.events + course.n; t++)
+    for (const struct derived_loan_event *t = course.events; t < course.events + course.n; t++)
         require(t->until == 0 || input_date_is_in_accepted_years(date_of_days(t->until)));
 }
 

@@ -16,7 +16,7 @@ static void open_key(void)
     const char *hex = "c185f8857a4b64a971773c7d081d35b96eeb60f6fa4af84a41a04885e89dd115";
     uint8_t     scalar[UNWRAP_SCALAR_SIZE];
     require(text_from_hex(bytes_str(hex), scalar, sizeof scalar) == GZ_OK);
-    require(private_unwrap_key_from_scalar(scalar, &key) == GZ_OK && atexit(close_key) == 0);
+    require(unwrap_key_from_private_scalar(scalar, &key) == GZ_OK && atexit(close_key) == 0);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -29,14 +29,16 @@ static bool metrics_have(const char *line)
 static void each_subject_has_its_own_cause(void **state)
 {
     (void)state;
-    alarm_replace_active_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.a", "court.b"}, 2);
-    alarm_replace_active_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.b"}, 1);
+    alarm_raise_for_subjects_and_clear_others(ALARM_COURT_AWAY,
+                                              (const char *const[]){"court.a", "court.b"}, 2);
+    alarm_raise_for_subjects_and_clear_others(ALARM_COURT_AWAY, (const char *const[]){"court.b"},
+                                              1);
     alarm_pulse(ALARM_COSIGN_LATE, "a \"b\"\n", "test", "refused");
-    alarm_end_those_with_cause_gone(ALARM_QUIET_MS);
+    alarm_end_resolved_alarms(ALARM_QUIET_MS);
     assert_true(metrics_have(
         "guzheng_alarm{code=\"court_away\",level=\"orange\",subject=\"court.a\"} 1\n"));
     assert_true(metrics_have("subject=\"a__b__\"} 1\n"));
-    alarm_end_those_with_cause_gone(0);
+    alarm_end_resolved_alarms(0);
     assert_false(metrics_have("court.a") || metrics_have("cosign_late"));
     assert_int_equal(find_standing(ALARM_COURT_AWAY, "court.b").cause, ALARM_ORANGE);
     assert_int_equal(alarm_get_transition_counts(ALARM_COURT_AWAY).ended, 1);
@@ -53,7 +55,7 @@ static void too_many_subjects_share_one(void **state)
     assert_int_equal(alarm_get_transition_counts(ALARM_INTAKE_FAILS).raised,
                      ALARM_SUBJECTS_MAX + 1);
     alarm_clear(ALARM_INTAKE_FAILS, NULL);
-    alarm_end_those_with_cause_gone(0);
+    alarm_end_resolved_alarms(0);
     assert_false(metrics_have("intake_fails"));
 }
 
@@ -62,13 +64,13 @@ static void a_neighbours_alarm_ends_when_it_ends_there(void **state)
     (void)state;
     struct alarm theirs = {
         .code = ALARM_KEY_MISUSED, .subject = "node", .level = ALARM_RED, .cause = ALARM_RED};
-    alarm_import_from_node_process(&(struct alarm_list){1, &theirs});
+    alarm_import_from_chain_node_process(&(struct alarm_list){1, &theirs});
     alarm_clear(ALARM_KEY_MISUSED, NULL);
     assert_ok(alarm_mark_acknowledged(ALARM_KEY_MISUSED, "node", "周宁"));
-    alarm_end_those_with_cause_gone(0);
+    alarm_end_resolved_alarms(0);
     assert_int_equal(find_standing(ALARM_KEY_MISUSED, "node").cause, ALARM_RED);
-    alarm_import_from_node_process(&(struct alarm_list){0, &theirs});
-    alarm_end_those_with_cause_gone(0);
+    alarm_import_from_chain_node_process(&(struct alarm_list){0, &theirs});
+    alarm_end_resolved_alarms(0);
     assert_false(metrics_have("key_misused"));
 }
 
@@ -86,7 +88,7 @@ static void a_metric_over_its_threshold_is_an_alarm(void **state)
     assert_true(metrics_have("_bucket{side=\"bank\",route=\"GET /b\",le=\"1.000\"} 0\n"));
     assert_true(metrics_have("_sum{side=\"bank\",route=\"GET /b\"} 75.000\n"));
     metric_unset(METRIC_EXPIRES, "licence");
-    alarm_end_those_with_cause_gone(0);
+    alarm_end_resolved_alarms(0);
     assert_false(metrics_have("expir"));
 }
 

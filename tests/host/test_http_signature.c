@@ -358,12 +358,12 @@ static void a_key_has_its_days(void **state)
     (void)state;
     k->valid_from = (struct date){2026, 12, 22};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
-    assert_string_equal(http_signature_key_block_reason(&result), "key_not_yet_valid");
+    assert_string_equal(http_signature_key_rejection_reason(&result), "key_not_yet_valid");
     k->valid_from = k->valid_until = (struct date){2026, 12, 21};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_FITS);
     k->valid_until = (struct date){2026, 12, 20};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
-    assert_string_equal(http_signature_key_block_reason(&result), "key_expired");
+    assert_string_equal(http_signature_key_rejection_reason(&result), "key_expired");
     k->valid_until = (struct date){9999, 12, 31};
     k->key.purpose = KEY_SUBMISSION;
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);

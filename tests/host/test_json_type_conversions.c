@@ -21,11 +21,11 @@ static void members_of_another_form_read_as_nothing(void **state)
     json_t *o =
         json_loads("{\"n\":7,\"is\":true,\"on\":\"2026-03-05\",\"sum\":\"12.50\"}", 0, NULL);
     assert_int_equal(json_member_int(o, "n"), 7);
-    assert_true(json_member_flag(o, "is"));
+    assert_true(json_member_bool(o, "is"));
     assert_int_equal(json_member_date(o, "on").day, 5);
     assert_int_equal(money_fen(json_member_money(o, "sum")), 1250);
     assert_int_equal(json_member_int(o, "sum"), 0);
-    assert_false(json_member_flag(o, "n"));
+    assert_false(json_member_bool(o, "n"));
     assert_int_equal(json_member_date(o, "sum").year, 0);
     assert_int_equal(money_fen(json_member_money(NULL, "sum")), 0);
 }
@@ -64,7 +64,7 @@ static void absent_values_are_left_out_or_null(void **state)
     assert_json(JSON_OBJECT_OF(PUT_IF_ANY("a", no_text), PUT_OR_NULL("b", no_text),
                                PUT_IF(no_day.year != 0, "c", no_day),
                                PUT("d", json_of_date_or_null(no_day)),
-                               PUT_IF_ANY("e", json_of_date_if_any(no_day))),
+                               PUT_IF_ANY("e", json_of_date_unless_unset(no_day))),
                 "{\"b\":null,\"d\":null}");
 }
 

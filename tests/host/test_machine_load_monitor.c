@@ -72,7 +72,7 @@ static void an_import_raises_nothing_and_a_lasting_load_does(void **state)
     pass_minutes(115, 99);
     assert_int_equal(alarm_cause_of(ALARM_CPU_BUSY), ALARM_ORANGE);
     take_step(30);
-    alarm_end_those_with_cause_gone(0);
+    alarm_end_resolved_alarms(0);
     assert_int_equal(alarm_get_transition_counts(ALARM_CPU_BUSY).ended, 1);
 }
 

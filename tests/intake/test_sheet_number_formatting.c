@@ -146,7 +146,7 @@ static void days_and_times(void **state)
     expect("0.05", sheet_format_of_built_in_id(10), SHEET_SINCE_1900, "5%");
 }
 
-static void expect_shown(const char *value, const char *code, enum sheet_number_conversion as,
+static void expect_shown(const char *value, const char *code, enum number_to_text_mode as,
                          const char *want)
 {
     char                             out[SHEET_NUMBER_SIZE];

@@ -4,7 +4,7 @@
 #include <time.h>
 
 #include "app/bank_fixture.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "host/json_ref.h"
 #include "store/litigation/suit_table.h"
 #include "store/robot/robot_collected_loan_data.h"
@@ -18,7 +18,7 @@ static int64_t add_overdue(struct bank_fixture *f, const struct robot_task_conte
     DEFER(cached_list_entry_fini) struct cached_list_entry o = {0};
     assert_ok(robot_find_loan_by_contract_no(office, bytes_str(no), &o.matter_id));
     assert_ok(db_begin(f->db));
-    assert_ok(overview_encrypt(&f->bank, f->db, row, NULL, &o));
+    assert_ok(list_summary_encrypt(&f->bank, f->db, row, NULL, &o));
     assert_ok(list_cache_put(f->db, &o));
     assert_ok(db_commit(f->db));
     return o.matter_id;
@@ -42,8 +42,8 @@ static void add_notices(struct bank_fixture *f)
 
 static int64_t round_of(struct bank_fixture *f, int64_t matter_id)
 {
-    DEFER(robot_loan_data_fini) struct robot_loan_data c = {0};
-    const enum gz_err e = robot_loan_data_get(f->db, matter_id, &c);
+    DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
+    const enum gz_err e = loan_data_collected_by_robots_get(f->db, matter_id, &c);
     return e == GZ_MISSING ? 0 : c.task_group_id;
 }
 

@@ -1,6 +1,6 @@
 /* What holds for every claim, tried with invented ones. Each is made from a seed, which is said
  * where it fails; `test_litigation_claim_properties VECTORS SEED` begins with that one. */
-#include "litigation/claim_calculation_rows.h"
+#include "litigation/claim_interest_table_rows.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -51,7 +51,7 @@ static void invent_note(struct invented *v, size_t i, int32_t cutoff)
     n->posting = (enum claim_posting_frequency)random_below(3);
     n->posting_day = 1 + (int)random_below(31);
     n->compound_mode = (enum claim_compound_mode)random_below(3);
-    n->allocation = (enum claim_payment_allocation)random_below(3);
+    n->allocation = (enum claim_payment_allocation_rule)random_below(3);
     if (one_in(4)) n->accelerated_on = date_of_days(from + random_below(term + 1));
     if (one_in(8)) n->bankruptcy_on = date_of_days(from + random_below(SPAN));
     n->rate_steps = v->steps[i];
@@ -128,8 +128,8 @@ static void parts_explain_their_step(const struct invented *v)
     const struct claim_result r = calculate(v);
     struct claim_table_row    step;
     for (struct claim_table_row_iterator s = {.result = &r}; claim_table_next_row(&s, &step);) {
-        exact                      sum = 0;
-        struct claim_interest_span part;
+        exact                                        sum = 0;
+        struct interest_base_and_rate_for_date_range part;
         if (step.days == 0) continue;
         for (struct interest_span_iterator p = step.interest_spans;
              interest_span_iterator_next(&p, &part);)

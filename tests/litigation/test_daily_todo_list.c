@@ -118,7 +118,8 @@ static const char *stage_suit(enum filing_state filing, const char *court, bool 
 {
     struct filed_suit_stage_input f = {filing, is_supplement, 0, owes, false};
     (void)(court_filing_state_from_name(court, &f.court_state) == GZ_OK);
-    return filed_suit_api_stage_name(filed_suit_api_stage_of(filed_suit_progress_of(&f)));
+    return name_of_suit_stage_shown_in_api(
+        filed_suit_stage_as_shown_in_api(filed_suit_progress_of(&f)));
 }
 
 static void the_court_says_how_far_a_case_is(void **state)

@@ -27,7 +27,7 @@ static void act_text(const struct filing_action *a, char out[64])
     static const char *const names[] = {"send", "query", "keep"};
     if (a->kind == FILING_WAIT) (void)snprintf(out, 64, "wait:%" PRId64, a->wait_s);
     else if (a->kind == FILING_RAISE_TASK)
-        (void)snprintf(out, 64, "tell:%s", filing_task_name(a->task));
+        (void)snprintf(out, 64, "tell:%s", filing_staff_task_name(a->task));
     else (void)snprintf(out, 64, "%s", names[a->kind]);
 }
 
@@ -149,7 +149,7 @@ static void happen(struct world *w, struct filing_event e)
             begin_request(w, a->kind == FILING_QUERY);
         if (a->kind == FILING_WAIT) w->due_s = w->now_s + a->wait_s;
         if (a->task == FILING_TASK_CONFLICT || a->task == FILING_TASK_FILED_THOUGH_DROPPED)
-            fail_msg("SEED=%" PRIu64 ": %s", w->seed, filing_task_name(a->task));
+            fail_msg("SEED=%" PRIu64 ": %s", w->seed, filing_staff_task_name(a->task));
     }
 }
 

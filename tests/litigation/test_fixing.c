@@ -65,18 +65,18 @@ static void a_paper_is_as_late_as_its_latest_record(void **state)
     char                words[DELAY_LABEL_SIZE];
     (void)state;
     for (size_t i = 0; i < COUNT_OF(early); i++)
-        recording_delay_merge_source_record(&paper, &early[i]);
+        add_source_record_to_delay_statistics(&paper, &early[i]);
     assert_string_equal(recording_delay_short_label(&paper, words), "原始记录当日存证");
     assert_int_equal(paper.basis.since.month, 6);
 
     struct fixing late = paper, silent = paper;
-    recording_delay_merge_source_record(&late,
-                                        &(struct fixing){.happened = june, .fixed = december});
+    add_source_record_to_delay_statistics(&late,
+                                          &(struct fixing){.happened = june, .fixed = december});
     /* One of three records was fixed half a year late. */
     NEVER_SAYS("原始记录当日存证", assert_string_equal(recording_delay_short_label(&late, words),
                                                        "原始记录存在延迟存证"));
     assert_int_equal(fixing_days(&late), 197);
-    recording_delay_merge_source_record(&silent, &(struct fixing){.fixed = june});
+    add_source_record_to_delay_statistics(&silent, &(struct fixing){.fixed = june});
     /* One record does not disclose its day. */
     NEVER_SAYS("原始记录当日存证",
                assert_string_equal(recording_delay_short_label(&silent, words), "原始记录未核对"));

@@ -8,7 +8,7 @@ static void assert_last_day(unsigned reasons, struct date hearing, const char *w
     const struct date before_the_holidays = {2026, 9, 29};
     char              text[DATE_TEXT_SIZE];
     assert_string_equal(
-        date_encode(suit_outdated_action_deadline(reasons, before_the_holidays, hearing), text),
+        date_encode(deadline_to_act_on_outdated_suit(reasons, before_the_holidays, hearing), text),
         wanted);
 }
 

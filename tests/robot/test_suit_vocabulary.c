@@ -1,4 +1,4 @@
-#include "robot/suit_vocabulary.h"
+#include "robot/suit_term_translation.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,13 +8,14 @@
 #include "robot/built_in_flows.h"
 
 /* The table that the program brings. */
-static struct suit_vocabulary *own_terms(void)
+static struct suit_term_translations *own_terms(void)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    struct suit_vocabulary    *t = NULL;
-    size_t                     i = 0;
+    DEFER(buf_fini) struct buf     why = {0};
+    struct suit_term_translations *t = NULL;
+    size_t                         i = 0;
     while (strstr(built_in_flows[i].name, "suit-terms") == NULL) i++;
-    if (suit_vocabulary_parse("suit-terms.yaml", built_in_flows[i].content, &t, &why) != GZ_OK)
+    if (suit_term_translations_parse("suit-terms.yaml", built_in_flows[i].content, &t, &why) !=
+        GZ_OK)
         fail_msg("%.*s", (int)why.n, (const char *)why.p);
     return t;
 }
@@ -22,10 +23,10 @@ static struct suit_vocabulary *own_terms(void)
 /* What this value of a card becomes under that name; "": nothing. */
 static void assert_term(const char *from, const char *text, const char *name, const char *wanted)
 {
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *t = own_terms();
-    DEFER(json_unref) json_t                           *values = json_pack("{s:s}", from, text);
-    DEFER(json_unref) json_t                           *unknown = json_array();
-    assert_ok(suit_vocabulary_translate_bank_values(t, values, unknown));
+    DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
+    DEFER(json_unref) json_t *values = json_pack("{s:s}", from, text);
+    DEFER(json_unref) json_t *unknown = json_array();
+    assert_ok(translate_bank_values_to_suit_terms(t, values, unknown));
     const char *made = json_string_value(json_object_get(values, name));
     assert_string_equal(made == NULL ? "" : made, wanted);
 }
@@ -76,10 +77,10 @@ static void a_clause_tells_how_long_somebody_answers(void **state)
 static void what_has_no_counterpart_is_told_with_a_remedy(void **state)
 {
     (void)state;
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *t = own_terms();
+    DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
     DEFER(json_unref) json_t *values = json_pack("{s:s}", "企业类型", "某种新形式");
     DEFER(json_unref) json_t *unknown = json_array();
-    assert_ok(suit_vocabulary_translate_bank_values(t, values, unknown));
+    assert_ok(translate_bank_values_to_suit_terms(t, values, unknown));
     assert_int_equal(json_object_size(values), 1);
     assert_int_equal(json_array_size(unknown), 2); /* neither form nor owner */
     const json_t *first = json_array_get(unknown, 0);
@@ -89,9 +90,9 @@ static void what_has_no_counterpart_is_told_with_a_remedy(void **state)
 
 static void assert_address(const char *text, const char *wanted, bool has_remedy)
 {
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *t = own_terms();
-    DEFER(buf_fini) struct buf                          out = {0};
-    const char                                         *remedy;
+    DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
+    DEFER(buf_fini) struct buf                                        out = {0};
+    const char                                                       *remedy;
     assert_ok(suit_normalise_postal_address(t, bytes_str(text), &out, &remedy));
     assert_int_equal(out.n, strlen(wanted));
     assert_memory_equal(out.p, wanted, out.n);
@@ -117,7 +118,7 @@ static json_t *address_row(const char *sort, const char *text, const char *on, c
 static void the_newest_address_in_force_holds(void **state)
 {
     (void)state;
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *t = own_terms();
+    DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
     DEFER(json_unref)
     json_t *rows = json_pack("[o, o, o, o]", address_row("通讯地址", "甲", "2024-01-01", "有效"),
                              address_row("通訊地址", "乙", "2025-06-01", "有效"),
@@ -133,10 +134,10 @@ static void the_newest_address_in_force_holds(void **state)
 static void every_defect_has_its_line(void **state)
 {
     (void)state;
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *t = NULL;
-    DEFER(buf_fini) struct buf                          why = {0};
+    DEFER(suit_term_translations_free) struct suit_term_translations *t = NULL;
+    DEFER(buf_fini) struct buf                                        why = {0};
     static const char text[] = "甲: {写成: {乙: [丙]}}\n丁: {取自: 戊, 写作: {}}\n";
-    assert_err(suit_vocabulary_parse("t.yaml", bytes_str(text), &t, &why), GZ_MALFORMED);
+    assert_err(suit_term_translations_parse("t.yaml", bytes_str(text), &t, &why), GZ_MALFORMED);
     assert_ok(buf_add_byte(&why, 0));
     assert_non_null(strstr((const char *)why.p, "t.yaml:1: 甲"));
     assert_non_null(strstr((const char *)why.p, "t.yaml:2: 写作"));
@@ -146,12 +147,12 @@ static void a_full_width_wildcard_is_a_wildcard(void **state)
 {
     (void)state;
     static const char text[] = "组织形式: {取自: 企业类型, 写成: {股份: ['＊股份有限公司＊']}}\n";
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *t = NULL;
-    DEFER(buf_fini) struct buf                          why = {0};
+    DEFER(suit_term_translations_free) struct suit_term_translations *t = NULL;
+    DEFER(buf_fini) struct buf                                        why = {0};
     DEFER(json_unref) json_t *values = json_pack("{s:s}", "企业类型", "其他股份有限公司（上市）");
     DEFER(json_unref) json_t *unknown = json_array();
-    assert_ok(suit_vocabulary_parse("t.yaml", bytes_str(text), &t, &why));
-    assert_ok(suit_vocabulary_translate_bank_values(t, values, unknown));
+    assert_ok(suit_term_translations_parse("t.yaml", bytes_str(text), &t, &why));
+    assert_ok(translate_bank_values_to_suit_terms(t, values, unknown));
     assert_int_equal(json_array_size(unknown), 0);
     assert_string_equal(json_string_value(json_object_get(values, "组织形式")), "股份");
 }

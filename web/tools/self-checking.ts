@@ -1,5 +1,5 @@
 // Builds self-checking.html: the verification page with its script, styles and WebAssembly inline.
-// src/document/self_checking_html_page.c fills its three comments.
+// src/document/self_checking_evidence_page.c fills its three comments.
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

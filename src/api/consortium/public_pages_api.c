@@ -21,9 +21,9 @@
 
 enum { EXTEND_EVERY_MS = 5000, LATEST = 8, HOUR_S = 3600 };
 
-/* --- the thread that extends the fingerprint index -------------------------------------------- */
+/* --- the thread that indexes new evidence log entries by their hash --------------------------- */
 
-static int64_t extend_fingerprint_index(void *ctx)
+static int64_t index_new_log_entries_by_fingerprint(void *ctx)
 {
     struct public_pages_api *p = ctx;
     if (fingerprint_index_extend(p->fingerprints) != GZ_OK)
@@ -37,7 +37,7 @@ enum gz_err public_pages_api_init(struct public_pages_api *p, const struct bank 
     p->bank = bank;
     p->organisation_name = organisation_name;
     TRY(fingerprint_index_open(folder, log_service_chain(bank->log), &p->fingerprints));
-    return worker_start(extend_fingerprint_index, p, &p->worker);
+    return worker_start(index_new_log_entries_by_fingerprint, p, &p->worker);
 }
 
 void public_pages_api_fini(struct public_pages_api *p)
@@ -48,7 +48,7 @@ void public_pages_api_fini(struct public_pages_api *p)
 
 /* --- the state of the chain's member organisations -------------------------------------------- */
 
-static const char *member_sync_state_name(const struct polled_witness_status *m)
+static const char *sync_state_name_of_chain_member(const struct polled_witness_status *m)
 {
     if (!m->is_reachable) return "silent";
     return m->is_behind ? "behind" : "level";
@@ -60,16 +60,16 @@ static json_t *chain_members_json(const struct members_seen *seen)
     for (size_t i = 0; i < seen->n; i++) {
         const struct polled_witness_status *m = &seen->members[i];
         (void)json_array_append_new(
-            list,
-            json_pack("{s:s, s:s, s:s, s:I, s:I, s:I}", "name", m->name, "state",
-                      member_sync_state_name(m), "standing", log_standing_word(m->membership_state),
-                      "size", (json_int_t)m->size, "time", (json_int_t)m->cosigned_s,
-                      "silent_since", (json_int_t)m->unreachable_since_s));
+            list, json_pack("{s:s, s:s, s:s, s:I, s:I, s:I}", "name", m->name, "state",
+                            sync_state_name_of_chain_member(m), "standing",
+                            log_standing_word(m->membership_state), "size", (json_int_t)m->size,
+                            "time", (json_int_t)m->cosigned_s, "silent_since",
+                            (json_int_t)m->unreachable_since_s));
     }
     return list;
 }
 
-static json_t *quorum_size_json(const struct policy *policy)
+static json_t *witnesses_needed_for_quorum_json(const struct policy *policy)
 {
     const unsigned needed = policy_count_witnesses_for_quorum(policy);
     return needed == 0 ? json_null() : json_integer((json_int_t)needed);
@@ -138,7 +138,8 @@ static json_t *hourly_publishing_stats_json(struct checkpoint_store    *store,
 {
     json_t *list = json_array();
     for (int64_t hour = now_s / HOUR_S - PUBLISH_HOURS + 1; hour <= now_s / HOUR_S; hour++) {
-        const struct hourly_publish_delay h = publish_delay_stats_of_hour(times, hour);
+        const struct hourly_cosigning_delay_stats h =
+            get_cosigning_delay_stats_of_hour(times, hour);
         const uint64_t from = (uint64_t)hour * HOUR_S, before = from - 1, end = from + HOUR_S - 1;
         const uint64_t added =
             checkpoint_store_size_by(store, end) - checkpoint_store_size_by(store, before);
@@ -150,12 +151,12 @@ static json_t *hourly_publishing_stats_json(struct checkpoint_store    *store,
     return list;
 }
 
-static json_t *average_publish_delay_json(const struct publish_times *times, int64_t now_s)
+static json_t *average_delay_until_on_chain_json(const struct publish_times *times, int64_t now_s)
 {
     uint64_t entries = 0, total_ms = 0;
     for (int64_t i = 0; i < PUBLISH_HOURS; i++) {
-        const struct hourly_publish_delay h =
-            publish_delay_stats_of_hour(times, now_s / HOUR_S - i);
+        const struct hourly_cosigning_delay_stats h =
+            get_cosigning_delay_stats_of_hour(times, now_s / HOUR_S - i);
         entries += h.entries;
         total_ms += h.total_ms;
     }
@@ -196,8 +197,9 @@ static enum gz_err get_organisation_names(struct public_pages_api *p, const stru
     return reply_with_json(reply, j);
 }
 
-static enum gz_err get_trust_policy(struct public_pages_api *p, const struct http_request *r,
-                                    struct http_reply *reply)
+static enum gz_err get_log_verification_policy(struct public_pages_api   *p,
+                                               const struct http_request *r,
+                                               struct http_reply         *reply)
 {
     (void)r;
     TRY(policy_of_log_write(p->bank->log, p->bank->origin, p->bank->policy_text, &reply->body));
@@ -206,9 +208,9 @@ static enum gz_err get_trust_policy(struct public_pages_api *p, const struct htt
     return GZ_OK;
 }
 
-/* Returns whether the bank's server is paused until a person confirms that no second copy of the
- * server is running. */
-static bool is_paused_after_restore(const struct bank *bank)
+/* Returns whether the bank's server was restored from a backup and waits for an operator to confirm
+ * that the original server is not still running. Two servers would fork the evidence log. */
+static bool is_paused_after_backup_restore(const struct bank *bank)
 {
     struct comeback c = {0};
     return bank->folder != NULL && comeback_read(bank->folder, &c) == GZ_OK && comeback_waits(&c);
@@ -231,7 +233,7 @@ static enum gz_err get_public_chain_state(struct public_pages_api *p, const stru
     struct members_seen      members = {0};
     struct publish_times     times;
     struct log_status        status;
-    const bool               held = is_paused_after_restore(p->bank);
+    const bool               held = is_paused_after_backup_restore(p->bank);
     (void)r;
     log_service_status(log, &status);
     log_service_publish_times(log, &times);
@@ -242,10 +244,10 @@ static enum gz_err get_public_chain_state(struct public_pages_api *p, const stru
         PUT("origin", p->bank->origin), PUT("state", chain_state_name(status.state, held)),
         PUT("is_held", (bool)((int)held)), PUT("size", size),
         PUT("waiting", (json_int_t)(status.size > size ? status.size - size : 0)),
-        PUT("time", status.quorum_time), PUT("needed", quorum_size_json(policy)),
+        PUT("time", status.quorum_time), PUT("needed", witnesses_needed_for_quorum_json(policy)),
         PUT("has_quorum", (bool)((int)members.has_quorum)),
         PUT("waiting_since", members.waits_since),
-        PUT("average_ms", average_publish_delay_json(&times, now_s)),
+        PUT("average_ms", average_delay_until_on_chain_json(&times, now_s)),
         PUT("members", chain_members_json(&members)),
         PUT("latest", latest_checkpoints_json(store, policy)),
         PUT("hours", hourly_publishing_stats_json(store, &times, now_s)));
@@ -263,9 +265,9 @@ static json_t *entry_witness_names_json(struct log_service *log, uint64_t entry_
     return checkpoint_signer_names_json(log_service_policy(log), buf_bytes(&note));
 }
 
-/* Adds a record's kind to the result of a public fingerprint search, but only for the two court
- * documents that carry a QR code. All other kinds, including all of a bank's, stay secret, because
- * anybody can read fingerprints from the chain and search for them. */
+/* Adds a record's kind to the result of a public search by hash, but only for verification reports
+ * and court receipts, which carry a QR code. All other kinds stay secret, because anybody can read
+ * the hashes from the chain and search for them. */
 static enum gz_err add_record_kind_if_public(void *entry_json, const struct record *r)
 {
     if (strcmp(r->kind, "verification.report") != 0 && strcmp(r->kind, "court.receipt") != 0)
@@ -291,10 +293,11 @@ static enum gz_err add_log_entry_to_list(struct public_pages_api *p, uint64_t en
     bool                is_corrected = false;
     TRY(chain_entry(log_service_chain(log), entry_index, &entry));
     TRY(log_service_superseded(log, entry_index, &is_corrected, &by));
-    const struct entry_cosigning_time cosigned = log_find_cosigning_time(log, entry_index);
+    const struct first_cosigning_time_of_log_entry cosigned =
+        log_find_cosigning_time(log, entry_index);
     /* A cosignature's timestamp is rounded down to whole seconds. One second is added to get a time
      * by which the log entry certainly existed. */
-    const uint64_t                    by_time = cosigned.time == 0 ? 0 : cosigned.time + 1;
+    const uint64_t by_time = cosigned.time == 0 ? 0 : cosigned.time + 1;
     json_t *j = json_pack("{s:I, s:s%, s:I, s:b, s:o, s:o}", "index", (json_int_t)entry_index,
                           "org", entry.org.p, entry.org.n, "time", (json_int_t)by_time, "is_first",
                           cosigned.is_known_earliest, "corrected_by",
@@ -333,7 +336,7 @@ enum gz_err public_pages_api_handle_request(void *ctx, const struct http_request
         enum gz_err (*get)(struct public_pages_api *, const struct http_request *,
                            struct http_reply *);
     } rows[] = {{"GET /open/api/house", get_organisation_names},
-                {"GET /open/api/policy", get_trust_policy},
+                {"GET /open/api/policy", get_log_verification_policy},
                 {"GET /open/api/chain", get_public_chain_state},
                 {"GET /open/api/entries", get_log_entries_by_fingerprint}};
     struct routed found;

@@ -12,7 +12,8 @@ static json_t *appeal_parties_json(const struct decoded_suit *c)
     json_t *list = json_array();
     for (int place = 1; place <= c->status.progress.participants_n; place++) {
         const struct party_appeal_status p = appeal_status_of_party(&c->status.progress, place);
-        const bool awaits_remand = appeal_awaits_remand_service(&c->status.progress, place);
+        const bool                       awaits_remand =
+            remand_ruling_awaits_service_on_party(&c->status.progress, place);
         if (p.appeal == NULL && p.responds_to == NULL && !awaits_remand) continue;
         (void)json_array_append_new(
             list,
@@ -22,10 +23,10 @@ static json_t *appeal_parties_json(const struct decoded_suit *c)
                 PUT_IF(p.appeal != NULL && p.appeal->file_hash[0] != 0, "sm3", p.appeal->file_hash),
                 PUT_IF(p.withdrawal != NULL, "withdrawn_on", docket_entry_event_date(p.withdrawal)),
                 PUT_IF(awaits_remand, "awaits_remand", json_true()),
-                PUT_IF_ANY("serve_by", json_of_date_if_any(p.serve_by)),
-                PUT_IF_ANY("served_on", json_of_date_if_any(p.served_on)),
-                PUT_IF_ANY("answer_by", json_of_date_if_any(p.answer_by)),
-                PUT_IF_ANY("answered_on", json_of_date_if_any(p.answered_on))));
+                PUT_IF_ANY("serve_by", json_of_date_unless_unset(p.serve_by)),
+                PUT_IF_ANY("served_on", json_of_date_unless_unset(p.served_on)),
+                PUT_IF_ANY("answer_by", json_of_date_unless_unset(p.answer_by)),
+                PUT_IF_ANY("answered_on", json_of_date_unless_unset(p.answered_on))));
     }
     return list;
 }
@@ -62,7 +63,7 @@ json_t *appeals_for_staff_json(const struct case_with_defendants *c)
                           PUT("court", decoded_suit_appeal_court_name(&c->decoded)),
                           PUT("first_court", (const char *)c->court_name),
                           PUT_IF(s.sent_up != NULL, "sent_on", docket_entry_event_date(s.sent_up)),
-                          PUT_IF_ANY("send_by", json_of_date_if_any(s.send_by.date)),
+                          PUT_IF_ANY("send_by", json_of_date_unless_unset(s.send_by.date)),
                           PUT_IF(s.stage == APPEAL_STAGE_DECIDED &&
                                      remand_is_pending(&c->decoded.status.progress.docket),
                                  "is_remanded", json_true()),

@@ -5,13 +5,13 @@
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_appeal.h"
 #include "app/court/party/defendant_document_sharing.h"
-#include "app/court/plaintiff_response.h"
+#include "app/court/receive_plaintiff_responses.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
 /* --- the page about one case's defendants ----------------------------------------------------- */
 
-static json_t *sharing_with_codefendants_json(const struct submitted_document *p)
+static json_t *document_visibility_to_codefendants_json(const struct submitted_document *p)
 {
     const struct default_document_sharing advice = default_sharing_of_document(p);
     return json_pack("{s:b, s:b, s:s*}", "is_allowed", advice.sharing != SHARING_NEVER, "is_shared",
@@ -35,7 +35,7 @@ static json_t *defendant_document_json(const struct case_with_defendants *c,
                submitted_document_forward_deadline(p)),
         PUT_IF(step->kind == PARTY_PAPER_REQUEST, "ruling", rulings[step->ruling]),
         PUT_IF_ANY("reason", p->reason), PUT("label", submitted_document_labelled_title(p)),
-        PUT_IF(c->defendants_n > 1, "sharing", sharing_with_codefendants_json(p)));
+        PUT_IF(c->defendants_n > 1, "sharing", document_visibility_to_codefendants_json(p)));
 }
 
 static json_t *defendant_agent_json(const struct case_with_defendants *c,
@@ -83,11 +83,12 @@ static json_t *defendant_json(const struct case_with_defendants *c, const struct
     for (size_t i = 0; i < d->agents_n; i++)
         (void)json_array_append_new(agents, defendant_agent_json(c, &d->agents[i]));
     for (enum online_litigation_step s = 0; s < ONLINE_STEPS; s++)
-        (void)json_array_append_new(online_consents,
-                                    json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s),
-                                              "label", online_step_label(s), "way",
-                                              online_consent_name(d->machine.online_consents[s]),
-                                              "has_begun", d->machine.has_begun[s]));
+        (void)json_array_append_new(
+            online_consents,
+            json_pack("{s:s, s:s, s:s, s:b}", "step", online_litigation_step_code(s), "label",
+                      online_litigation_step_label(s), "way",
+                      online_litigation_consent_code(d->machine.online_consents[s]), "has_begun",
+                      d->machine.has_begun[s]));
     json_t *party = JSON_OBJECT_OF(
         PUT("place", json_integer(d->position)), PUT("name", d->name),
         PUT("label", d->participant->label), PUT("number", d->id_number),
@@ -95,10 +96,10 @@ static json_t *defendant_json(const struct case_with_defendants *c, const struct
         PUT("takes_appeal", (bool)(defendant_appeal_refusal_reason(c, d, FORM_BY_STAFF) == NULL)),
         PUT("takes_agents", (bool)(case_is_pending_or_appealable(c) &&
                                    court_case_has_party(&c->decoded.status.progress, d->position))),
-        PUT_IF(d->is_served, "served_on", json_of_date_if_any(d->service_status.served_on)),
-        PUT_IF_ANY("answer_by", json_of_date_if_any(d->machine.answer_by)),
-        PUT_IF_ANY("proof_by", json_of_date_if_any(d->machine.evidence_by)), PUT("papers", papers),
-        PUT("agents", agents), PUT("ways", online_consents),
+        PUT_IF(d->is_served, "served_on", json_of_date_unless_unset(d->service_status.served_on)),
+        PUT_IF_ANY("answer_by", json_of_date_unless_unset(d->machine.answer_by)),
+        PUT_IF_ANY("proof_by", json_of_date_unless_unset(d->machine.evidence_by)),
+        PUT("papers", papers), PUT("agents", agents), PUT("ways", online_consents),
         PUT("service", service_addresses_json(c, d)));
     return domicile_add_to_party_json(&c->decoded, d->position, party);
 }
@@ -137,8 +138,8 @@ enum gz_err defendants_page_build_json(const struct case_dispute *c, json_t **ou
 
 /* Each group of the clerk's work list is cut to `group_max` rows separately, so that many unserved
  * complaints cannot hide a document that must be forwarded. */
-enum gz_err clerk_forwarding_worklist_json(const struct court_staff_context *d, size_t group_max,
-                                           json_t **out)
+enum gz_err documents_to_serve_or_forward_json(const struct court_staff_context *d,
+                                               size_t group_max, json_t **out)
 {
     DEFER(json_unref) json_t *papers = NULL, *services = NULL;
     TRY(defendant_tasks_list(d, TASK_LIST_DOCUMENTS, group_max, &papers));

@@ -8,5 +8,5 @@
 enum gz_err defendants_page_build_json(const struct case_dispute *c, json_t **out);
 /* Builds the clerk's work list of complaints to serve and defendants' documents to forward or
  * allow, earliest deadline first (API schema Forwards). */
-enum gz_err clerk_forwarding_worklist_json(const struct court_staff_context *d, size_t group_max,
-                                           json_t **out);
+enum gz_err documents_to_serve_or_forward_json(const struct court_staff_context *d,
+                                               size_t group_max, json_t **out);

@@ -76,7 +76,7 @@ static bool is_finality_confirmation_due(const struct decoded_suit *c)
            date_to_days(c->case_status.finality.effective_on) <= date_to_days(c->today);
 }
 
-static uint64_t allowed_docket_codes(const struct decoded_suit *c)
+static uint64_t docket_codes_staff_may_enter(const struct decoded_suit *c)
 {
     return staff_allowed_docket_codes(c->desk, c->suit, &c->status.progress);
 }
@@ -84,7 +84,7 @@ static uint64_t allowed_docket_codes(const struct decoded_suit *c)
 static bool judge_may_enter_docket_code(const struct decoded_suit *c, uint64_t code)
 {
     return account_role_allows(&c->desk->user, ACT_DESK_RULE) &&
-           (allowed_docket_codes(c) & code) != 0;
+           (docket_codes_staff_may_enter(c) & code) != 0;
 }
 
 static json_t *case_decision_json(const struct decoded_suit *c)
@@ -124,11 +124,12 @@ static json_t *case_page_heading_json(const struct decoded_suit *c,
     const struct decision_finality *f = &c->case_status.finality;
     const char                     *word = decoded_suit_decision_label(c);
     const int                       asked = first_party_with_unchecked_domicile(c);
-    const struct docket_entry      *refusal = settlement_find_standing_refusal(&c->status.progress);
+    const struct docket_entry      *refusal =
+        settlement_find_refusal_still_in_effect(&c->status.progress);
     if (refusal != NULL && c->status.progress.decision != NULL)
         return json_sprintf("%s在调解书生效前反悔", decoded_suit_party_name(c, refusal->party));
     for (int place = 1; place <= c->status.progress.participants_n; place++)
-        if (domicile_invalidates_effective_date(c, place))
+        if (foreign_domicile_invalidates_final_date(c, place))
             return json_sprintf("生效日期待更正：%s在内地没有住所",
                                 decoded_suit_party_name(c, place));
     if (f->stage >= FINALITY_COMPUTED && c->waiting_appeals != 0)
@@ -162,7 +163,7 @@ static enum gz_err add_docket_to_case_page(const struct decoded_suit *c, const j
            *entry;
     size_t i;
     TRY(json_put(page, "docket", docket));
-    const bool may_strike = (allowed_docket_codes(c) & DOCKET_BIT(STRUCK)) != 0;
+    const bool may_strike = (docket_codes_staff_may_enter(c) & DOCKET_BIT(STRUCK)) != 0;
     json_array_foreach(docket, i, entry)
         if (may_strike && !c->status.progress.docket.stored_entries[i].is_struck &&
             docket_user_may_strike_entry(c->desk, &c->status.progress.docket, i))
@@ -175,7 +176,7 @@ static enum gz_err add_operative_part_to_case_page(const struct decoded_suit *c,
     DEFER(case_operative_part_fini) struct case_operative_part confirmed = {0};
     if (case_operative_part_why_not_confirmable(c) != NULL) return GZ_OK;
     TRY(case_operative_part_read(
-        c, docket_find_current_decision(&c->status.progress.docket).judgment_orders_entry,
+        c, docket_find_standing_court_decision(&c->status.progress.docket).judgment_orders_entry,
         &confirmed));
     return json_put(
         page, "operative",
@@ -209,7 +210,8 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
         PUT_IF_ANY("decision", case_decision_json(c)),
         PUT("can_mediate", (bool)(mediation_statement_blocking_reason(c) == NULL &&
                                   judge_may_enter_docket_code(c, DOCKET_BIT(DECISION)))),
-        PUT("forms", docket_available_forms_json(&entered, barred, allowed_docket_codes(c))),
+        PUT("forms",
+            docket_available_forms_json(&entered, barred, docket_codes_staff_may_enter(c))),
         PUT("progress", suit_stage_json(c->case_status.stage, DETAIL_NONE)));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);

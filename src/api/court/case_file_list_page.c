@@ -7,7 +7,7 @@
 #include "app/court/case_system/case_zip_download.h"
 #include "app/court/case_system/case_dossier_access.h"
 #include "app/court/desk/loan_records_download.h"
-#include "app/court/desk/case_system_import_task.h"
+#include "app/court/desk/clerk_file_import_reminder.h"
 #include "app/court/desk/suit_list_row.h"
 #include "app/court/desk/top_n_rows.h"
 #include "base/refusal.h"
@@ -36,7 +36,7 @@ static enum gz_err case_download_summary_json(const struct court_staff_context *
     DEFER(buf_fini) struct buf            name = {0}, parts = {0};
     struct clerk_download_totals_per_suit sum = {0};
     TRY(zip_download_file_name(d, r, &name));
-    TRY(clerk_download_sum_per_suit(d->db, r->id, &parts));
+    TRY(clerk_download_list_totals_per_suit(d->db, r->id, &parts));
     const struct clerk_download_totals_per_suit *all = (const void *)parts.p;
     const size_t                                 n = parts.n / sizeof *all;
     for (size_t i = 0; i < n; i++) {
@@ -84,7 +84,7 @@ static enum gz_err parse_case_download_request(const json_t *body, struct memory
                         json_member_str(one, "reference")));
         out->names[out->n++] = bytes_str(pool_copy_string(pool, buf_bytes(&name)));
     }
-    return pool_check_allocations(pool);
+    return pool_check_for_failed_allocation(pool);
 }
 
 static enum gz_err post_prepare_case_download(void *ctx, struct page_call *call, json_t **answer)
@@ -160,7 +160,7 @@ static enum gz_err get_plaintiff_loan_records_zip(void *ctx, struct page_call *c
     const struct court_staff_context d = staff_context_of_call(s, db, call);
     TRY(staff_find_accessible_filing(&d, name, &suit, &call->why));
     TRY(streaming_zip_new(s->court, call->now, &zip));
-    TRY(submitted_records_add_to_zip(&d, &suit, zip, &call->why));
+    TRY(loan_records_add_uploads_to_zip(&d, &suit, zip, &call->why));
     TRY(buf_add_all(&file_name, "贷款全部记录_", suit.reference, ".zip"));
     return send_zip(&zip, buf_bytes(&file_name), call->reply);
 }
@@ -178,18 +178,18 @@ static enum gz_err post_confirm_files_imported(void *ctx, struct page_call *call
         answer, JSON_OBJECT_OF(PUT("files", done.files_n), PUT("moved", done.other_court_cases_n)));
 }
 
-static enum gz_err get_cases_awaiting_file_import(void *ctx, struct page_call *call,
+static enum gz_err get_cases_with_files_to_import(void *ctx, struct page_call *call,
                                                   json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
     DEFER(wiped_buf_fini) struct buf      text = {0};
     DEFER(top_n_rows_fini)
     struct top_n_rows       rows = {.max = list_row_limit(call, CASE_LIST_GROUP_MAX)};
-    struct cached_case_step step;
+    struct cached_case_task step;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_of_call(s, db, call);
-    TRY(import_tasks_write(&d, &text));
-    for (struct bytes steps = buf_bytes(&text); cached_case_step_read_next(&steps, &step);)
+    TRY(case_file_import_tasks_write_rows(&d, &text));
+    for (struct bytes steps = buf_bytes(&text); cached_case_task_read_next(&steps, &step);)
         TRY(top_n_rows_add(&rows, bytes_str(step.sort_key), bytes_str(step.json)));
     TRY(json_assign_or_fail_if_null(answer, top_n_rows_json(&rows)));
     return add_unconfirmed_downloads(&d, 0, *answer);
@@ -215,20 +215,20 @@ static json_t *file_list_item_json(const struct case_dossier *c, const struct ca
         PUT_IF(is_importing_court && item->note[0] != 0, "note", item->note));
 }
 
-/* Builds the JSON of a case's file list. Whether the list is complete is read before its files, so
- * that a list reported as complete never lacks a file. */
+/* Builds the JSON of a case's file list. It reads the list's "complete" flag first and the files
+ * afterwards, so that a list reported as complete never lacks a file. */
 static enum gz_err build_case_file_list_json(const struct court_staff_context *d,
                                              const struct filing_row *suit, json_t **out)
 {
     DEFER(case_dossier_fini) struct case_dossier c = {0};
     DEFER(json_unref) json_t                    *items = json_array();
-    struct case_file_list_freshness              list = {0};
+    struct case_file_list_change_counts          list = {0};
     struct date                                  import_by = {0};
     const bool                                   is_own = case_dossier_is_at_users_court(d, suit);
-    const enum gz_err found = case_file_list_get_freshness(d->db, suit->id, &list);
+    const enum gz_err found = case_file_list_get_change_counts(d->db, suit->id, &list);
     if (found != GZ_MISSING) TRY(found);
     TRY(case_dossier_open(&c, d, suit->id));
-    if (is_own) TRY(import_task_due_day_of_suit(d->db, suit->id, &import_by));
+    if (is_own) TRY(case_file_import_deadline_of_suit(d->db, suit->id, &import_by));
     POOL_EACH(item, c.items) TRY(json_append(items, file_list_item_json(&c, item, is_own)));
     const bool  can_import = is_own && account_role_allows(&d->user, ACT_DESK_PASS);
     const char *stage = list.listed_change_count < list.change_count ? "growing" : "complete";
@@ -237,7 +237,7 @@ static enum gz_err build_case_file_list_json(const struct court_staff_context *d
     TRY(json_assign_or_fail_if_null(
         out, JSON_OBJECT_OF(PUT("stage", stage), PUT("items", json_incref(items)),
                             PUT("can_import", can_import),
-                            PUT_IF_ANY("import_by", json_of_date_if_any(import_by)))));
+                            PUT_IF_ANY("import_by", json_of_date_unless_unset(import_by)))));
     return add_unconfirmed_downloads(d, suit->id, *out);
 }
 
@@ -262,7 +262,7 @@ const struct page_route file_list_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/files", handle_case_file_list_request},
     {"POST /api/cases/{organisation}/{reference}/files", handle_case_file_list_request},
     {"GET /api/cases/{organisation}/{reference}/deliveries.zip", get_plaintiff_loan_records_zip},
-    {"GET /api/imports", get_cases_awaiting_file_import},
+    {"GET /api/imports", get_cases_with_files_to_import},
     {"POST /api/downloads", post_prepare_case_download},
     {"GET /api/downloads/{id}", get_case_download_zip},
     {"POST /api/downloads/{id}/imported", post_confirm_files_imported},

@@ -2,7 +2,7 @@
 
 #include "api/court/court_staff_commands.h"
 #include "api/page_form_upload.h"
-#include "app/court/case_system/suit_correction_sync.h"
+#include "app/court/case_system/send_suit_corrections.h"
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/file_list/case_file_list.h"
 #include "app/court/filing/missing_case_documents.h"
@@ -25,8 +25,9 @@ static enum gz_err find_requested_suit(const struct court *court, struct db *db,
     return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
 }
 
-static enum gz_err list_files_awaiting_restriction(const struct court_staff_context *d,
-                                                   const struct filing_row *suit, json_t *out)
+static enum gz_err list_files_awaiting_access_restriction(const struct court_staff_context *d,
+                                                          const struct filing_row          *suit,
+                                                          json_t                           *out)
 {
     DEFER(court_filer_fini) struct court_filer         filer = {0};
     DEFER(case_file_items_fini) struct case_file_items items = {0};
@@ -39,8 +40,8 @@ static enum gz_err list_files_awaiting_restriction(const struct court_staff_cont
     return GZ_OK;
 }
 
-static enum gz_err build_case_system_tasks_json(const struct court_staff_context *d,
-                                                const struct filing_row *suit, json_t **out)
+static enum gz_err build_manual_case_system_tasks_json(const struct court_staff_context *d,
+                                                       const struct filing_row *suit, json_t **out)
 {
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     DEFER(json_unref) json_t                    *papers = json_array(), *unmarked = json_array();
@@ -48,7 +49,7 @@ static enum gz_err build_case_system_tasks_json(const struct court_staff_context
     struct unfetched_document                    paper = {0};
     enum gz_err                                  e;
     TRY(case_system_sync_get_state(d->db, suit->id, &update));
-    TRY(list_files_awaiting_restriction(d, suit, unmarked));
+    TRY(list_files_awaiting_access_restriction(d, suit, unmarked));
     TRY(decoded_suit_init(&c, d, suit));
     while ((e = next_missing_case_document(&c, &paper)) == GZ_OK)
         TRY(json_append(papers, JSON_OBJECT_OF(PUT("id", paper.id), PUT("name", paper.name),
@@ -60,34 +61,35 @@ static enum gz_err build_case_system_tasks_json(const struct court_staff_context
                        PUT_IF(update.needs_manual_update, "changes", update.change_count)));
 }
 
-static enum gz_err get_case_system_tasks(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_manual_case_system_tasks(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     DEFER(filing_row_fini) struct filing_row suit = {0};
     struct court_staff_context               desk;
     TRY(find_requested_suit(s->court, db, call, &desk, &suit));
-    return build_case_system_tasks_json(&desk, &suit, answer);
+    return build_manual_case_system_tasks_json(&desk, &suit, answer);
 }
 
-static enum gz_err run_case_system_task(const struct court_staff_context *d, int64_t suit_id,
-                                        struct page_call *call)
+static enum gz_err complete_manual_case_system_task(const struct court_staff_context *d,
+                                                    int64_t suit_id, struct page_call *call)
 {
     struct bytes pdf = {0};
     if (json_member_is(call->body, "act", "corrected"))
         return suit_correction_confirm_done_by_hand(
             d, suit_id, json_member_int(call->body, "changes"), &call->why);
     if (json_member_is(call->body, "act", "marked"))
-        return case_file_confirm_marked_restricted(d, suit_id, json_member_int(call->body, "item"),
-                                                   &call->why);
+        return case_file_confirm_marked_as_not_for_service(
+            d, suit_id, json_member_int(call->body, "item"), &call->why);
     if (!json_member_is(call->body, "act", "upload"))
         return refuse(&call->why, GZ_MALFORMED, "操作（act）须为 upload、corrected 或 marked");
     (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);
-    return missing_document_add_clerk_upload(d, suit_id, json_member_int(call->body, "paper"), pdf,
-                                             &call->why);
+    return missing_court_document_add_from_clerk(d, suit_id, json_member_int(call->body, "paper"),
+                                                 pdf, &call->why);
 }
 
-static enum gz_err post_case_system_task(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_complete_manual_case_system_task(void *ctx, struct page_call *call,
+                                                         json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -95,13 +97,14 @@ static enum gz_err post_case_system_task(void *ctx, struct page_call *call, json
     struct court_staff_context               desk;
     TURN_TAKE(s->action_lock);
     TRY(find_requested_suit(s->court, db, call, &desk, &suit));
-    TRY(run_case_system_task(&desk, suit.id, call));
+    TRY(complete_manual_case_system_task(&desk, suit.id, call));
     TRY(filing_row_get_by_id(db, suit.id, &suit));
-    return build_case_system_tasks_json(&desk, &suit, answer);
+    return build_manual_case_system_tasks_json(&desk, &suit, answer);
 }
 
 const struct page_route case_system_page_routes[] = {
-    {"GET /api/cases/{organisation}/{reference}/case-system", get_case_system_tasks},
-    {"POST /api/cases/{organisation}/{reference}/case-system", post_case_system_task},
+    {"GET /api/cases/{organisation}/{reference}/case-system", get_manual_case_system_tasks},
+    {"POST /api/cases/{organisation}/{reference}/case-system",
+     post_complete_manual_case_system_task},
 };
 const size_t case_system_page_routes_n = COUNT_OF(case_system_page_routes);

@@ -3,7 +3,7 @@
 #include "api/court/defendant_liability_json.h"
 #include "api/court/recalculated_claim_json.h"
 #include "app/court/desk/defendant_liability.h"
-#include "app/court/plaintiff_response.h"
+#include "app/court/receive_plaintiff_responses.h"
 #include "app/verify/report_fixing.h"
 #include "base/chinese_date.h"
 #include "host/json_object_builder.h"
@@ -32,7 +32,8 @@ json_t *plaintiff_claims_on_issue_json(const struct case_dispute   *c,
     return list;
 }
 
-static json_t *objections_to_claim_topic_json(const struct statement_of_defence *answer, int topic)
+static json_t *defence_objections_on_topic_json(const struct statement_of_defence *answer,
+                                                int                                topic)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < DEFENCE_ROWS; i++)
@@ -114,9 +115,9 @@ static json_t *recorded_repayments_json(const struct case_award *a)
 }
 
 /* Returns the text that explains why the defendant has no stance on this issue. */
-static json_t *no_stance_reason_json(const struct case_dispute   *c,
-                                     const struct disputed_issue *issue,
-                                     const struct case_defendant *d)
+static json_t *why_defendant_has_no_stance_json(const struct case_dispute   *c,
+                                                const struct disputed_issue *issue,
+                                                const struct case_defendant *d)
 {
     const struct submitted_document *answer = defendant_newest_answer(d);
     const struct date                last = d->machine.answer_by;
@@ -144,12 +145,13 @@ static json_t *defendant_stance_json(const struct case_award *a, const struct di
         "{s:i, s:s, s:s, s:o*, s:o, s:o*, s:o*}", "place", d->position, "name",
         d->participant->label, "stance", stances[stance], "admissions",
         may_admit_part ? defendant_admissions_json(answer, issue) : NULL, "objections",
-        issue->kind == ISSUE_EVIDENCE_ITEM ? evidence_objections_json(d, issue->number)
-                                           : objections_to_claim_topic_json(answer, issue->number),
+        issue->kind == ISSUE_EVIDENCE_ITEM
+            ? evidence_objections_json(d, issue->number)
+            : defence_objections_on_topic_json(answer, issue->number),
         "repayments",
         issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT) ? alleged_repayments_json(a, answer)
                                                              : NULL,
-        "silence", stance == DEFENCE_SILENT ? no_stance_reason_json(c, issue, d) : NULL);
+        "silence", stance == DEFENCE_SILENT ? why_defendant_has_no_stance_json(c, issue, d) : NULL);
 }
 
 static void add_defendant_exhibit_fields(const struct case_dispute    *c,
@@ -190,8 +192,8 @@ static json_t *exhibits_json(const struct case_dispute *c, const struct dispute_
 
 /* --- assembling the page of a contested case -------------------------------------------------- */
 
-static const char *claim_adjustment_kind_of_issue(const struct case_award     *a,
-                                                  const struct disputed_issue *issue)
+static const char *claim_component_affected_by_issue(const struct case_award     *a,
+                                                     const struct disputed_issue *issue)
 {
     if (issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT)) return "repayments";
     if (issue_is_about_dispute_topic(issue, TOPIC_RATE)) return "rate";
@@ -213,7 +215,7 @@ static json_t *all_borrowers_served_date_json(const struct case_dispute *c)
         if (last.year == 0 || date_to_days(d->service_status.served_on) > date_to_days(last))
             last = d->service_status.served_on;
     }
-    return json_of_date_if_any(last);
+    return json_of_date_unless_unset(last);
 }
 
 /* Returns the keys of the claim's issues, such as the interest rate, that this item of evidence is
@@ -251,7 +253,7 @@ static json_t *contested_issue_json(const struct case_award *a, const struct dis
         PUT("evidence", exhibits_json(c, &a->evidence, issue)),
         PUT("verification",
             dispute_proof_summary_json(c, &a->evidence, &a->compared.repayment_review, issue)),
-        PUT_IF_ANY("adjusts", claim_adjustment_kind_of_issue(a, issue)),
+        PUT_IF_ANY("adjusts", claim_component_affected_by_issue(a, issue)),
         PUT_IF(issue_is_about_dispute_topic(issue, TOPIC_TERM), "served_on",
                all_borrowers_served_date_json(c)),
         PUT_IF(issue->kind == ISSUE_EVIDENCE_ITEM, "bears_on",
@@ -296,7 +298,7 @@ enum gz_err contested_case_page_json(const struct case_dispute *c, json_t **out)
     json_t *members = JSON_OBJECT_OF(
         PUT("plaintiffs",
             filing_content_party_names(&c->court_case.decoded.filing, CASE_PLAINTIFF)),
-        PUT_IF_ANY("hearing_on", json_of_date_if_any(hearing)),
+        PUT_IF_ANY("hearing_on", json_of_date_unless_unset(hearing)),
         PUT("stage", stages[findings_current_stage(c, &a.findings)]),
         PUT("evidence", exhibits_json(c, &a.evidence, NULL)), PUT("sum", json_incref(sum)),
         PUT("records", repayment_review_json(&a.compared.repayment_review)),

@@ -39,8 +39,8 @@ static enum gz_err parse_staff_action_request(const json_t *request, struct staf
         .target_court = command_request_string_field(request, "court"),
         .case_number = command_request_string_field(request, "case"),
         .changes = json_object_get(request, "changes"),
-        .is_for_judge = json_member_flag(request, "judge")};
-    o->is_same_person = json_member_flag(request, "same_person");
+        .is_for_judge = json_member_bool(request, "judge")};
+    o->is_same_person = json_member_bool(request, "same_person");
     o->docket_fields = json_object_get(request, "said");
     const json_int_t days = json_member_int(request, "days");
     if (days < 0 || days > DESK_DAYS_MAX || json_array_size(reasons) > DESK_REASONS_MAX)
@@ -71,7 +71,7 @@ enum gz_err court_staff_run_filing_action(struct court_staff_api_context    *s,
         strcmp(o->action, "enter") == 0 || strcmp(o->action, "reject") == 0;
     if (strcmp(o->action, "docket") == 0) TRY(manual_docket_entry_add(d, o, &f, why));
     else
-        TRY(is_about_lost_entry ? lost_docket_step_reenter_or_reject(d, o, &f, why)
+        TRY(is_about_lost_entry ? lost_docket_entry_reenter_or_reject(d, o, &f, why)
                                 : staff_action_run_and_commit(d, o, &f, why));
     s->court->changed(s->court->ctx);
     s->on_case_system_work(s->ctx);
@@ -98,7 +98,7 @@ enum gz_err court_chain_sync_status_json(const struct court_staff_api_context *s
     char                      since[TIME_TEXT_SIZE];
     DB_SESSION(db, s->court->records->pool);
     TRY(outbox_lost(db, &lost, &since_ms));
-    TRY(recovered_record_count_get(db, &regained));
+    TRY(get_count_of_records_recovered_after_restore(db, &regained));
     TRY(lost_cases_list(db, permission_requester_unit(permit), &cases));
     lost -= regained < lost ? regained : lost;
     *answer = json_pack("{s:b, s:b, s:O, s:I, s:s*}", "stopped",
@@ -134,8 +134,8 @@ static enum gz_err run_staff_command(struct court_staff_api_context *s, const st
     if (bytes_eq(act, BYTES_LIT("show"))) {
         TRY(staff_filing_details_json(&d, command_request_string_field(request, "reference"),
                                       answer, why));
-        return filing_review_add_checks(&d, command_request_string_field(request, "reference"),
-                                        *answer, why);
+        return filing_review_add_check_results_to_json(
+            &d, command_request_string_field(request, "reference"), *answer, why);
     }
     if (bytes_eq(act, BYTES_LIT("case")))
         return case_page_build_json(&d, command_request_string_field(request, "reference"), answer,
@@ -151,7 +151,7 @@ static enum gz_err run_staff_command(struct court_staff_api_context *s, const st
     if (bytes_eq(command_request_string_field(request, "state"), BYTES_LIT("cases")))
         return case_list_by_next_step(&d, CASE_LIST_GROUP_MAX, answer);
     if (bytes_eq(command_request_string_field(request, "state"), BYTES_LIT("told")))
-        return lost_docket_steps_list_filings(&d, answer);
+        return filings_with_lost_docket_entries_json(&d, answer);
     if (parse_court_state(command_request_string_field(request, "state"), &state) == GZ_OK)
         return staff_list_filings_in_state(&d, state, answer);
     return refuse(why, GZ_MALFORMED, "不支持该状态");

@@ -54,7 +54,7 @@ static enum gz_err get_inbox_counts(void *ctx, struct page_call *call, json_t **
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_of_call(s, db, call);
-    return inbox_view_counts_json(&d, answer);
+    return inbox_count_filings_per_tab_json(&d, answer);
 }
 
 /* Returns the search text. The web UI sends it in the body, because it may be an identity number
@@ -75,7 +75,7 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
                                                .text = bytes_str(search_text_of(call)),
                                                .rows_max = list_row_limit(call, DESK_LISTED_MAX)};
     (void)answer;
-    if (view != NULL && inbox_view_of_name(view, &search.view) != GZ_OK)
+    if (view != NULL && inbox_tab_from_api_name(view, &search.view) != GZ_OK)
         return refuse(&call->why, GZ_MALFORMED, "不支持该状态");
     TRY(court_inbox_write_json(&d, &search, &call->reply->body));
     call->reply->status = 200;
@@ -83,14 +83,15 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
     return GZ_OK;
 }
 
-static enum gz_err get_transferred_filings(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_filings_transferred_to_other_courts(void *ctx, struct page_call *call,
+                                                           json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_of_call(s, db, call);
     json_t                          *list = NULL;
-    TRY(filing_history_list_transfers_out(&d, search_text_of(call),
-                                          list_row_limit(call, DESK_TRANSFERS_MAX), &list));
+    TRY(filing_history_list_outgoing_transfers(&d, search_text_of(call),
+                                               list_row_limit(call, DESK_TRANSFERS_MAX), &list));
     return json_assign_or_fail_if_null(answer, json_pack("{s:o}", "transfers", list));
 }
 
@@ -123,14 +124,14 @@ static enum gz_err find_suit_id(const struct court_staff_context *d, struct page
     return GZ_OK;
 }
 
-static enum gz_err send_whole_case_download(const struct court_staff_context *d,
-                                            struct page_call                 *call)
+static enum gz_err send_whole_case_as_html_file(const struct court_staff_context *d,
+                                                struct page_call                 *call)
 {
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     int64_t                                                      suit_id = 0;
     TRY(find_suit_id(d, call, &suit_id));
     TRY(case_with_defendants_load(&c, d, suit_id));
-    return reply_with_whole_case_download(&c, NULL, call);
+    return reply_with_whole_case_as_html_file(&c, NULL, call);
 }
 
 static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **answer)
@@ -141,7 +142,7 @@ static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **a
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_of_call(s, db, call);
     if (bytes_eq(call->path_values[2], BYTES_LIT("case.html")))
-        return send_whole_case_download(&d, call);
+        return send_whole_case_as_html_file(&d, call);
     const enum gz_err e =
         filing_review_read_file(&d, filing_name_from_path(call), call->path_values[2], &type,
                                 &call->reply->body, &call->why);
@@ -160,7 +161,7 @@ static enum gz_err get_filing_review_page(void *ctx, struct page_call *call, jso
     return filing_review_build_json(&d, filing_name_from_path(call), answer, &call->why);
 }
 
-static enum gz_err post_filing_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_staff_action_on_filing(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -310,7 +311,7 @@ static enum gz_err update_judge_findings(struct court_staff_api_context *s, stru
     int64_t                          suit_id = 0;
     TURN_TAKE(s->action_lock);
     TRY(find_suit_id(&d, call, &suit_id));
-    return findings_run_judge_request(&d, suit_id, call->body, &call->why);
+    return findings_save_clear_or_enter(&d, suit_id, call->body, &call->why);
 }
 
 static enum gz_err post_judge_findings(void *ctx, struct page_call *call, json_t **answer)
@@ -324,10 +325,12 @@ static enum gz_err get_documents_to_forward(void *ctx, struct page_call *call, j
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_of_call(s, db, call);
-    return clerk_forwarding_worklist_json(&d, list_row_limit(call, CASE_LIST_GROUP_MAX), answer);
+    return documents_to_serve_or_forward_json(&d, list_row_limit(call, CASE_LIST_GROUP_MAX),
+                                              answer);
 }
 
-static enum gz_err post_forward_documents(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_forward_documents_to_plaintiff(void *ctx, struct page_call *call,
+                                                       json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -340,7 +343,8 @@ static enum gz_err post_forward_documents(void *ctx, struct page_call *call, jso
     return json_assign_or_fail_if_null(answer, json_pack("{s:O}", "refusals", refusals));
 }
 
-static enum gz_err post_action_for_defendant(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_staff_action_on_defendant(void *ctx, struct page_call *call,
+                                                  json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -459,7 +463,7 @@ static enum gz_err post_accept_filing_batch(void *ctx, struct page_call *call, j
     return GZ_OK;
 }
 
-static enum gz_err get_overdue_work(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_overdue_cases_table(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -476,9 +480,9 @@ const struct page_route court_page_routes[] = {
     {"GET /api/batches", get_filing_batches_to_review},
     {"POST /api/batches", post_create_filing_review_batch},
     {"POST /api/batches/accept", post_accept_filing_batch},
-    {"GET /api/late", get_overdue_work},
+    {"GET /api/late", get_overdue_cases_table},
     {"POST /api/inbox/find", get_inbox},
-    {"POST /api/transfers/find", get_transferred_filings},
+    {"POST /api/transfers/find", get_filings_transferred_to_other_courts},
     {"GET /api/appeals", get_appeals},
     {"POST /api/appeals/find", get_appeals},
     {"GET /api/forwards", get_documents_to_forward},
@@ -487,8 +491,9 @@ const struct page_route court_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/calculation.pdf", get_claim_calculation_pdf},
     {"POST /api/cases/{organisation}/{reference}/findings", post_judge_findings},
     {"GET /api/cases/{organisation}/{reference}/defendants", get_defendants},
-    {"POST /api/cases/{organisation}/{reference}/forwards", post_forward_documents},
-    {"POST /api/cases/{organisation}/{reference}/defendants/{place}", post_action_for_defendant},
+    {"POST /api/cases/{organisation}/{reference}/forwards", post_forward_documents_to_plaintiff},
+    {"POST /api/cases/{organisation}/{reference}/defendants/{place}",
+     post_staff_action_on_defendant},
     {"GET /api/cases/{organisation}/{reference}/defendants/{place}/file",
      get_defendant_document_file},
     {"GET /api/cases/{organisation}/{reference}/rulings", get_rulings},
@@ -499,11 +504,11 @@ const struct page_route court_page_routes[] = {
     {"POST /api/cases/{organisation}/{reference}/docket", post_docket_entry},
     {"GET /api/counts", get_inbox_counts},
     {"GET /api/inbox", get_inbox},
-    {"GET /api/transfers", get_transferred_filings},
+    {"GET /api/transfers", get_filings_transferred_to_other_courts},
     {"GET /api/filings/{organisation}/{reference}", get_filing_review_page},
     {"GET /api/filings/{organisation}/{reference}/files/{sm3}", get_filing_file},
-    {"POST /api/filings/{organisation}/{reference}/acts", post_filing_action},
-    {"POST /api/filings/{organisation}/{reference}/corrections", post_filing_action},
+    {"POST /api/filings/{organisation}/{reference}/acts", post_staff_action_on_filing},
+    {"POST /api/filings/{organisation}/{reference}/corrections", post_staff_action_on_filing},
 };
 const size_t court_page_routes_n = COUNT_OF(court_page_routes);
 

@@ -9,7 +9,8 @@ static json_t *guarantee_period_json(const struct case_award *a, const struct ca
         guarantee_period_check_expiry(a->dispute, &a->evidence, d, a->claim.all_due_on);
     return JSON_OBJECT_OF(
         PUT("terms", p.terms), PUT_IF(p.until.year != 0, "from", p.from),
-        PUT_IF_ANY("until", json_of_date_if_any(p.until)), PUT("is_statutory", p.is_statutory),
+        PUT_IF_ANY("until", json_of_date_unless_unset(p.until)),
+        PUT("is_statutory", p.is_statutory),
         PUT_IF(p.demanded_on.year != 0, "demand",
                JSON_OBJECT_OF(PUT("on", p.demanded_on), PUT("evidence", p.demand_evidence_number))),
         PUT("sued_on", p.sued_on), PUT_IF(d->is_served, "served_on", d->service_status.served_on),

@@ -7,7 +7,7 @@
 #include "api/court/defendant_suit_json.h"
 #include "api/page_form_upload.h"
 #include "app/court/answer/questionnaire_to_defence.h"
-#include "app/court/party/state_machine_actor.h"
+#include "app/court/party/user_identity_for_state_machines.h"
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_document_draft.h"
 #include "app/court/party/defendant_document_files.h"
@@ -43,7 +43,7 @@ static enum gz_err load_signed_in_party(void *ctx, int64_t session_id, struct pa
     call->caller_data = (struct cached_caller_data){v, free_party_session};
     TRY(party_session_open(v, &(struct court_staff_context){s->court, db, .now = call->now},
                            session_id));
-    call->who = party_session_account(v, session_id);
+    call->who = temporary_account_for_signed_in_party(v, session_id);
     return GZ_OK;
 }
 
@@ -57,7 +57,7 @@ static enum gz_err sign_in_party(void *ctx, const json_t *request, struct time n
     const struct court_staff_context desk = {s->court, db, .now = now};
     TRY(party_sign_in(&desk, request, &visit_id, why));
     TRY(party_session_open(&v, &desk, visit_id));
-    *who = party_session_account(&v, visit_id);
+    *who = temporary_account_for_signed_in_party(&v, visit_id);
     return GZ_OK;
 }
 
@@ -71,7 +71,8 @@ struct page_authenticator defendant_portal_authenticator(struct defendant_portal
 struct defendant_request_context {
     struct page_call                    *call;
     struct court_staff_context           desk;
-    struct party_session                *session; /* Owned by the page_call's caller data. */
+    /* The signed-in user's session. call->caller_data owns it. */
+    struct party_session                *session;
     const struct defendant_access_grant *access;
     const struct case_defendant         *defendant;
 };
@@ -118,7 +119,7 @@ static enum gz_err defendant_request_context_open(
     p->desk = (struct court_staff_context){s->court, .user = call->who, .now = call->now};
     TRY(db_session_open(s->court->records->pool, &p->desk.db));
     p->session = call->caller_data.data;
-    case_set_court_context(&p->session->party_case, &p->desk);
+    case_set_user_time_and_database(&p->session->party_case, &p->desk);
     TRY(select_represented_defendant(p));
     if (service_requirement == SERVICE_NOT_REQUIRED || p->defendant->is_served) return GZ_OK;
     return refuse(&call->why, GZ_CONFLICT, "起诉状尚未向您送达：请联系法院，或拨打 12368");
@@ -298,11 +299,11 @@ static enum gz_err get_verification_report(void *ctx, struct page_call *call, js
     return set_file_reply_content_type(call, answer);
 }
 
-static enum gz_err get_whole_case_download(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_whole_case_as_html_file(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(SERVICE_REQUIRED);
     (void)answer;
-    return reply_with_whole_case_download(&p.session->party_case, p.defendant, call);
+    return reply_with_whole_case_as_html_file(&p.session->party_case, p.defendant, call);
 }
 
 static bool is_online_litigation_consent_reply(const json_t *body)
@@ -322,8 +323,8 @@ static enum gz_err post_online_litigation_consent(void *ctx, struct page_call *c
     return defendant_suit_json(p.session, p.access, answer);
 }
 
-static enum gz_err post_legal_agent_appointment_action(void *ctx, struct page_call *call,
-                                                       json_t **answer)
+static enum gz_err post_appoint_approve_or_revoke_agent(void *ctx, struct page_call *call,
+                                                        json_t **answer)
 {
     PARTY_CALL(SERVICE_REQUIRED);
     const struct defendant_action_request order = build_party_action_request(&p, call->body);
@@ -344,7 +345,7 @@ static enum gz_err get_defence_draft(void *ctx, struct page_call *call, json_t *
         answer, json_pack("{s:O, s:O*}", "draft", draft, "unprintable", unprintable));
 }
 
-static enum gz_err post_defence_draft(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_save_defence_draft(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(SERVICE_REQUIRED);
     const json_t *draft = json_object_get(call->body, "draft");
@@ -596,12 +597,13 @@ static enum gz_err send_codefendant_document_file(void *ctx, struct page_call *c
     return set_file_reply_content_type(call, answer);
 }
 
-static enum gz_err get_codefendant_file(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_codefendant_document_file(void *ctx, struct page_call *call, json_t **answer)
 {
     return send_codefendant_document_file(ctx, call, DOWNLOAD_DOCUMENT_FILE, answer);
 }
 
-static enum gz_err get_codefendant_certificate(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_codefendant_exhibit_certificate(void *ctx, struct page_call *call,
+                                                       json_t **answer)
 {
     return send_codefendant_document_file(ctx, call, DOWNLOAD_EXHIBIT_CERTIFICATE, answer);
 }
@@ -613,19 +615,19 @@ const struct page_route party_page_routes[] = {
     {"GET /party/api/suit", get_defendant_suit},
     {"GET /party/api/suit/questions", get_defence_questions},
     {"GET /party/api/suit/report.pdf", get_verification_report},
-    {"GET /party/api/suit/case.html", get_whole_case_download},
+    {"GET /party/api/suit/case.html", get_whole_case_as_html_file},
     {"GET /party/api/suit/papers/{sm3}", get_served_document},
     {"GET /party/api/suit/evidence/{number}", get_plaintiff_evidence_file},
     {"GET /party/api/suit/evidence/{number}/certificate", get_plaintiff_evidence_certificate},
     {"POST /party/api/ways", post_online_litigation_consent},
-    {"POST /party/api/agents", post_legal_agent_appointment_action},
+    {"POST /party/api/agents", post_appoint_approve_or_revoke_agent},
     {"GET /party/api/draft", get_defence_draft},
-    {"POST /party/api/draft", post_defence_draft},
+    {"POST /party/api/draft", post_save_defence_draft},
     {"GET /party/api/draft/answer", get_draft_defence_pdf},
     {"GET /party/api/draft/concessions", get_admissions_in_draft_defence},
     {"GET /party/api/others", get_codefendant_documents},
-    {"GET /party/api/others/{party}/{number}/file", get_codefendant_file},
-    {"GET /party/api/others/{party}/{number}/certificate", get_codefendant_certificate},
+    {"GET /party/api/others/{party}/{number}/file", get_codefendant_document_file},
+    {"GET /party/api/others/{party}/{number}/certificate", get_codefendant_exhibit_certificate},
     {"GET /party/api/kept", get_defendant_saved_evidence},
     {"GET /party/api/kept/{number}/certificate", get_saved_evidence_certificate},
     {"GET /party/api/papers", get_defendant_documents},

@@ -146,15 +146,15 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
                                               const struct case_defendant       *d,
                                               struct served_decision_terms      *out)
 {
-    const struct docket_decision_entries newest =
-        docket_find_current_decision(&c->decoded.status.progress.docket);
+    const struct docket_entries_of_court_decision newest =
+        docket_find_standing_court_decision(&c->decoded.status.progress.docket);
     const struct docket_entry      *served = newest_decision_open_to_defendant(c, d);
     const struct decision_finality *force = &c->decoded.case_status.finality;
     const struct judgment_orders   *part = &out->confirmed_orders.part;
     if (force->first_instalment_due.year == 0) out->pay_by = force->pay_by;
     if (served == NULL || newest.newest_entry == NULL || served->code != newest.newest_entry->code)
         return GZ_OK;
-    if (settlement_find_standing_refusal(&c->decoded.status.progress) != NULL) return GZ_OK;
+    if (settlement_find_refusal_still_in_effect(&c->decoded.status.progress) != NULL) return GZ_OK;
     TRY(case_operative_part_read(&c->decoded, newest.judgment_orders_entry,
                                  &out->confirmed_orders));
     const struct dated_sum *next =
@@ -207,14 +207,14 @@ static json_t *party_judgment_json(const struct case_with_defendants  *c,
     const bool may_appeal =
         e == c->decoded.status.progress.decision &&
         court_case_find_appeal_deadline(&c->decoded.status.progress, d->position, &appeal_by);
-    const char *sm3 = docket_entry_file_hash(decision_pdf_entry_open_to_defendant(c, d));
+    const char *sm3 = docket_entry_file_hash(find_decision_pdf_readable_by_defendant(c, d));
     return JSON_OBJECT_OF(PUT("word", decoded_suit_decision_label(&c->decoded)),
                           PUT("on", docket_entry_event_date(e)), PUT("text", e->text),
                           PUT_IF(sm3[0] != 0, "sm3", sm3),
                           PUT_IF(may_appeal, "appeal_by", appeal_by),
                           PUT_IF(is_in_force, "force_on", force->effective_on),
                           PUT_IF(is_in_force && docket_entry_decides_claim(e), "pay_by",
-                                 json_of_date_if_any(orders->pay_by)),
+                                 json_of_date_unless_unset(orders->pay_by)),
                           PUT_IF(orders->confirmed_orders.stored != NULL, "operative",
                                  judgment_orders_view_json(
                                      &c->decoded, &orders->confirmed_orders.part, d->position)));
@@ -242,7 +242,7 @@ static enum gz_err add_codefendant_document_to_list(const struct case_with_defen
         PUT_IF(p->is_certificate, "is_certificate", json_true()),
         PUT_IF(is_evidence, "result", evidence_result_name(check.result)),
         PUT_IF(is_evidence, "result_label", evidence_result_label(check.result)),
-        PUT_IF_ANY("fixed", json_of_date_if_any(check.recorded_on)));
+        PUT_IF_ANY("fixed", json_of_date_unless_unset(check.recorded_on)));
     return json_append(list, paper);
 }
 
@@ -258,7 +258,7 @@ enum gz_err codefendant_documents_json(const struct case_with_defendants *c,
         for (const struct submitted_document *p = o->papers; p < o->papers + o->papers_n; p++) {
             if (defendant_document_is_readable_by(c, o, p, reader))
                 TRY(add_codefendant_document_to_list(c, p, papers));
-            withheld += document_is_listed_as_withheld(c, o, p, d->position);
+            withheld += may_co_defendant_know_of_withheld_document(c, o, p, d->position);
         }
         json_t *one =
             json_pack("{s:i, s:s, s:s, s:O, s:i}", "place", o->position, "name", o->name, "ordinal",
@@ -292,7 +292,7 @@ static enum gz_err served_suit_details_json(const struct case_with_defendants *c
         PUT("claim", filed_claim_json(&c->decoded.filing)),
         PUT("served_on", d->service_status.served_on), PUT("answer_by", d->machine.answer_by),
         PUT("last_days", defendant_deadlines_to_json(&days)),
-        PUT_IF_ANY("proof_by", json_of_date_if_any(d->machine.evidence_by)),
+        PUT_IF_ANY("proof_by", json_of_date_unless_unset(d->machine.evidence_by)),
         PUT("stage", defendant_case_stage_name(d->service_status.stage)),
         PUT_IF_ANY("hearing", party_hearing_json(&d->service_status)),
         PUT_IF_ANY("judgment", party_judgment_json(c, d, &orders)),
@@ -325,11 +325,12 @@ enum gz_err defendant_suit_json(const struct party_session          *session,
         (void)json_array_append_new(seats,
                                     defendant_number_and_name_json(session->accesses[i].defendant));
     for (enum online_litigation_step s = ONLINE_SERVICE; s < ONLINE_STEPS; s++)
-        (void)json_array_append_new(online_consents,
-                                    json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s),
-                                              "label", online_step_label(s), "way",
-                                              online_consent_name(d->machine.online_consents[s]),
-                                              "has_begun", d->machine.has_begun[s]));
+        (void)json_array_append_new(
+            online_consents,
+            json_pack("{s:s, s:s, s:s, s:b}", "step", online_litigation_step_code(s), "label",
+                      online_litigation_step_label(s), "way",
+                      online_litigation_consent_code(d->machine.online_consents[s]), "has_begun",
+                      d->machine.has_begun[s]));
     *out = JSON_OBJECT_OF(
         PUT("place", json_integer(d->position)), PUT("name", d->name),
         PUT("is_own", party_access_is_defendant_himself(access)), PUT("seats", json_incref(seats)),

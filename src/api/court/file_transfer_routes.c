@@ -3,7 +3,7 @@
 
 #include "api/court/filing_api_handlers.h"
 #include "api/media_type.h"
-#include "app/court/filer_status_recovery.h"
+#include "app/court/recover_filing_from_filer_copy.h"
 #include "base/text.h"
 #include "store/court/filing_row.h"
 
@@ -30,7 +30,7 @@ static enum gz_err store_upload_chunk(struct filing_api_call *c, const struct ht
     const struct court *court = c->api_state->options.court;
     enum gz_err         e = court_file_store_upload_chunk(court, c->db, &c->filer, p, &received);
     if (e == GZ_OK && received == p->size)
-        e = filer_status_copy_index_upload(court, c->db, &c->filer, p);
+        e = remember_upload_if_filing_status(court, c->db, &c->filer, p);
     if (e == GZ_MISMATCH) return filing_api_refuse(r, COURT_FILE_DIGEST, NULL, reply);
     if (e == GZ_MALFORMED)
         return filing_api_refuse(r, COURT_PARAMETER, "该分段超出 size 声明的文件大小", reply);

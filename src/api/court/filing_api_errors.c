@@ -16,8 +16,8 @@ static const struct {
 #undef COURT_PROBLEM_ROW
 };
 
-static enum gz_err begin_problem_json(int status, const char *code, const char *title,
-                                      struct buf *out)
+static enum gz_err begin_error_response_json(int status, const char *code, const char *title,
+                                             struct buf *out)
 {
     return buf_addf(out,
                     "{\"type\":\"urn:guzheng:problem:%s\",\"status\":%d,\"title\":\"%s\","
@@ -25,7 +25,8 @@ static enum gz_err begin_problem_json(int status, const char *code, const char *
                     code, status, title, code);
 }
 
-static enum gz_err end_problem_json(struct bytes detail, const char *request_id, struct buf *out)
+static enum gz_err finish_error_response_json(struct bytes detail, const char *request_id,
+                                              struct buf *out)
 {
     if (detail.n > 0) {
         TRY(buf_add_str(out, ",\"detail\":"));
@@ -40,9 +41,9 @@ enum gz_err filing_api_refuse(const struct http_request *r, enum filing_api_erro
     reply->status = problems[problem].status;
     reply->content_type = "application/problem+json";
     reply->retry_after_s = problems[problem].retry_s;
-    TRY(begin_problem_json(problems[problem].status, problems[problem].code,
-                           problems[problem].title, &reply->body));
-    return end_problem_json(bytes_str(detail == NULL ? "" : detail), r->id, &reply->body);
+    TRY(begin_error_response_json(problems[problem].status, problems[problem].code,
+                                  problems[problem].title, &reply->body));
+    return finish_error_response_json(bytes_str(detail == NULL ? "" : detail), r->id, &reply->body);
 }
 
 enum gz_err filing_api_refuse_signature(const struct http_request          *r,
@@ -52,11 +53,11 @@ enum gz_err filing_api_refuse_signature(const struct http_request          *r,
     reply->status = UNAUTHORIZED;
     reply->authenticate = "Signature";
     reply->content_type = "application/problem+json";
-    TRY(begin_problem_json(UNAUTHORIZED, http_signature_error_code(s->failed_rule),
-                           http_signature_error_title(s), &reply->body));
-    const char *state = http_signature_key_block_reason(s);
+    TRY(begin_error_response_json(UNAUTHORIZED, http_signature_error_code(s->failed_rule),
+                                  http_signature_error_title(s), &reply->body));
+    const char *state = http_signature_key_rejection_reason(s);
     if (state != NULL) TRY(buf_add_all(&reply->body, ",\"caller_state\":\"", state, "\""));
-    return end_problem_json(buf_bytes(&s->detail), r->id, &reply->body);
+    return finish_error_response_json(buf_bytes(&s->detail), r->id, &reply->body);
 }
 
 static enum filing_api_error api_error_of_internal_error(enum gz_err e)
@@ -89,6 +90,6 @@ enum gz_err filing_api_write_refusal_body(const struct http_refusal *r, struct b
     if (r->status == 503) i = COURT_UNAVAILABLE;
     if (r->status == 400) i = COURT_MALFORMED;
     const struct bytes detail = r->detail == NULL ? (struct bytes){0} : bytes_str(r->detail);
-    TRY(begin_problem_json(r->status, problems[i].code, problems[i].title, out));
-    return end_problem_json(detail, r->request_id, out);
+    TRY(begin_error_response_json(r->status, problems[i].code, problems[i].title, out));
+    return finish_error_response_json(detail, r->request_id, out);
 }

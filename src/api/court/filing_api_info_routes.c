@@ -79,12 +79,12 @@ static enum gz_err reply_with_filing_rules(const struct court_filing_rules *rule
 enum gz_err court_get_filing_rules(void *ctx, const struct http_request *r,
                                    struct http_reply *reply)
 {
-    const struct filing_api_state   *s = ctx;
-    const struct court_rules        *rules = s->options.court->rules;
-    const char                      *text = http_query(r, "version");
-    const struct date                today = date_in_beijing(clock_now());
-    const struct court_filing_rules *now = court_rules_in_force_on(rules, today), *p = now;
-    uint64_t                         version = 0;
+    const struct filing_api_state           *s = ctx;
+    const struct court_filing_rule_versions *rules = s->options.court->rules;
+    const char                              *text = http_query(r, "version");
+    const struct date                        today = date_in_beijing(clock_now());
+    const struct court_filing_rules         *now = court_rules_in_force_on(rules, today), *p = now;
+    uint64_t                                 version = 0;
     if (text != NULL &&
         (text_to_u64(bytes_str(text), VERSION_MAX, &version) != GZ_OK || version == 0))
         return filing_api_refuse(r, COURT_PARAMETER, "version 须为 1 至 999999 的整数", reply);

@@ -20,31 +20,31 @@ static const struct {
 #undef DESK_VIEW_ROW
 };
 
-enum gz_err inbox_view_of_name(const char *name, enum inbox_view *out)
+enum gz_err inbox_tab_from_api_name(const char *name, enum inbox_tab *out)
 {
     for (*out = 0; *out < INBOX_VIEW_COUNT; (*out)++)
         if (name != NULL && strcmp(views[*out].name, name) == 0) return GZ_OK;
     return GZ_MALFORMED;
 }
 
-const char *inbox_view_name(enum inbox_view v)
+const char *inbox_tab_api_name(enum inbox_tab v)
 {
     return views[v].name;
 }
 
-const char *inbox_view_label(enum inbox_view v)
+const char *inbox_tab_display_label(enum inbox_tab v)
 {
     return views[v].word;
 }
 
-/* --- assigning a filing to an inbox view ------------------------------------------------------ */
+/* --- assigning a filing to an inbox tab ------------------------------------------------------- */
 
 static const struct filing_state_range waiting = {COURT_RECEIVED, COURT_SUPPLEMENT_DUE},
                                        registered = {COURT_ACCEPTED, COURT_CONCLUDED};
 
-static enum gz_err inbox_view_of_registered_suit(const struct court_staff_context *d,
-                                                 const struct filing_list_row     *r,
-                                                 enum inbox_view                  *out)
+static enum gz_err inbox_tab_of_registered_suit(const struct court_staff_context *d,
+                                                const struct filing_list_row     *r,
+                                                enum inbox_tab                   *out)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     if (staff_may_perform_action(d, "notice")) {
@@ -57,11 +57,11 @@ static enum gz_err inbox_view_of_registered_suit(const struct court_staff_contex
     return GZ_OK;
 }
 
-static enum gz_err inbox_view_of_row(const struct court_staff_context *d,
-                                     const struct filing_list_row *r, enum inbox_view *out)
+static enum gz_err inbox_tab_of_filing_row(const struct court_staff_context *d,
+                                           const struct filing_list_row *r, enum inbox_tab *out)
 {
     if (r->state >= registered.first && r->state <= registered.last)
-        return inbox_view_of_registered_suit(d, r, out);
+        return inbox_tab_of_registered_suit(d, r, out);
     *out = r->state > waiting.last      ? VIEW_CLOSED
            : r->is_approved             ? VIEW_APPROVED
            : r->state == COURT_RECEIVED ? VIEW_DECIDE
@@ -69,15 +69,15 @@ static enum gz_err inbox_view_of_row(const struct court_staff_context *d,
     return GZ_OK;
 }
 
-enum gz_err inbox_view_of_filing(const struct court_staff_context *d, const struct filing_row *f,
-                                 enum inbox_view *out)
+enum gz_err inbox_tab_of_filing(const struct court_staff_context *d, const struct filing_row *f,
+                                enum inbox_tab *out)
 {
     struct filing_list_row r;
     TRY(filing_list_row_get(d->db, f->id, &r));
-    return inbox_view_of_row(d, &r, out);
+    return inbox_tab_of_filing_row(d, &r, out);
 }
 
-static struct filing_state_range filing_states_of_view(enum inbox_view v)
+static struct filing_state_range filing_states_shown_in_tab(enum inbox_tab v)
 {
     switch (v) {
     case VIEW_DECIDE:
@@ -92,7 +92,7 @@ static struct filing_state_range filing_states_of_view(enum inbox_view v)
     }
 }
 
-/* --- counting the filings in each inbox view -------------------------------------------------- */
+/* --- counting the filings in each inbox tab --------------------------------------------------- */
 
 struct inbox_counter {
     const struct court_staff_context *desk;
@@ -100,16 +100,16 @@ struct inbox_counter {
     size_t                            count_per_view[INBOX_VIEW_COUNT], due_by_today_n;
 };
 
-static enum gz_err count_filing_in_its_view(void *ctx, const struct filing_list_row *r)
+static enum gz_err count_filing_in_its_inbox_tab(void *ctx, const struct filing_list_row *r)
 {
     struct inbox_counter *c = ctx;
-    enum inbox_view       view;
+    enum inbox_tab        view;
     /* A motion has no row of its own in the inbox; it appears in its suit's docket. */
     if (r->is_follow_up) {
         c->count_per_view[VIEW_RULING] += r->state == COURT_RECEIVED;
         return GZ_OK;
     }
-    TRY(inbox_view_of_row(c->desk, r, &view));
+    TRY(inbox_tab_of_filing_row(c->desk, r, &view));
     c->count_per_view[view]++;
     c->due_by_today_n += view == VIEW_DECIDE && r->review_deadline_day <= c->today;
     return GZ_OK;
@@ -122,31 +122,31 @@ static enum gz_err count_unsent_acceptance_notice(void *ctx, const struct filing
     return GZ_OK;
 }
 
-static enum gz_err count_filing_with_lost_docket_entries(void *ctx, const struct filing_row *f)
+static enum gz_err count_filing_if_docket_lost_in_restore(void *ctx, const struct filing_row *f)
 {
     struct inbox_counter *c = ctx;
     bool                  waits = false;
-    TRY(filing_has_lost_docket_steps(c->desk->db, f, &waits));
+    TRY(filing_has_lost_docket_entries(c->desk->db, f, &waits));
     c->count_per_view[VIEW_TOLD] += waits;
     return GZ_OK;
 }
 
-static enum gz_err count_referral_to_judge(void *ctx, const struct filing_row *f)
+static enum gz_err count_filing_if_referred_to_judge(void *ctx, const struct filing_row *f)
 {
     struct inbox_counter *c = ctx;
     c->count_per_view[VIEW_RULING] += suit_judge_referral_state(f) == REFERRAL_OPEN;
     return GZ_OK;
 }
 
-enum gz_err inbox_view_counts_json(const struct court_staff_context *d, json_t **out)
+enum gz_err inbox_count_filings_per_tab_json(const struct court_staff_context *d, json_t **out)
 {
     struct inbox_counter c = {.desk = d, .today = date_to_days(date_in_beijing(d->now))};
     const struct bytes   code = permission_requester_unit(&d->permit);
-    TRY(filing_list_index_each(d->court->index, d->db, code, waiting, count_filing_in_its_view,
+    TRY(filing_list_index_each(d->court->index, d->db, code, waiting, count_filing_in_its_inbox_tab,
                                &c));
-    TRY(list_filings_with_lost_docket_entry(d->db, code, count_filing_with_lost_docket_entries,
+    TRY(list_filings_with_lost_docket_entry(d->db, code, count_filing_if_docket_lost_in_restore,
                                             &c));
-    TRY(filing_row_list_referred_to_judge(d->db, code, count_referral_to_judge, &c));
+    TRY(filing_row_list_referred_to_judge(d->db, code, count_filing_if_referred_to_judge, &c));
     TRY(filing_list_index_each(d->court->index, d->db, code, registered,
                                count_unsent_acceptance_notice, &c));
     size_t            appeals = 0;
@@ -164,13 +164,13 @@ enum gz_err inbox_view_counts_json(const struct court_staff_context *d, json_t *
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* --- listing and searching the filings of an inbox view --------------------------------------- */
+/* --- listing and searching the filings of an inbox tab ---------------------------------------- */
 
 /* A filing that matches the search. Lower ranks are listed first. */
 struct inbox_row {
     int64_t                rank;
     struct filing_list_row row;
-    enum inbox_view        view;
+    enum inbox_tab         view;
 };
 struct inbox_search_results {
     struct suit_list_context   lister;
@@ -196,32 +196,32 @@ static enum gz_err add_row_if_search_matches(struct inbox_search_results *l,
     return buf_add(&l->matching_rows, (struct bytes){(const uint8_t *)row, sizeof *row});
 }
 
-/* Adds a suit to the inbox results if it matches the view and the search. Suits that await a
- * decision come first, by deadline, and the rest follow, newest first. VIEW_ACCEPTED includes all
- * registered suits, even those with open tasks. */
+/* Adds a suit to the inbox results if it matches the selected tab and the search. Suits that await
+ * a decision come first, by deadline, and the rest follow, newest first. The tab VIEW_ACCEPTED
+ * includes all registered suits, even those with open tasks. */
 static enum gz_err add_suit_to_inbox_results(void *ctx, const struct filing_list_row *r)
 {
     struct inbox_search_results *l = ctx;
-    const enum inbox_view        wanted = l->search->view;
+    const enum inbox_tab         wanted = l->search->view;
     struct inbox_row             one = {.rank = r->review_deadline_day > 0 ? r->review_deadline_day
                                                                            : INT64_MAX - r->id};
     if (r->is_follow_up) return GZ_OK;
     one.row = *r;
-    TRY(inbox_view_of_row(&l->lister.desk, r, &one.view));
+    TRY(inbox_tab_of_filing_row(&l->lister.desk, r, &one.view));
     if (wanted != INBOX_VIEW_COUNT && wanted != VIEW_ACCEPTED && wanted != one.view) return GZ_OK;
     return add_row_if_search_matches(l, &one);
 }
 
-static enum gz_err list_filing_with_lost_docket_entries(void *ctx, const struct filing_row *f)
+static enum gz_err list_filing_if_docket_lost_in_restore(void *ctx, const struct filing_row *f)
 {
     struct inbox_search_results      *l = ctx;
     const struct court_staff_context *d = &l->lister.desk;
     struct inbox_row                  one = {.rank = f->id};
     bool                              waits = false;
-    TRY(filing_has_lost_docket_steps(d->db, f, &waits));
+    TRY(filing_has_lost_docket_entries(d->db, f, &waits));
     if (!waits) return GZ_OK;
     TRY(filing_list_row_get(d->db, f->id, &one.row));
-    TRY(inbox_view_of_row(d, &one.row, &one.view));
+    TRY(inbox_tab_of_filing_row(d, &one.row, &one.view));
     return add_row_if_search_matches(l, &one);
 }
 
@@ -240,7 +240,8 @@ static enum gz_err write_inbox_rows(struct inbox_search_results *l, struct buf *
     TRY(buf_add_str(out, "{\"filings\":["));
     for (size_t i = 0; i < n && i < l->search->rows_max; i++) {
         if (i > 0) TRY(buf_add_byte(out, ','));
-        TRY(listed_suit_write_row(&l->lister, &found[i].row, inbox_view_name(found[i].view), out));
+        TRY(listed_suit_write_row(&l->lister, &found[i].row, inbox_tab_api_name(found[i].view),
+                                  out));
     }
     return buf_addf(out, "],\"total\":%zu}", n);
 }
@@ -253,10 +254,10 @@ enum gz_err court_inbox_write_json(const struct court_staff_context *d,
     const struct bytes          court = permission_requester_unit(&d->permit);
     TRY(suit_search_normalise(s->text, &l.normalised_search_text));
     TRY(suit_list_context_begin(&l.lister, court));
-    TRY(s->view == VIEW_TOLD
-            ? list_filings_with_lost_docket_entry(d->db, court,
-                                                  list_filing_with_lost_docket_entries, &l)
-            : filing_list_index_each(d->court->index, d->db, court, filing_states_of_view(s->view),
-                                     add_suit_to_inbox_results, &l));
+    TRY(s->view == VIEW_TOLD ? list_filings_with_lost_docket_entry(
+                                   d->db, court, list_filing_if_docket_lost_in_restore, &l)
+                             : filing_list_index_each(d->court->index, d->db, court,
+                                                      filing_states_shown_in_tab(s->view),
+                                                      add_suit_to_inbox_results, &l));
     return write_inbox_rows(&l, out);
 }

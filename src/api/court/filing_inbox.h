@@ -4,10 +4,10 @@
 
 enum { DESK_LISTED_MAX = 1000 }; /* The most filings that one inbox list shows. */
 
-/* The inbox's views, as X(name, API name, Chinese label). A filing's view shows what must be done
+/* The inbox's tabs, as X(name, API name, Chinese label). A filing's tab shows what must be done
  * next, so it can differ from the filing's state: an approved filing stays "received" until its
- * case number arrives. A registered suit's view depends on whether the user is a judge or a clerk.
- * The last view overlaps the others: it lists filings with docket entries that were lost in a
+ * case number arrives. A registered suit's tab depends on whether the user is a judge or a clerk.
+ * The last tab overlaps the others: it lists filings with docket entries that were lost in a
  * database restore and must be entered again. */
 #define INBOX_VIEWS(X)                                                                             \
     X(DECIDE, "decide", "待审查")                                                                  \
@@ -19,29 +19,29 @@ enum { DESK_LISTED_MAX = 1000 }; /* The most filings that one inbox list shows. 
     X(CLOSED, "closed", "退回、移交裁定或撤回")                                                    \
     X(TOLD, "told", "待补登")
 
-enum inbox_view {
+enum inbox_tab {
 #define DESK_VIEW_ENUM(name, code, word) VIEW_##name,
     INBOX_VIEWS(DESK_VIEW_ENUM)
 #undef DESK_VIEW_ENUM
         INBOX_VIEW_COUNT
 };
-/* Finds the inbox view with this API name. GZ_MALFORMED: there is no such view. */
-enum gz_err inbox_view_of_name(const char *name, enum inbox_view *out);
-const char *inbox_view_name(enum inbox_view v);
-const char *inbox_view_label(enum inbox_view v);
-enum gz_err inbox_view_of_filing(const struct court_staff_context *d, const struct filing_row *f,
-                                 enum inbox_view *out);
+/* Finds the inbox tab with this API name. GZ_MALFORMED: there is no such tab. */
+enum gz_err inbox_tab_from_api_name(const char *name, enum inbox_tab *out);
+const char *inbox_tab_api_name(enum inbox_tab v);
+const char *inbox_tab_display_label(enum inbox_tab v);
+enum gz_err inbox_tab_of_filing(const struct court_staff_context *d, const struct filing_row *f,
+                                enum inbox_tab *out);
 
-/* Counts the filings in each inbox view with pending work. The JSON keys are "decide",
- * "supplement", "approved", "notice", "ruling" and "told" (docket entries to re-enter after a
- * database restore). The key "today" counts the filings whose decision is due today or overdue. */
-enum gz_err inbox_view_counts_json(const struct court_staff_context *d, json_t **out);
-/* Selects the suits of one inbox view, optionally filtered by a text in a name or number. The view
- * INBOX_VIEW_COUNT selects all views. */
+/* Counts the filings in each inbox tab with pending work. The JSON keys are "decide", "supplement",
+ * "approved", "notice", "ruling" and "told" (docket entries to re-enter after a database restore).
+ * The key "today" counts the filings whose decision is due today or overdue. */
+enum gz_err inbox_count_filings_per_tab_json(const struct court_staff_context *d, json_t **out);
+/* Selects the suits of one inbox tab (`view`), optionally filtered by a text in a name or number.
+ * INBOX_VIEW_COUNT selects all tabs. */
 struct inbox_search {
-    enum inbox_view view;
-    struct bytes    text; /* The text to search for in names and numbers; empty for no filter. */
-    size_t          rows_max;
+    enum inbox_tab view;
+    struct bytes   text; /* The text to search for in names and numbers; empty for no filter. */
+    size_t         rows_max;
 };
 /* Appends the JSON {"filings":[…],"total"}, earliest deadline first. data/api/pages/court/
  * describes the rows. */

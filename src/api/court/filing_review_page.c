@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "api/court/filing_inbox.h"
-#include "api/court/filing_review_heading.h"
+#include "api/court/filing_review_summary_heading.h"
 #include "app/court/answer/filed_complaint_rendering.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/filing_file_storage.h"
@@ -25,14 +25,14 @@
 #include "document/paper_head.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "store/court/loan_evidence_batch.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 
 /* Everything loaded to build the review page of one filing. */
 struct filing_review_context {
     const struct court_staff_context  *desk;
     struct filing_row                  filing;
     struct court_filer                 filer;
-    enum inbox_view                    inbox_view;
+    enum inbox_tab                     inbox_view;
     struct stored_verification_reports reports;
     struct decoded_suit                decoded_suit;
     json_t                            *filing_rules, *matching_lost_cases;
@@ -55,9 +55,9 @@ static void filing_review_context_fini(struct filing_review_context *l)
 
 /* --- building the JSON sections of a filing's review page ------------------------------------- */
 
-/* Adds to a row of the evidence list its records and the times at which they were recorded on the
- * chain. These come from today's `verification`, while the row's result dates from the time of
- * filing. The records' field values are left out. */
+/* Adds to one row of the evidence list its blockchain records with their recording times, but
+ * without their field values. They come from `verification`, which was run today; the row's verdict
+ * still dates from the time of filing. */
 static void add_evidence_recording_times(const json_t *verification, json_t *evidence_row)
 {
     const json_t *records = json_object_get(verification, "records");
@@ -86,7 +86,7 @@ static json_t *filed_evidence_json(const struct filing_review_context *l)
         json_t *row = JSON_OBJECT_OF(
             PUT("number", item->number), PUT("name", item->name), PUT("source", item->source),
             PUT("proves", item->proves), PUT("sm3", item->sm3), PUT("result", found.code),
-            PUT("result_label", acceptance_rules_label(l->filing_rules, found.code)),
+            PUT("result_label", label_of_code_in_acceptance_rules(l->filing_rules, found.code)),
             PUT_IF_ANY("id", found.id), PUT_IF_ANY("report", report));
         add_evidence_recording_times(json_array_get(l->comparison.evidence, i), row);
         (void)json_array_append_new(list, row);
@@ -99,27 +99,27 @@ static json_t *filed_documents_json(const struct filing_review_context *l)
     json_t *list = json_array();
     POOL_EACH(one, l->decoded_suit.filing.documents)
         (void)json_array_append_new(
-            list, JSON_OBJECT_OF(
-                      PUT("slot", one->document_type),
-                      PUT("label", acceptance_rules_label(l->filing_rules, one->document_type)),
-                      PUT("name", one->name), PUT("sm3", one->sm3)));
+            list, JSON_OBJECT_OF(PUT("slot", one->document_type),
+                                 PUT("label", label_of_code_in_acceptance_rules(
+                                                  l->filing_rules, one->document_type)),
+                                 PUT("name", one->name), PUT("sm3", one->sm3)));
     return list;
 }
 
 /* Lists the court's reasons for requesting a supplement. Those that the automatic checks found are
  * marked "found", and the form preselects them. */
-static json_t *supplement_reasons_json(const struct filing_review_context *l,
-                                       const struct review_checklist      *points)
+static json_t *reasons_to_request_supplement_json(const struct filing_review_context *l,
+                                                  const struct review_checklist      *points)
 {
     json_t *list = json_array();
     JSON_EACH(reason, json_object_get(l->filing_rules, "reasons")) {
         const char *code = json_member_str(reason, "code");
         bool        is_found = false;
         POOL_EACH(p, *points) is_found |= p->reason != NULL && strcmp(p->reason, code) == 0;
-        (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:b}", "code", code, "label",
-                                                    acceptance_rules_label(l->filing_rules, code),
-                                                    "detail", json_member_str(reason, "detail"),
-                                                    "found", is_found));
+        (void)json_array_append_new(
+            list, json_pack("{s:s, s:s, s:s, s:b}", "code", code, "label",
+                            label_of_code_in_acceptance_rules(l->filing_rules, code), "detail",
+                            json_member_str(reason, "detail"), "found", is_found));
     }
     return list;
 }
@@ -202,9 +202,9 @@ static enum gz_err add_motion_if_pending(void *ctx, const struct filing_row *f)
 {
     const struct pending_motion_collector *r = ctx;
     if (f->state != COURT_RECEIVED) return GZ_OK;
-    json_t *one =
-        json_pack("{s:s, s:I, s:s}", "reference", f->reference, "version", (json_int_t)f->version,
-                  "kind_label", acceptance_rules_label(r->review->filing_rules, f->kind));
+    json_t *one = json_pack("{s:s, s:I, s:s}", "reference", f->reference, "version",
+                            (json_int_t)f->version, "kind_label",
+                            label_of_code_in_acceptance_rules(r->review->filing_rules, f->kind));
     return json_append(r->list, one);
 }
 
@@ -227,7 +227,7 @@ static enum gz_err load_filing_for_review(struct filing_review_context *l, struc
         court_rules_in_force_on(d->court->rules, date_in_beijing(d->now));
     TRY(staff_find_accessible_filing(d, reference, &l->filing, why));
     TRY(court_filer_load_by_id(d->court, d->db, l->filing.filer_id, &l->filer));
-    TRY(inbox_view_of_filing(d, &l->filing, &l->inbox_view));
+    TRY(inbox_tab_of_filing(d, &l->filing, &l->inbox_view));
     TRY(decoded_suit_init(&l->decoded_suit, d, &l->filing));
     l->filing_rules = json_parse(policy->text);
     if (l->filing_rules == NULL) return GZ_CORRUPT;
@@ -252,7 +252,8 @@ static struct filing_review_input review_input_of_context(const struct filing_re
                                         .today = date_in_beijing(l->desk->now)};
 }
 
-static enum gz_err add_review_checks(const struct filing_review_context *l, json_t *out)
+static enum gz_err add_automatic_check_results_to_json(const struct filing_review_context *l,
+                                                       json_t                             *out)
 {
     const struct filing_review_input                     in = review_input_of_context(l);
     DEFER(review_checklist_fini) struct review_checklist checks = {0};
@@ -264,12 +265,13 @@ static enum gz_err add_review_checks(const struct filing_review_context *l, json
     return json_object_update_new(out, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err filing_review_add_checks(const struct court_staff_context *d, struct bytes reference,
-                                     json_t *out, struct buf *why)
+enum gz_err filing_review_add_check_results_to_json(const struct court_staff_context *d,
+                                                    struct bytes reference, json_t *out,
+                                                    struct buf *why)
 {
     DEFER(filing_review_context_fini) struct filing_review_context l = {.desk = d};
     TRY(load_filing_for_review(&l, reference, why));
-    return l.filing.parent_filing_id == 0 ? add_review_checks(&l, out) : GZ_OK;
+    return l.filing.parent_filing_id == 0 ? add_automatic_check_results_to_json(&l, out) : GZ_OK;
 }
 
 /* Returns the complaint generated from the filing's structured fields, or JSON null if generating
@@ -291,23 +293,23 @@ static json_t *generated_complaint_json(const struct filing_review_context *l)
 
 /* Lists the docket entries that were lost in a database restore after the filer had been notified
  * of them, so that staff can enter them again. */
-static json_t *lost_docket_entries_json(const struct filing_review_context *l)
+static json_t *docket_entries_lost_in_restore_json(const struct filing_review_context *l)
 {
     DEFER(json_unref) json_t *lost_entries = NULL;
     json_t                   *list = json_array();
     if (staff_court_is_appeal_court_for(l->desk, &l->filing) ||
-        lost_docket_steps_list(l->desk->db, &l->filing, &lost_entries) != GZ_OK)
+        lost_docket_entries_of_filing_json(l->desk->db, &l->filing, &lost_entries) != GZ_OK)
         return list;
     JSON_EACH(row, lost_entries) {
         const json_t             *entry = json_object_get(row, "entry");
         const struct docket_entry e = docket_entry_decode(entry);
-        const enum act            act = lost_docket_step_required_permission(&e);
+        const enum act            act = permission_to_reenter_docket_entry(&e);
         (void)json_array_append_new(
             list,
             json_pack("{s:O, s:b, s:s, s:s, s:O, s:O*, s:O*}", "id", json_object_get(row, "id"),
                       "is_his", account_role_allows(&l->desk->user, act), "who",
                       role_label(permission_first_allowed_role(act)), "label",
-                      acceptance_rules_label(l->filing_rules, e.code_name), "at",
+                      label_of_code_in_acceptance_rules(l->filing_rules, e.code_name), "at",
                       json_object_get(entry, "at"), "text", json_object_get(entry, "text"), "files",
                       json_object_get(entry, "files")));
     }
@@ -330,12 +332,12 @@ static enum gz_err add_review_page_sections(const struct filing_review_context *
                                        log_service_policy(l->desk->court->records->log)))},
                    {"documents", filed_documents_json(l)},
                    {"docket", docket},
-                   {"reasons", supplement_reasons_json(l, points)},
+                   {"reasons", reasons_to_request_supplement_json(l, points)},
                    {"courts", courts_to_transfer_to_json(l)},
                    {"acts", available_actions_json(l)},
                    {"cases", json_incref(l->matching_lost_cases)},
                    {"registration", registration_correction_json(l)},
-                   {"told", lost_docket_entries_json(l)},
+                   {"told", docket_entries_lost_in_restore_json(l)},
                    {"requests", pending_motions_json(l)}};
     int failed = 0;
     for (size_t i = 0; i < COUNT_OF(members); i++)
@@ -346,7 +348,7 @@ static enum gz_err add_review_page_sections(const struct filing_review_context *
         TRY(json_put(out, "records",
                      repayment_review_json(&l->comparison.outcome.repayment_review)));
     TRY(filing_history_add_staff_details(l->desk, &l->filing, docket));
-    return add_review_checks(l, out);
+    return add_automatic_check_results_to_json(l, out);
 }
 
 enum gz_err filing_review_build_json(const struct court_staff_context *d, struct bytes reference,
@@ -365,16 +367,16 @@ enum gz_err filing_review_build_json(const struct court_staff_context *d, struct
     TRY(review_checklist_build(&in, &points));
     *out = JSON_OBJECT_OF(
         PUT("organisation", l.filer.name), PUT("reference", l.filing.reference),
-        PUT("version", l.filing.version), PUT("view", inbox_view_name(l.inbox_view)),
+        PUT("version", l.filing.version), PUT("view", inbox_tab_api_name(l.inbox_view)),
         PUT("view_label", l.inbox_view == VIEW_CLOSED || l.inbox_view == VIEW_ACCEPTED
                               ? court_filing_state_label(l.filing.state)
-                              : inbox_view_label(l.inbox_view)),
+                              : inbox_tab_display_label(l.inbox_view)),
         PUT("kind", l.filing.kind),
-        PUT("kind_label", acceptance_rules_label(l.filing_rules, l.filing.kind)),
+        PUT("kind_label", label_of_code_in_acceptance_rules(l.filing_rules, l.filing.kind)),
         PUT_IF(line->cause[0] != 0, "cause", line->cause),
         PUT_IF(line->amount[0] != 0, "amount", line->amount),
         PUT("received_at", status->received_at),
-        PUT_IF_ANY("due", json_of_date_if_any(status->accept_by)),
+        PUT_IF_ANY("due", json_of_date_unless_unset(status->accept_by)),
         PUT_IF_ANY("supplement", json_member_as_const(status->stored, "supplement")),
         PUT_IF(status->case_number[0] != 0, "case_number", status->case_number),
         PUT_IF_ANY("fee", json_member_as_const(status->stored, "fee")));

@@ -10,8 +10,9 @@ enum gz_err filing_review_build_json(const struct court_staff_context *d, struct
                                      json_t **out, struct buf *why);
 /* If the filing is a suit, adds the summary of its review to `out`: the JSON fields "heading",
  * "checks" (the automatic checks) and "asked" (the supplements that the court requested). */
-enum gz_err filing_review_add_checks(const struct court_staff_context *d, struct bytes reference,
-                                     json_t *out, struct buf *why);
+enum gz_err filing_review_add_check_results_to_json(const struct court_staff_context *d,
+                                                    struct bytes reference, json_t *out,
+                                                    struct buf *why);
 
 /* Returns the media type under which a file can be served safely, as a static string. Types that a
  * browser must not display become application/octet-stream, which forces a download. */

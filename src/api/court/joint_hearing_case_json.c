@@ -40,7 +40,7 @@ static json_t *judgment_payment_terms_json(const struct proposed_judgment *j)
         PUT("total", money_of_fen((int64_t)j->award.award.total)));
 }
 
-static enum gz_err add_findings_for_judge(const struct case_dispute *c, json_t *page)
+static enum gz_err add_issues_for_judge_to_decide(const struct case_dispute *c, json_t *page)
 {
     DEFER(proposed_judgment_fini) struct proposed_judgment j = {0};
     TRY(proposed_judgment_calculate(c, &j));
@@ -66,7 +66,7 @@ static enum gz_err add_attendance_and_findings(const struct case_dispute *c, jso
     TRY(json_put(page, "attendance", attendance));
     if (account_role_allows(&c->court_case.desk.user, ACT_DESK_FIND) &&
         !staff_court_is_appeal_court_for(&c->court_case.desk, &c->court_case.suit))
-        return add_findings_for_judge(c, page);
+        return add_issues_for_judge_to_decide(c, page);
     return json_put(page, "obstacles", json_incref(json_object_get(attendance, "obstacles")));
 }
 
@@ -94,13 +94,14 @@ static json_t *entered_judgment_json(const struct decoded_suit *c,
     const struct docket *docket = &c->status.progress.docket;
     return JSON_OBJECT_OF(
         PUT("on", docket_entry_event_date(judgment)),
-        PUT("has_paper", (bool)(docket_decision_pdf_entry(c->status.stored, docket) != NULL)),
+        PUT("has_paper",
+            (bool)(docket_find_entry_with_decision_pdf(c->status.stored, docket) != NULL)),
         PUT("is_confirmed",
-            (bool)(docket_find_current_decision(docket).judgment_orders_entry != NULL)),
+            (bool)(docket_find_standing_court_decision(docket).judgment_orders_entry != NULL)),
         PUT("parties", decision_service_dates_json(c)));
 }
 
-enum gz_err joint_hearing_case_build_json(const struct case_dispute *c, json_t **out)
+enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json_t **out)
 {
     DEFER(json_unref) json_t  *page = NULL;
     const struct decoded_suit *open = &c->court_case.decoded;

@@ -5,4 +5,4 @@
 /* Builds a new JSON object with the case's remaining work (schema SittingCase in
  * data/api/pages/court/sitting.json). The claim is recalculated only if the case is undecided and
  * the user is a judge. */
-enum gz_err joint_hearing_case_build_json(const struct case_dispute *c, json_t **out);
+enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json_t **out);

@@ -43,7 +43,7 @@ static enum gz_err get_joint_hearing_case(void *ctx, struct page_call *call, jso
     if (suit.parent_filing_id != 0)
         return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
     TRY(dispute_load(&c, &d, suit.id));
-    return joint_hearing_case_build_json(&c, answer);
+    return joint_hearing_remaining_work_json(&c, answer);
 }
 
 static enum gz_err load_joint_hearing_from_request(const struct court_staff_api_context *s,
@@ -69,9 +69,11 @@ static enum gz_err post_judgment_drafts_zip(void *ctx, struct page_call *call, j
     return GZ_OK;
 }
 
-static enum gz_err enter_sealed_judgment(struct court_staff_api_context *s,
-                                         struct court_staff_context *d, struct page_call *call,
-                                         const struct decided_suit_context *judged, json_t **answer)
+static enum gz_err enter_stamped_judgment_in_docket(struct court_staff_api_context    *s,
+                                                    struct court_staff_context        *d,
+                                                    struct page_call                  *call,
+                                                    const struct decided_suit_context *judged,
+                                                    json_t                           **answer)
 {
     DEFER(json_unref) json_t  *status = NULL;
     DEFER(buf_fini) struct buf name = {0};
@@ -88,7 +90,7 @@ static enum gz_err enter_sealed_judgment(struct court_staff_api_context *s,
                                      .docket_fields = docket_fields,
                                      .can_give_reason = true};
     (void)page_call_get_uploaded_file(call, "paper", 1, &o.pdf);
-    audit_note_add_filing(judged->suit->reference, judged->suit->id);
+    audit_note_add_accessed_filing(judged->suit->reference, judged->suit->id);
     TURN_TAKE(s->action_lock);
     TRY(docket_fields == NULL ? GZ_MEMORY
                               : court_staff_run_filing_action(s, d, &o, &status, &call->why));
@@ -97,9 +99,9 @@ static enum gz_err enter_sealed_judgment(struct court_staff_api_context *s,
                                                  "reference", judged->suit->reference));
 }
 
-/* Enters an uploaded, sealed judgment in its case's docket. Entering it sends the PDF to the
- * plaintiff at once, so the judge is warned if the PDF is still a draft. */
-static enum gz_err post_sealed_judgment(void *ctx, struct page_call *call, json_t **answer)
+/* Enters an uploaded judgment, stamped with the court's seal, in its case's docket. Entering it
+ * sends the PDF to the plaintiff at once, so the judge is warned if the PDF is still a draft. */
+static enum gz_err post_upload_stamped_judgment(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context                              *s = ctx;
     DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
@@ -113,17 +115,17 @@ static enum gz_err post_sealed_judgment(void *ctx, struct page_call *call, json_
     DB_SESSION(db, s->court->records->pool);
     struct court_staff_context d = staff_context_of_call(s, db, call);
     TRY(uploaded_judgment_find_case(&d, &sitting, &paper, &judged, &call->why));
-    if (paper.heading.is_draft && !json_member_flag(call->body, "despite_draft"))
+    if (paper.heading.is_draft && !json_member_bool(call->body, "despite_draft"))
         return page_write_problem(
             call->reply, 409, "draft",
             BYTES_LIT("文书仍有“草稿”或“【请补充】”字样：请改传已盖章的正式文书"), NULL);
-    return enter_sealed_judgment(s, &d, call, &judged, answer);
+    return enter_stamped_judgment_in_docket(s, &d, call, &judged, answer);
 }
 
 const struct page_route sitting_page_routes[] = {
     {"GET /api/judgments", get_cases_by_hearing_stage},
     {"GET /api/cases/{organisation}/{reference}/sitting", get_joint_hearing_case},
     {"POST /api/judgments/drafts", post_judgment_drafts_zip},
-    {"POST /api/judgments/sealed", post_sealed_judgment},
+    {"POST /api/judgments/sealed", post_upload_stamped_judgment},
 };
 const size_t sitting_page_routes_n = COUNT_OF(sitting_page_routes);

@@ -48,7 +48,7 @@ static enum gz_err add_judgment_draft_to_bundle(const struct court_staff_context
     DEFER(dispute_fini) struct case_dispute                c = {0};
     DEFER(proposed_judgment_fini) struct proposed_judgment j = {0};
     DEFER(wiped_buf_fini) struct buf                       why = {0};
-    audit_note_add_filing(suit->reference, suit->id);
+    audit_note_add_accessed_filing(suit->reference, suit->id);
     TRY(dispute_load(&c, d, suit->id));
     TRY(proposed_judgment_calculate(&c, &j));
     b->drafts[b->n].n = 0;
@@ -58,7 +58,7 @@ static enum gz_err add_judgment_draft_to_bundle(const struct court_staff_context
         return build_judgment_draft_file_name(&c.court_case, b->n, &b->names[b->n - 1]);
     }
     if (e != GZ_DENIED && e != GZ_CONFLICT && e != GZ_LIMIT) return e;
-    audit_note_mark_object_refused(err_name(e));
+    audit_note_mark_last_object_refused(err_name(e));
     TRY(buf_add_all(&b->omitted, case_number_or_reference(&c.court_case.decoded), "："));
     TRY(buf_add(&b->omitted, buf_bytes(&why)));
     return buf_add_str(&b->omitted, "\r\n");
@@ -77,7 +77,7 @@ enum gz_err judgment_drafts_write_zip(const struct court_staff_context  *d,
     TRY(buf_add(&b.omitted, mark));
     for (size_t i = 0; i < s->n; i++) TRY(add_judgment_draft_to_bundle(d, &s->suits[i], &b));
     if (b.n == 0)
-        return first_error_or_refusal_code(
+        return append_error_else_refusal_code(
             buf_add(why, bytes_slice(buf_bytes(&b.omitted), mark.n, b.omitted.n)), GZ_CONFLICT);
     if (b.n < s->n)
         files[n++] =

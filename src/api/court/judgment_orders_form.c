@@ -53,8 +53,8 @@ static enum gz_err load_operative_part_page_context(const struct court *court, s
     return decision_document_load_from_case(&out->court_case, wanted, &out->decision, &call->why);
 }
 
-static json_t *form_matches_decision_json(const struct prefilled_operative_part_form *form,
-                                          const struct decision_document             *decision)
+static json_t *comparison_of_form_with_pdf_json(const struct prefilled_operative_part_form *form,
+                                                const struct decision_document *decision)
 {
     DEFER(wiped_buf_fini) struct buf description = {0};
     if (!form->is_checked ||
@@ -74,7 +74,7 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
                                          &c));
     TRY(prefilled_operative_form_build(&c.court_case, &c.decision, &offer));
     const struct docket_entry *decision =
-        docket_find_current_decision(&c.court_case.status.progress.docket).newest_entry;
+        docket_find_standing_court_decision(&c.court_case.status.progress.docket).newest_entry;
     const struct pdf_page_position orders =
         judgment_first_order_position(buf_bytes(&c.decision.text));
     return json_assign_or_fail_if_null(
@@ -87,10 +87,10 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
             PUT_IF(orders.page > 0, "orders",
                    JSON_OBJECT_OF(PUT("page", orders.page), PUT("percent", orders.percent))),
             PUT("fields", json_incref(offer.fields)),
-            PUT_IF_ANY("comparison", form_matches_decision_json(&offer, &c.decision))));
+            PUT_IF_ANY("comparison", comparison_of_form_with_pdf_json(&offer, &c.decision))));
 }
 
-static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_confirm_judgment_orders(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -110,6 +110,6 @@ static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call
 
 const struct page_route operative_part_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/operative", get_operative_part_form},
-    {"POST /api/cases/{organisation}/{reference}/operative", post_confirm_operative_part},
+    {"POST /api/cases/{organisation}/{reference}/operative", post_confirm_judgment_orders},
 };
 const size_t operative_part_page_routes_n = COUNT_OF(operative_part_page_routes);

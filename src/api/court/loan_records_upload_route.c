@@ -10,8 +10,8 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 
-static enum gz_err reply_with_records_completeness(const struct records_zip_result *a,
-                                                   struct http_reply               *reply)
+static enum gz_err reply_whether_loan_records_are_complete(
+    const struct loan_records_zip_import_result *a, struct http_reply *reply)
 {
     DEFER(json_unref) json_t *matters = json_array();
     for (const struct loan_record_group *m = a->matters.all; m < a->matters.all + a->matters.n; m++)
@@ -20,7 +20,7 @@ static enum gz_err reply_with_records_completeness(const struct records_zip_resu
     DEFER(json_unref)
     json_t *answer =
         JSON_OBJECT_OF(PUT("result", completeness_verdict_name(a->completeness.verdict)),
-                       PUT_IF_ANY("as_of", json_of_date_if_any(a->completeness.as_of)),
+                       PUT_IF_ANY("as_of", json_of_date_unless_unset(a->completeness.as_of)),
                        PUT("matters", json_incref(matters)));
     if (answer == NULL) return GZ_MEMORY;
     reply->status = 200;
@@ -51,7 +51,7 @@ enum gz_err court_post_loan_records(void *ctx, const struct http_request *r,
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     DEFER(buf_fini) struct buf                              why = {0};
-    struct records_zip_result                               answer;
+    struct loan_records_zip_import_result                   answer;
     struct hash                                             zip;
     (void)ctx;
     TRY(filing_api_call_verify_body(r, reply, &c));
@@ -67,8 +67,8 @@ enum gz_err court_post_loan_records(void *ctx, const struct http_request *r,
                                  reply);
     const struct court_staff_context desk = {c->api_state->options.court, c->db, .now = clock_now(),
                                              .filer = &c->filer};
-    enum gz_err                      e = records_zip_receive(&desk, about, &zip, &answer, &why);
+    enum gz_err e = loan_records_zip_verify_and_store(&desk, about, &zip, &answer, &why);
     if (e == GZ_OK) e = repayment_review_update_suit(desk.court, desk.db, answer.suit_id);
-    return e == GZ_OK ? reply_with_records_completeness(&answer, reply)
+    return e == GZ_OK ? reply_whether_loan_records_are_complete(&answer, reply)
                       : refuse_records_upload(r, e, &why, reply);
 }

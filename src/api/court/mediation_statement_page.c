@@ -50,7 +50,8 @@ static enum gz_err get_mediation_form(void *ctx, struct page_call *call, json_t 
     return json_put(*answer, "version", json_integer((json_int_t)c.court_case.suit.version));
 }
 
-static enum gz_err post_mediation_draft(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_generate_mediation_statement_docx(void *ctx, struct page_call *call,
+                                                          json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -91,7 +92,8 @@ static enum gz_err post_issue_mediation_statement(void *ctx, struct page_call *c
 
 const struct page_route mediation_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/mediation", get_mediation_form},
-    {"POST /api/cases/{organisation}/{reference}/mediation/draft", post_mediation_draft},
+    {"POST /api/cases/{organisation}/{reference}/mediation/draft",
+     post_generate_mediation_statement_docx},
     {"POST /api/cases/{organisation}/{reference}/mediation", post_issue_mediation_statement},
 };
 const size_t mediation_page_routes_n = COUNT_OF(mediation_page_routes);

@@ -33,7 +33,7 @@ struct overdue_row {
 struct overdue_table {
     const struct court_staff_context  *desk;
     const struct overdue_cell_selection *selection;
-    enum supervision_item_kind           kind;
+    enum reason_to_flag_suit_for_supervisor           kind;
     /* The court's filing rules as JSON. The strings in `courts` point into them. */
     json_t                   *rules;
     struct { struct supervised_court *all; size_t n; } courts;
@@ -42,7 +42,7 @@ struct overdue_table {
     /* The court of the previously counted suit. It saves lookups, because suits arrive grouped by
      * court. */
     const struct supervised_court  *last_court;
-    /* The suits of the selected table cell, as an array of struct supervision_item. Their court
+    /* The suits of the selected table cell, as an array of struct suit_flagged_for_supervisor. Their court
      * codes point into the parsed filing rules. */
     struct buf                selected_suits;
     struct memory_pool               pool;
@@ -68,7 +68,7 @@ static const struct supervised_court *court_of_code(const struct overdue_table *
     return &unknown;
 }
 
-static bool is_grouped_by_staff(const struct overdue_table *c)
+static bool is_table_grouped_by_staff_member(const struct overdue_table *c)
 {
     return strcmp(c->supervisor_court->court_level, "basic") == 0;
 }
@@ -83,7 +83,7 @@ static struct overdue_row *find_or_add_overdue_row(struct overdue_table *c, cons
         if (strcmp(row->name, name) == 0) return row;
     const struct overdue_row row = {.name = pool_copy_string(&c->pool, bytes_str(name))};
     POOL_APPEND(&c->pool, c->rows, &row);
-    return pool_check_allocations(&c->pool) == GZ_OK ? &c->rows.all[c->rows.n - 1] : NULL;
+    return pool_check_for_failed_allocation(&c->pool) == GZ_OK ? &c->rows.all[c->rows.n - 1] : NULL;
 }
 
 /* Chooses the row of the overdue table under which a court is counted. For a high court's
@@ -103,10 +103,11 @@ static enum gz_err assign_court_to_table_row(struct overdue_table    *c,
         court->row_name = pool_copy_string(&c->pool, buf_bytes(&name));
         break;
     }
-    return pool_check_allocations(&c->pool);
+    return pool_check_for_failed_allocation(&c->pool);
 }
 
-static enum gz_err count_suit_in_overdue_table(void *ctx, const struct supervision_item *s)
+static enum gz_err count_suit_in_overdue_table(void                                     *ctx,
+                                               const struct suit_flagged_for_supervisor *s)
 {
     struct overdue_table      *c = ctx;
     DEFER(buf_fini) struct buf person = {0};
@@ -114,8 +115,8 @@ static enum gz_err count_suit_in_overdue_table(void *ctx, const struct supervisi
         c->last_court = court_of_code(c, s->court);
     const char *name = c->last_court->row_name;
     if (name == NULL) return GZ_OK;
-    if (is_grouped_by_staff(c)) {
-        TRY(supervision_responsible_person(c->desk, s, &person));
+    if (is_table_grouped_by_staff_member(c)) {
+        TRY(supervision_append_responsible_staff_name(c->desk, s, &person));
         TRY(buf_add_byte(&person, 0));
         name = person.n > 1 ? (const char *)person.p : "无人经办";
     }
@@ -127,13 +128,13 @@ static enum gz_err count_suit_in_overdue_table(void *ctx, const struct supervisi
     if (s->kind != c->kind ||
         (c->selection->row_name != NULL && strcmp(c->selection->row_name, name) != 0))
         return GZ_OK;
-    struct supervision_item copy = *s;
+    struct suit_flagged_for_supervisor copy = *s;
     copy.court = bytes_str(c->last_court->code);
     copy.other_court = bytes_str(court_of_code(c, s->other_court)->code);
     return buf_add(&c->selected_suits, (struct bytes){(const uint8_t *)&copy, sizeof copy});
 }
 
-static enum gz_err count_suits_of_supervised_courts(struct overdue_table *c)
+static enum gz_err count_overdue_suits_per_court(struct overdue_table *c)
 {
     const struct court_staff_context *d = c->desk;
     JSON_EACH(one, json_object_get(c->rules, "courts")) {
@@ -142,7 +143,7 @@ static enum gz_err count_suits_of_supervised_courts(struct overdue_table *c)
                                                json_member_str(one, "tier"), NULL};
         POOL_APPEND(&c->pool, c->courts, &court);
     }
-    TRY(pool_check_allocations(&c->pool));
+    TRY(pool_check_for_failed_allocation(&c->pool));
     c->last_court = c->supervisor_court = court_of_code(c, permission_requester_unit(&d->permit));
     if (c->supervisor_court->code[0] == 0) return GZ_OK;
     POOL_EACH(court, c->courts) {
@@ -150,11 +151,12 @@ static enum gz_err count_suits_of_supervised_courts(struct overdue_table *c)
         if (!permission_target_is_in_scope(&d->permit, &(struct permission_target){.unit = code}))
             continue;
         TRY(assign_court_to_table_row(c, court));
-        if (!is_grouped_by_staff(c) && find_or_add_overdue_row(c, court->row_name) == NULL)
+        if (!is_table_grouped_by_staff_member(c) &&
+            find_or_add_overdue_row(c, court->row_name) == NULL)
             return GZ_MEMORY;
         TRY(supervision_visit_court_suits(d, code, count_suit_in_overdue_table, c));
     }
-    TRY(supervision_visit_overdue_file_imports(d, count_suit_in_overdue_table, c));
+    TRY(supervision_visit_suits_with_overdue_import(d, count_suit_in_overdue_table, c));
     return supervision_visit_court_transfers(d, count_suit_in_overdue_table, c);
 }
 
@@ -170,7 +172,7 @@ static json_t *overdue_row_json(const struct overdue_row *row)
 
 /* Describes a filing that the court has yet to review. The text uses the filing's latest receipt,
  * because a supplement restarts the review period. */
-static json_t *describe_pending_review(const struct docket *docket)
+static json_t *describe_filing_awaiting_review(const struct docket *docket)
 {
     const struct docket_entry *received = docket_find_last_entry(docket, DOCKET_BIT(RECEIVED), 0);
     const char                *state = docket_count_entries(docket, DOCKET_BIT(APPROVED)) > 0
@@ -181,9 +183,9 @@ static json_t *describe_pending_review(const struct docket *docket)
     return json_sprintf("%d月%d日收件，%s", day.month, day.day, state);
 }
 
-static json_t *overdue_list_explanation_json(const struct overdue_table    *c,
-                                             const struct supervision_item *s,
-                                             const struct docket           *docket)
+static json_t *explain_why_suit_is_listed_json(const struct overdue_table               *c,
+                                               const struct suit_flagged_for_supervisor *s,
+                                               const struct docket                      *docket)
 {
     const char *other = court_of_code(c, s->other_court)->name, *text = "";
     DOCKET_EACH(e, docket)
@@ -191,7 +193,7 @@ static json_t *overdue_list_explanation_json(const struct overdue_table    *c,
     const char *colon = text[0] == 0 ? "" : "：";
     switch (s->kind) {
     case WATCH_UNDER_REVIEW:
-    case WATCH_REVIEW_OVERDUE: return describe_pending_review(docket);
+    case WATCH_REVIEW_OVERDUE: return describe_filing_awaiting_review(docket);
     case WATCH_UNSERVED: return json_string("起诉状副本尚未登记送达");
     case WATCH_UNFORWARDED: return json_string("被告的材料尚未转送原告");
     case WATCH_APPEAL_OVERDUE:
@@ -210,8 +212,9 @@ static json_t *overdue_list_explanation_json(const struct overdue_table    *c,
     }
 }
 
-static enum gz_err add_suit_to_overdue_list(const struct overdue_table    *c,
-                                            const struct supervision_item *s, json_t *list)
+static enum gz_err add_suit_to_overdue_list(const struct overdue_table               *c,
+                                            const struct suit_flagged_for_supervisor *s,
+                                            json_t                                   *list)
 {
     DEFER(filing_row_fini) struct filing_row         f = {0};
     DEFER(court_status_fini) struct court_status     status = {0};
@@ -220,7 +223,7 @@ static enum gz_err add_suit_to_overdue_list(const struct overdue_table    *c,
     DEFER(json_unref) json_t                        *names = json_array();
     TRY(filing_row_get_by_id(c->desk->db, s->suit_id, &f));
     TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
-    TRY(supervision_responsible_person(c->desk, s, &person));
+    TRY(supervision_append_responsible_staff_name(c->desk, s, &person));
     /* After a transfer, the old court must not read the supplements that the new court received. */
     const bool is_here = bytes_eq(s->court, bytes_str(f.court));
     TRY(is_here ? merged_filing_decode(c->desk, &f, &line)
@@ -234,7 +237,7 @@ static enum gz_err add_suit_to_overdue_list(const struct overdue_table    *c,
         json_pack("{s:s, s:s*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
                   is_here && status.case_number[0] != 0 ? status.case_number : NULL, "on",
                   json_of_date(on), "defendants", names, "court", court_of_code(c, s->court)->name,
-                  "why", overdue_list_explanation_json(c, s, &status.progress.docket));
+                  "why", explain_why_suit_is_listed_json(c, s, &status.progress.docket));
     json_member_set(row, "person", buf_bytes(&person));
     return json_append(list, row);
 }
@@ -243,7 +246,7 @@ static enum gz_err add_suit_to_overdue_list(const struct overdue_table    *c,
  * time (`at_ms`), newest first. */
 static int compare_suits_by_deadline(const void *a, const void *b)
 {
-    const struct supervision_item *x = a, *y = b;
+    const struct suit_flagged_for_supervisor *x = a, *y = b;
     if (x->due_day != y->due_day) return x->due_day < y->due_day ? -1 : 1;
     if (x->at_ms != y->at_ms) return x->at_ms > y->at_ms ? -1 : 1;
     return (x->suit_id > y->suit_id) - (x->suit_id < y->suit_id);
@@ -262,12 +265,12 @@ enum gz_err overdue_page_build_json(const struct court_staff_context    *d,
     while (c.kind < WATCH_KINDS && strcmp(watch_kinds[c.kind], name) != 0) c.kind++;
     if (c.kind == WATCH_KINDS) return refuse(why, GZ_MALFORMED, "不支持该统计项目");
     c.rules = json_parse(rules);
-    TRY(count_suits_of_supervised_courts(&c));
+    TRY(count_overdue_suits_per_court(&c));
     if (c.supervisor_court->code[0] == 0)
         return refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");
     POOL_EACH(row, c.rows) TRY(json_append(rows, overdue_row_json(row)));
-    struct supervision_item *chosen = (void *)c.selected_suits.p;
-    const size_t             n = c.selected_suits.n / sizeof *chosen;
+    struct suit_flagged_for_supervisor *chosen = (void *)c.selected_suits.p;
+    const size_t                        n = c.selected_suits.n / sizeof *chosen;
     if (n > 0) qsort(chosen, n, sizeof *chosen, compare_suits_by_deadline);
     for (size_t i = selection->skip; i < n && i - selection->skip < selection->rows_max; i++)
         TRY(add_suit_to_overdue_list(&c, &chosen[i], list));

@@ -42,7 +42,7 @@ static json_t *recalculated_claim_json(const struct recalculated_claim *from_rec
         PUT_IF_ANY(is_deducted ? "deducted_later" : "repaid_later",
                    positive_fen_as_yuan_json(from_findings->repaid_later)),
         PUT_IF_ANY("overpaid", positive_fen_as_yuan_json(from_findings->calculated.overpaid)),
-        PUT_IF_ANY("accelerated_on", json_of_date_if_any(from_findings->accelerated_on)),
+        PUT_IF_ANY("accelerated_on", json_of_date_unless_unset(from_findings->accelerated_on)),
         PUT("is_penalty_assumed", from_findings->is_penalty_assumed));
 }
 

@@ -8,10 +8,11 @@
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
 
-/* The platform may import its own submissions from the chain only while publishing is stopped.
- * Otherwise a submission in flight would look like one that the database has lost. */
-static enum gz_err require_publishing_stopped(const struct court_staff_api_context *s,
-                                              struct buf                           *why)
+/* The court's server may recover its own lost entries from the blockchain only while it has stopped
+ * writing to the chain. Otherwise an entry still being written would look like one that the
+ * database has lost. */
+static enum gz_err require_chain_publishing_stopped(const struct court_staff_api_context *s,
+                                                    struct buf                           *why)
 {
     if (strcmp(s->publish_state(s->ctx), "stopped") == 0) return GZ_OK;
     return refuse(why, GZ_CONFLICT, "受理平台未暂停上链，无需导入");
@@ -23,7 +24,7 @@ static enum gz_err run_chain_import_command(struct court_staff_api_context *s, s
     bool is_done = false;
     DB_SESSION(db, s->court->records->pool);
     TURN_TAKE(s->action_lock);
-    TRY(require_publishing_stopped(s, why));
+    TRY(require_chain_publishing_stopped(s, why));
     TRY(import_route(s->court->records, db, body, reply, &is_done));
     if (is_done) s->on_chain_imported(s->ctx);
     return GZ_OK;
@@ -41,8 +42,8 @@ enum gz_err chain_import_handle_command(void *ctx, const struct http_request *r,
 
 /* --- web UI handlers for the import from the chain -------------------------------------------- */
 
-/* Returns whether the user may import the platform's lost submissions from the chain. The high
- * court runs the platform, so only its staff decide this, for all courts. */
+/* Returns whether the user may recover from the blockchain the entries that the courts' database
+ * has lost. The high court runs the server for all courts, so only its staff decide this. */
 static bool may_import_from_chain(const struct court_staff_api_context *s,
                                   const struct page_call               *call)
 {
@@ -65,16 +66,16 @@ static enum gz_err get_chain_sync_status(void *ctx, struct page_call *call, json
 static enum gz_err post_import_from_chain(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
-    const bool                      is_wanted = json_member_flag(call->body, "confirmed");
+    const bool                      is_wanted = json_member_bool(call->body, "confirmed");
     const struct import_order       order = {.by = is_wanted ? bytes_str(call->who.name)
                                                              : (struct bytes){NULL, 0},
-                                             .unnoted = json_member_flag(call->body, "unnoted")};
+                                             .unnoted = json_member_bool(call->body, "unnoted")};
     struct import_result            r;
     DB_SESSION(db, s->court->records->pool);
     TURN_TAKE(s->action_lock);
     if (!may_import_from_chain(s, call))
         return refuse(&call->why, GZ_DENIED, "平台由高级法院管理：请由其工作人员导入");
-    TRY(require_publishing_stopped(s, &call->why));
+    TRY(require_chain_publishing_stopped(s, &call->why));
     TRY(import_submissions(s->court->records, db, &order, &r));
     if (r.is_done) s->on_chain_imported(s->ctx);
     *answer = json_pack("{s:I, s:I, s:I, s:I, s:b}", "submissions", (json_int_t)r.submissions,

@@ -55,12 +55,13 @@ static json_t *ruling_service_dates_json(const struct decoded_suit *c,
         const struct party_ruling_status r =
             ruling_status_for_party(&c->status.progress, ruling, place);
         (void)json_array_append_new(
-            list, JSON_OBJECT_OF(PUT("place", json_integer(place)),
-                                 PUT("label", decoded_suit_party_name(c, place)),
-                                 PUT("is_appealable", r.is_appealable),
-                                 PUT_IF_ANY("served_on", json_of_date_if_any(r.served_on)),
-                                 PUT_IF_ANY("appeal_by", json_of_date_if_any(r.appeal_by)),
-                                 PUT_IF_ANY("appealed_on", json_of_date_if_any(r.appealed_on))));
+            list,
+            JSON_OBJECT_OF(PUT("place", json_integer(place)),
+                           PUT("label", decoded_suit_party_name(c, place)),
+                           PUT("is_appealable", r.is_appealable),
+                           PUT_IF_ANY("served_on", json_of_date_unless_unset(r.served_on)),
+                           PUT_IF_ANY("appeal_by", json_of_date_unless_unset(r.appeal_by)),
+                           PUT_IF_ANY("appealed_on", json_of_date_unless_unset(r.appealed_on))));
     }
     return list;
 }
@@ -163,7 +164,7 @@ static json_t *attendance_rows_json(const struct case_with_defendants *c,
             JSON_OBJECT_OF(PUT("party", json_integer(party->position)), PUT("label", party->label),
                            PUT("role", party->role_name), PUT("is_entered", (bool)(heard != NULL)),
                            PUT("result", is_present ? "present" : "absent"),
-                           PUT_IF_ANY("came_on", json_of_date_if_any(summons.received_on)),
+                           PUT_IF_ANY("came_on", json_of_date_unless_unset(summons.received_on)),
                            PUT_IF(summons.method != SERVICE_UNSTATED, "way",
                                   service_method_name(summons.method))));
     }
@@ -176,7 +177,8 @@ enum gz_err attendance_page_build_json(const struct case_with_defendants *c, jso
     const struct docket_entry        *hearing = docket_find_last_dated_hearing(&progress->docket);
     const bool is_on_trial = progress->state == COURT_ACCEPTED && progress->decision == NULL;
     DEFER(judgment_obstacles_fini) struct judgment_obstacles obstacles = {0};
-    if (is_on_trial) TRY(judgment_obstacles_find(c, (struct missing_award_inputs){0}, &obstacles));
+    if (is_on_trial)
+        TRY(judgment_obstacles_find(c, (struct inputs_missing_for_award_amount){0}, &obstacles));
     return merge_with_case_header(
         c,
         JSON_OBJECT_OF(PUT_IF(hearing != NULL, "hearing_on", hearing->occurs_on),

@@ -2,10 +2,10 @@
 
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/evidence/verify_filed_evidence.h"
-#include "app/court/evidence/records_proved_by_evidence.h"
+#include "app/court/evidence/bank_records_proved_by_evidence.h"
 #include "app/court/filing/settlement_request_filing.h"
 #include "app/court/party/documents_open_to_defendant.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -75,9 +75,9 @@ static enum gz_err compare_instalments_with_evidence(const struct case_with_defe
                                                      const struct settlement_filing    *s,
                                                      const char                       **verdict)
 {
-    DEFER(json_unref) json_t                        *evidence = NULL;
-    DEFER(proved_records_fini) struct proved_records proved = {0};
-    DEFER(wiped_buf_fini) struct buf                 asked = {0};
+    DEFER(json_unref) json_t                                         *evidence = NULL;
+    DEFER(proved_records_fini) struct bank_records_proved_by_evidence proved = {0};
+    DEFER(wiped_buf_fini) struct buf                                  asked = {0};
     TRY(filed_evidence_verify(&c->desk, &s->row, &s->content, &evidence));
     TRY(proved_records_from_evidence(evidence, &proved));
     TRY(settlement_instalments_append_text(s->plan.terms.instalments, &asked));
@@ -85,9 +85,9 @@ static enum gz_err compare_instalments_with_evidence(const struct case_with_defe
     for (size_t i = 0; i < proved.rows.records_n; i++) {
         const struct voucher_record *r = &proved.rows.records[i];
         const struct bytes           recorded = proved_record_field(&proved, r, "plan");
-        if (proved_record_is_unreplaced_with_kind(&proved, r, "loan.settlement") &&
-            recorded.n > 0 &&
-            proved_record_source_of(&proved, r)->item_number == s->plan.agreement_exhibit_no)
+        if (proved_record_is_current_and_of_kind(&proved, r, "loan.settlement") && recorded.n > 0 &&
+            proved_record_find_evidence_source(&proved, r)->item_number ==
+                s->plan.agreement_exhibit_no)
             *verdict = bytes_eq(recorded, buf_bytes(&asked)) ? "matches" : "differs";
     }
     return GZ_OK;
@@ -146,13 +146,13 @@ enum gz_err settlement_for_staff_json(const struct case_with_defendants *c, json
     DEFER(settlement_filing_fini) struct settlement_filing s = {0};
     DEFER(wiped_buf_fini) struct buf                       task = {0};
     const char                                            *comparison = NULL;
-    TRY(settlement_filing_load_newest(&c->decoded, &s));
+    TRY(settlement_filing_load_newest_with_content(&c->decoded, &s));
     if (s.stage == SETTLEMENT_STAGE_NONE) return GZ_OK;
     if (s.has_plan) TRY(compare_instalments_with_evidence(c, &s, &comparison));
     TRY(settlement_filing_describe_judge_task(&c->decoded, &task));
     return json_assign_or_fail_if_null(
         out, JSON_OBJECT_OF(PUT("reference", s.row.reference), PUT("stage", stage_codes[s.stage]),
-                            PUT_IF_ANY("task", json_of_bytes_if_any(buf_bytes(&task))),
+                            PUT_IF_ANY("task", json_of_bytes_unless_empty(buf_bytes(&task))),
                             PUT_IF(s.has_plan, "plan", repayment_plan_json(&s.plan)),
                             PUT_IF_ANY("comparison", comparison),
                             PUT("parties", settlement_parties_json(c, &s)),
@@ -168,7 +168,7 @@ static enum gz_err settlement_agreement_json(const struct case_with_defendants *
 {
     DEFER(court_status_fini) struct court_status         status = {0};
     DEFER(evidence_results_fini) struct evidence_results results = {0};
-    const struct filed_evidence_item *item = settlement_filing_agreement_evidence(s);
+    const struct filed_evidence_item *item = settlement_filing_find_agreement_exhibit(s);
     if (item == NULL || evidence_is_hidden_from_defendant(c, d, item)) return GZ_OK;
     TRY(court_status_parse(buf_bytes(&s->row.status), NULL, &status));
     TRY(evidence_results_decode(status.stored, &results));
@@ -186,7 +186,7 @@ enum gz_err settlement_for_defendant_json(const struct case_with_defendants *c,
 {
     DEFER(settlement_filing_fini) struct settlement_filing s = {0};
     DEFER(json_unref) json_t                              *liable = json_array(), *agreement = NULL;
-    TRY(settlement_filing_load_newest(&c->decoded, &s));
+    TRY(settlement_filing_load_newest_with_content(&c->decoded, &s));
     if (s.stage == SETTLEMENT_STAGE_NONE || s.stage == SETTLEMENT_STAGE_OVER ||
         !is_still_party_to_case(c, d))
         return GZ_OK;

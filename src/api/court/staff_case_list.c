@@ -1,6 +1,6 @@
 #include "api/court/staff_case_list.h"
 
-#include "app/court/desk/case_system_import_task.h"
+#include "app/court/desk/clerk_file_import_reminder.h"
 #include "app/court/desk/suit_list_row.h"
 #include "app/court/desk/defendant_related_tasks.h"
 #include "app/court/desk/top_n_rows.h"
@@ -41,15 +41,16 @@ static void case_list_builder_fini(struct case_list_builder *g)
     for (size_t i = 0; i < CASE_GROUPS; i++) top_n_rows_fini(&g->rows[i]);
 }
 
-static enum case_group case_group_of_next_step(const struct cached_case_step *step)
+static enum case_group case_group_of_next_step(const struct cached_case_task *step)
 {
     for (enum case_group group = 0; group < CASE_GROUPS; group++)
         if (strcmp(case_group_name(group), step->group) == 0) return group;
     return CASES_OTHERS;
 }
 
-static enum gz_err add_case_step_to_group(struct case_list_builder *g, enum case_group group,
-                                          const struct cached_case_step *step)
+static enum gz_err add_next_step_of_case_to_list_group(struct case_list_builder      *g,
+                                                       enum case_group                group,
+                                                       const struct cached_case_task *step)
 {
     if (g->is_judge && step->judge[0] != 0 && strcmp(step->judge, g->lister.desk.user.person) != 0)
         return GZ_OK;
@@ -64,35 +65,36 @@ static enum gz_err add_case_step_to_group(struct case_list_builder *g, enum case
 static enum gz_err add_case_to_groups(void *ctx, const struct filing_list_row *r)
 {
     struct case_list_builder *g = ctx;
-    struct cached_case_step   step, waiting = {0};
+    struct cached_case_task   step, waiting = {0};
     struct bytes              steps;
     bool                      is_shown = false;
     if (r->is_follow_up || !listed_suit_belongs_in_case_list(r)) return GZ_OK;
     TRY(listed_suit_next_steps(&g->lister, r, &steps));
-    while (cached_case_step_read_next(&steps, &step)) {
+    while (cached_case_task_read_next(&steps, &step)) {
         const enum case_group group = case_group_of_next_step(&step);
         if (group >= CASES_JOINT_HEARING_FIRST) {
-            TRY(add_case_step_to_group(g, group, &step));
+            TRY(add_next_step_of_case_to_list_group(g, group, &step));
         } else if (group == CASES_HEARING ||
                    strcmp(step.assignee_role, g->is_judge ? "judge" : "clerk") == 0) {
-            TRY(add_case_step_to_group(g, group, &step));
+            TRY(add_next_step_of_case_to_list_group(g, group, &step));
             is_shown = true;
         } else if (waiting.json == NULL) {
             waiting = step;
         }
     }
-    return is_shown || waiting.json == NULL ? GZ_OK
-                                            : add_case_step_to_group(g, CASES_OTHERS, &waiting);
+    return is_shown || waiting.json == NULL
+               ? GZ_OK
+               : add_next_step_of_case_to_list_group(g, CASES_OTHERS, &waiting);
 }
 
 static enum gz_err add_case_file_import_tasks(struct case_list_builder *g)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    struct cached_case_step          step;
-    TRY(import_tasks_write(&g->lister.desk, &text));
-    for (struct bytes steps = buf_bytes(&text); cached_case_step_read_next(&steps, &step);
+    struct cached_case_task          step;
+    TRY(case_file_import_tasks_write_rows(&g->lister.desk, &text));
+    for (struct bytes steps = buf_bytes(&text); cached_case_task_read_next(&steps, &step);
          g->import_tasks_n++)
-        TRY(add_case_step_to_group(g, CASES_TO_DECIDE, &step));
+        TRY(add_next_step_of_case_to_list_group(g, CASES_TO_DECIDE, &step));
     return GZ_OK;
 }
 
@@ -100,11 +102,12 @@ static enum gz_err add_defendant_requests_to_rule_on(struct case_list_builder *g
 {
     DEFER(json_unref) json_t        *work = NULL;
     DEFER(wiped_buf_fini) struct buf text = {0};
-    struct cached_case_step          step;
+    struct cached_case_task          step;
     TRY(defendant_tasks_list(&g->lister.desk, TASK_LIST_RULINGS, SIZE_MAX, &work));
-    JSON_EACH(row, json_object_get(work, "rows")) TRY(cached_case_step_write(row, row, &text));
-    for (struct bytes steps = buf_bytes(&text); cached_case_step_read_next(&steps, &step);)
-        TRY(add_case_step_to_group(g, CASES_TO_DECIDE, &step));
+    JSON_EACH(row, json_object_get(work, "rows"))
+        TRY(case_task_serialise_for_cache(row, row, &text));
+    for (struct bytes steps = buf_bytes(&text); cached_case_task_read_next(&steps, &step);)
+        TRY(add_next_step_of_case_to_list_group(g, CASES_TO_DECIDE, &step));
     return GZ_OK;
 }
 

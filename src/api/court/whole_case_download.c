@@ -4,10 +4,11 @@
 
 #include "api/embedded_web_files.h"
 #include "app/court/party/case_html_export.h"
-#include "document/self_checking_html_page.h"
+#include "document/self_checking_evidence_page.h"
 
-enum gz_err reply_with_whole_case_download(const struct case_with_defendants *c,
-                                           const struct case_defendant *d, struct page_call *call)
+enum gz_err reply_with_whole_case_as_html_file(const struct case_with_defendants *c,
+                                               const struct case_defendant       *d,
+                                               struct page_call                  *call)
 {
     /* Building the download of a large case takes several hundred megabytes, so this lock allows
      * only one build at a time. */

@@ -1,6 +1,7 @@
 /* Limits how much loan data the command line can disclose. Unmasked data of several loans counts as
- * an export, which a second person must approve in the web UI. So under real-name management
- * (`people: named`), a person's commands may disclose only one loan in ten minutes. */
+ * an export, which a second person must approve in the web UI. So if staff must use real-name
+ * accounts (setting `people: named`), a person's commands may disclose only one loan in ten
+ * minutes. */
 #pragma once
 #include "store/db/db.h"
 

@@ -5,8 +5,9 @@
 
 enum publishing_stop {
     PUBLISHING_GOES_ON,
-    /* Publishing is paused until a person confirms that no second copy of the bank's server is
-     * running. */
+    /* The bank's server was restored from a backup. It publishes nothing until an operator confirms
+     * that the original server is not still running, because two servers would fork the evidence
+     * log. */
     PUBLISHING_COPY,
     /* The bank's database is older than the evidence log. Restore a newer backup, or import the
      * missing entries from the log. */

@@ -63,7 +63,7 @@ static enum gz_err refuse_bad_signature(struct signed_request_state *c)
     return reply_with_problem(
         c, (struct problem){PROBLEM_SIGNATURE, http_signature_error_code(s->failed_rule),
                             .title = http_signature_error_title(s),
-                            .caller_state = http_signature_key_block_reason(s),
+                            .caller_state = http_signature_key_rejection_reason(s),
                             .detail = (const char *)s->detail.p});
 }
 

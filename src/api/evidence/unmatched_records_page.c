@@ -77,7 +77,8 @@ static enum gz_err get_unmatched_records(void *ctx, struct page_call *call, json
     enum gz_err                                  e;
     DB_SESSION(db, p->bank->pool);
     TRY(parse_unmatched_record_filter(db, call, &q));
-    TRY(unmatched_records_report_cutoff_ms(db, p->files_in_minute, call->now, &report_cutoff_ms));
+    TRY(cutoff_ms_for_reporting_unmatched_records(db, p->files_in_minute, call->now,
+                                                  &report_cutoff_ms));
     for (size_t n = 0; (e = unmatched_record_next(db, &q, &s)) == GZ_OK;
          n++, q.after_id = s.record_id) {
         if (n == UNMATCHED_EXAMINED_MAX || json_array_size(rows) == UNMATCHED_PAGE_ROWS) break;
@@ -91,7 +92,8 @@ static enum gz_err get_unmatched_records(void *ctx, struct page_call *call, json
 
 /* Stores a correction or annotation that a user enters by hand. Unlike a batch file, a manual entry
  * is allowed only for a loan that the user may look up. */
-static enum gz_err post_manual_record(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_manual_correction_or_annotation(void *ctx, struct page_call *call,
+                                                        json_t **answer)
 {
     const struct unmatched_records_page_context *p = ctx;
     struct permission_request                    lookup_permit = call->permit;
@@ -105,6 +107,6 @@ static enum gz_err post_manual_record(void *ctx, struct page_call *call, json_t 
 
 const struct page_route unmatched_page_routes[] = {
     {"GET /api/intake/strays", get_unmatched_records},
-    {"POST /api/intake/records", post_manual_record},
+    {"POST /api/intake/records", post_manual_correction_or_annotation},
 };
 const size_t unmatched_page_routes_n = COUNT_OF(unmatched_page_routes);

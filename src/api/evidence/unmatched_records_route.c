@@ -38,7 +38,8 @@ enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct 
                                     .request_id = r->id};
     if (!evidence_may_use_source(r, q.source)) return problem_reply(&foreign, reply);
     DB_SESSION(db, site->o.bank->pool);
-    TRY(unmatched_records_report_cutoff_ms(db, site->o.files_in_minute, clock_now(), &q.until_ms));
+    TRY(cutoff_ms_for_reporting_unmatched_records(db, site->o.files_in_minute, clock_now(),
+                                                  &q.until_ms));
     while ((e = unmatched_record_next(db, &q, &s)) == GZ_OK &&
            json_array_size(rows) < UNMATCHED_ROWS_MAX) {
         TRY(add_unmatched_record_to_list(&s, rows));

@@ -19,21 +19,21 @@
     "如需签字，请打印、签字、盖章后通过“上传盖章件”替换。"
 
 /* The context for encoding the seal status of a suit's or motion's documents as JSON. */
-struct seal_status_json_context {
-    const struct seal_page_request_context *page;
-    const struct suit_seal_checklist       *seals;
-    /* True if the suit or motion is beyond the stage for sealing, so that unsealed documents stay
-     * unsealed. Ignored if `is_approved_and_sendable`. */
-    bool                                    is_past_sealing;
+struct stamping_status_json_context {
+    const struct stamping_status_request_context *page;
+    const struct suit_seal_checklist             *seals;
+    /* True if it is too late to put the bank's official seal on the documents of this suit or
+     * motion. Ignored if `is_approved_and_sendable`. */
+    bool                                          is_past_sealing;
     /* The documents are approved, and can still be sent to a court. */
-    bool                                    is_approved_and_sendable;
-    bool                                    may_seal;
+    bool                                          is_approved_and_sendable;
+    bool                                          may_seal;
     /* True if staff uploaded some documents as scans of hand-stamped paper. */
-    bool                                    has_stamped_scans;
+    bool                                          has_stamped_scans;
 };
 
-static json_t *seal_action_request_body(const struct seal_status_json_context *r,
-                                        const struct document_seal_status     *p)
+static json_t *request_body_to_restamp_document(const struct stamping_status_json_context *r,
+                                                const struct document_seal_status         *p)
 {
     return json_pack("{s:[s], s:s, s:b}", "references", r->seals->suit->reference, "paper", p->name,
                      "again", true);
@@ -41,9 +41,9 @@ static json_t *seal_action_request_body(const struct seal_status_json_context *r
 
 /* --- encoding one document's seal status as JSON ---------------------------------------------- */
 
-static enum gz_err add_seal_method_to_json(const struct seal_status_json_context *r,
-                                           const struct stamped_document_or_page *stamped,
-                                           json_t                                *to)
+static enum gz_err add_stamping_method_to_json(const struct stamping_status_json_context *r,
+                                               const struct stamped_document_or_page     *stamped,
+                                               json_t                                    *to)
 {
     static const char *const method_labels[] = {[SEAL_SIGNED] = "电子印章，签名已核验",
                                                 [SEAL_STAMPED] =
@@ -63,16 +63,16 @@ static enum gz_err add_seal_method_to_json(const struct seal_status_json_context
 
 static const struct form_field scan_field = {"file", "扫描件", TYPED_FILE, .hint = SCAN_HINT};
 
-static json_t *unverified_seal_scan_actions_json(const struct seal_status_json_context *r,
-                                                 const struct document_seal_status     *p,
-                                                 const struct document_scan_status     *scan_status)
+static json_t *actions_for_unverified_stamped_scan_json(
+    const struct stamping_status_json_context *r, const struct document_seal_status *p,
+    const struct document_scan_status *scan_status)
 {
     json_t *actions = json_array();
     if (!r->may_seal) return actions;
     if (scan_status->scanned_count > 0 && scan_status->scanned_count == scan_status->page_count) {
         const struct ui_action_button vouch = {
             .key = "vouch",
-            .extra_body_fields = seal_action_request_body(r, p),
+            .extra_body_fields = request_body_to_restamp_document(r, p),
             .name = "人工确认已盖章",
             .says = "请先点击“查看扫描件”，确认印章盖在落款处、文字与批准的文书一致。"
                     "系统将记录确认人。"};
@@ -81,15 +81,17 @@ static json_t *unverified_seal_scan_actions_json(const struct seal_status_json_c
         json_array_append_new(actions, ui_action_button_json(&vouch));
     }
     const struct ui_action_button scan = {.key = "scan",
-                                          .extra_body_fields = seal_action_request_body(r, p),
+                                          .extra_body_fields =
+                                              request_body_to_restamp_document(r, p),
                                           .name = "补扫所列页面",
                                           .fields = FORM_FIELDS(scan_field)};
     json_array_append_new(actions, ui_action_button_json(&scan));
     return actions;
 }
 
-static enum gz_err add_seal_scan_problem_to_json(const struct seal_status_json_context *r,
-                                                 const struct document_seal_status *p, json_t *to)
+static enum gz_err add_problem_of_stamped_scan_to_json(const struct stamping_status_json_context *r,
+                                                       const struct document_seal_status         *p,
+                                                       json_t *to)
 {
     DEFER(buf_fini) struct buf  text = {0};
     struct document_scan_status sheets;
@@ -100,7 +102,7 @@ static enum gz_err add_seal_scan_problem_to_json(const struct seal_status_json_c
         json_object_set_new(to, "sheet", json_integer(sheets.first_upload_position));
     json_t *doubt =
         json_pack("{s:s%, s:b, s:o}", "says", text.p, text.n, "has_scan", sheets.scanned_count > 0,
-                  "acts", unverified_seal_scan_actions_json(r, p, &sheets));
+                  "acts", actions_for_unverified_stamped_scan_json(r, p, &sheets));
     return json_put(to, "doubt", doubt);
 }
 
@@ -112,8 +114,8 @@ enum seal_display_state {
     LEFT_UNSEALED
 };
 
-static enum seal_display_state seal_display_state_of(const struct seal_status_json_context *r,
-                                                     const struct document_seal_status     *p)
+static enum seal_display_state seal_display_state_of(const struct stamping_status_json_context *r,
+                                                     const struct document_seal_status         *p)
 {
     if (!p->needs_seal) return NO_SEAL_NEEDED;
     if (p->sealed_version.state != SEAL_NONE) return SEALED;
@@ -121,7 +123,7 @@ static enum seal_display_state seal_display_state_of(const struct seal_status_js
     return r->is_past_sealing ? LEFT_UNSEALED : SEAL_AFTER_APPROVAL;
 }
 
-static enum gz_err add_document_seal_row(const struct seal_status_json_context *r,
+static enum gz_err add_document_seal_row(const struct stamping_status_json_context *r,
                                          const struct document_seal_status *p, json_t *list)
 {
     static const char *const      states[][2] = {[NO_SEAL_NEEDED] = {"none", "无需盖章"},
@@ -139,16 +141,17 @@ static enum gz_err add_document_seal_row(const struct seal_status_json_context *
                   "is_authority", bytes_starts(bytes_str(p->title), BYTES_LIT(AUTHORITY_TITLE)),
                   "state", states[state][0], "word", states[state][1], "pages", pages);
     TRY(json_append(list, one));
-    if (state == SEALED) TRY(add_seal_method_to_json(r, &p->sealed_version, one));
+    if (state == SEALED) TRY(add_stamping_method_to_json(r, &p->sealed_version, one));
     const bool is_doubtful =
         p->has_scanned_pages || (state == AWAITING_SEAL && r->has_stamped_scans);
-    return r->is_approved_and_sendable && is_doubtful ? add_seal_scan_problem_to_json(r, p, one)
-                                                      : GZ_OK;
+    return r->is_approved_and_sendable && is_doubtful
+               ? add_problem_of_stamped_scan_to_json(r, p, one)
+               : GZ_OK;
 }
 
 /* --- summarising the seals of all documents of a suit or motion ------------------------------- */
 
-static bool has_court_requested_seal(const struct suit_status *s)
+static bool has_court_asked_for_missing_seal(const struct suit_status *s)
 {
     const json_t *reasons = s->status->supplement.reasons;
     for (size_t i = 0; s->progress.stage == STAGE_SUPPLEMENT && i < json_array_size(reasons); i++)
@@ -157,9 +160,9 @@ static bool has_court_requested_seal(const struct suit_status *s)
     return false;
 }
 
-/* Lists the sealing actions. They are offered for sealed documents too, because a court may reject
- * a seal and a scan may be the wrong one. */
-static json_t *suit_sealing_actions_json(const struct seal_status_json_context *r)
+/* Lists the actions that put the bank's official seal on documents. They are offered for stamped
+ * documents too, because a court may reject a seal and a scan may be the wrong one. */
+static json_t *buttons_to_stamp_documents_json(const struct stamping_status_json_context *r)
 {
     struct form_choice titles[SUIT_PAPERS_MAX + 3] = {{.word = SEAL_OPEN_PAPERS},
                                                       {.word = SEAL_ALL_PAPERS}};
@@ -192,7 +195,7 @@ static json_t *suit_sealing_actions_json(const struct seal_status_json_context *
 
 /* Appends each document with its seal status to `list`. Scans of hand-stamped documents uploaded
  * before `since_ms` belong to an earlier version of the suit. */
-static enum gz_err add_document_seal_rows(struct seal_status_json_context *r, int64_t since_ms,
+static enum gz_err add_document_seal_rows(struct stamping_status_json_context *r, int64_t since_ms,
                                           json_t *list)
 {
     const struct document_seal_status *papers = r->seals->documents;
@@ -212,8 +215,8 @@ static json_t *first_defendant_name_json(const struct suit_seal_checklist *s)
                : json_stringn((const char *)first->name.p, first->name.n);
 }
 
-enum gz_err suit_seal_summary_build(const struct seal_page_request_context *v, const struct suit *s,
-                                    struct suit_seal_summary *out)
+enum gz_err suit_seal_summary_build(const struct stamping_status_request_context *v,
+                                    const struct suit *s, struct suit_seal_summary *out)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     struct suit_status                                         at;
@@ -223,7 +226,7 @@ enum gz_err suit_seal_summary_build(const struct seal_page_request_context *v, c
     else TRY(e);
     TRY(suit_status_read(&seals.loaded, &at));
     TRY(suit_requires_official_seals(v->l, &seals.loaded, &out->are_seals_required));
-    struct seal_status_json_context r = {
+    struct stamping_status_json_context r = {
         .page = v,
         .seals = &seals,
         .is_past_sealing = s->state == SUIT_APPROVED || s->state == SUIT_DROPPED,
@@ -231,34 +234,35 @@ enum gz_err suit_seal_summary_build(const struct seal_page_request_context *v, c
             seals.n > 0 && s->state == SUIT_APPROVED && suit_has_unsent_documents(s, &at)};
     TRY(add_document_seal_rows(&r, s->approved_ms, papers));
     out->awaits_sealing =
-        r.is_approved_and_sendable && (!at.is_filed || has_court_requested_seal(&at) ||
+        r.is_approved_and_sendable && (!at.is_filed || has_court_asked_for_missing_seal(&at) ||
                                        suit_documents_changed_since_sent(s, &at));
-    out->suit_json = json_pack(
-        "{s:s, s:o, s:b, s:b, s:i, s:O, s:o}", "reference", s->reference, "borrower",
-        first_defendant_name_json(&seals), "waits", out->awaits_sealing, "is_filed", at.is_filed,
-        "unsealed", (int)seals.unsealed_n, "papers", papers, "acts", suit_sealing_actions_json(&r));
+    out->suit_json =
+        json_pack("{s:s, s:o, s:b, s:b, s:i, s:O, s:o}", "reference", s->reference, "borrower",
+                  first_defendant_name_json(&seals), "waits", out->awaits_sealing, "is_filed",
+                  at.is_filed, "unsealed", (int)seals.unsealed_n, "papers", papers, "acts",
+                  buttons_to_stamp_documents_json(&r));
     return out->suit_json == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err motion_add_seal_status_to_json(const struct seal_page_request_context *v,
-                                           const struct suit_seal_checklist       *seals,
+enum gz_err motion_add_seal_status_to_json(const struct stamping_status_request_context *v,
+                                           const struct suit_seal_checklist             *seals,
                                            enum motion_state state, json_t *documents,
                                            json_t *actions)
 {
-    struct seal_status_json_context r = {.page = v,
-                                         .seals = seals,
-                                         .is_past_sealing = state >= MOTION_APPROVED,
-                                         .is_approved_and_sendable =
-                                             motion_state_allows_action(state, MOTION_ACTION_SEAL)};
+    struct stamping_status_json_context r = {
+        .page = v,
+        .seals = seals,
+        .is_past_sealing = state >= MOTION_APPROVED,
+        .is_approved_and_sendable = motion_state_allows_action(state, MOTION_ACTION_SEAL)};
     TRY(add_document_seal_rows(&r, 0, documents));
-    DEFER(json_unref) json_t *offered = suit_sealing_actions_json(&r);
+    DEFER(json_unref) json_t *offered = buttons_to_stamp_documents_json(&r);
     return json_array_extend(actions, offered) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 struct documents_to_seal_selection parse_documents_to_seal(const json_t *body)
 {
     const struct bytes paper = json_member_bytes(body, "paper");
-    const bool         is_again = json_member_flag(body, "again");
+    const bool         is_again = json_member_bool(body, "again");
     if (bytes_eq(paper, BYTES_LIT(SEAL_OPEN_PAPERS)))
         return (struct documents_to_seal_selection){0};
     if (bytes_eq(paper, BYTES_LIT(SEAL_ALL_PAPERS)))

@@ -4,17 +4,17 @@
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "litigation/motion_state.h"
 
-/* In a sealing action's form, the user chooses one document by its title, or one of these two
- * choices: all documents, or those not yet sealed. */
+/* In the form for stamping documents, the user chooses one document by its title, or one of these
+ * two choices: all documents, or those not yet stamped. */
 #define SEAL_ALL_PAPERS  "全部"
 #define SEAL_OPEN_PAPERS "还没有盖章的"
 
-struct seal_page_request_context {
+struct stamping_status_request_context {
     const struct litigation_context *l;
     const struct account            *who;
     void                            *ctx;
-    /* Returns the page count of a document that is not yet sealed, or 0 if it is unknown now. May
-     * be NULL. */
+    /* An optional callback that returns the page count of a document that is not yet stamped, or 0
+     * if the count is not known yet. */
     unsigned (*count_pages)(void *ctx, const struct litigation_context *l,
                             const struct document_seal_status *p);
 };
@@ -22,16 +22,18 @@ struct suit_seal_summary {
     /* The suit and its documents as JSON (a new reference). The document list is empty if the suit
      * lacks the facts to generate them. */
     json_t *suit_json;
-    /* True if the documents can be sealed and have yet to be sent to the court. */
+    /* True if the documents can get the bank's official seal and have yet to be sent to the
+     * court. */
     bool    awaits_sealing;
-    bool    are_seals_required; /* The documents cannot be filed without seals. */
+    /* True if filing requires the bank's official seal on the documents. */
+    bool    are_seals_required;
 };
-enum gz_err suit_seal_summary_build(const struct seal_page_request_context *v, const struct suit *s,
-                                    struct suit_seal_summary *out);
+enum gz_err suit_seal_summary_build(const struct stamping_status_request_context *v,
+                                    const struct suit *s, struct suit_seal_summary *out);
 /* Appends a motion's documents with their seal status to `documents`, and the sealing actions now
  * allowed to `actions`. */
-enum gz_err motion_add_seal_status_to_json(const struct seal_page_request_context *v,
-                                           const struct suit_seal_checklist       *seals,
+enum gz_err motion_add_seal_status_to_json(const struct stamping_status_request_context *v,
+                                           const struct suit_seal_checklist             *seals,
                                            enum motion_state state, json_t *documents,
                                            json_t *actions);
 /* Reads from a request body which documents the user wants to seal. The result points into the

@@ -32,9 +32,9 @@ static json_t *parse_json_or_null(struct bytes text)
 
 static enum gz_err append_filing_task_json(void *ctx, const struct filing_todo *t)
 {
-    json_t *task = json_pack("{s:s, s:s, s:I, s:o}", "task", filing_task_name(t->task), "words",
-                             filing_task_message(t->task), "told_ms", (json_int_t)t->raised_ms,
-                             "detail", parse_json_or_null(t->detail));
+    json_t *task = json_pack("{s:s, s:s, s:I, s:o}", "task", filing_staff_task_name(t->task),
+                             "words", filing_staff_task_message(t->task), "told_ms",
+                             (json_int_t)t->raised_ms, "detail", parse_json_or_null(t->detail));
     TRY(json_append(ctx, task));
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct changed_loan_task change = changed_loan_task_decode(t);
@@ -70,22 +70,23 @@ static enum gz_err append_filed_suit_json(void *ctx, const struct suit *s)
 
 /* Appends a filing that the court lists but the bank's database lacks. The court's status report is
  * all the data that the bank has on such a filing. */
-static enum gz_err append_court_only_filing_json(void *ctx, const struct unknown_court_filing *f)
+static enum gz_err append_filing_known_only_to_court(void                                    *ctx,
+                                                     const struct filing_known_only_to_court *f)
 {
     DEFER(court_status_fini) struct court_status status = {0};
     TRY(court_status_parse(buf_bytes(&f->status_json), NULL, &status));
     json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:I, s:O?}", "reference", f->reference, "task",
-                            unknown_court_filing_state_name(f->state), "words",
-                            unknown_court_filing_state_label(f->state), "label",
+                            filing_known_only_to_court_state_name(f->state), "words",
+                            filing_known_only_to_court_state_label(f->state), "label",
                             court_filing_state_label(status.progress.state), "found_ms",
                             (json_int_t)f->found_ms, "status", status.stored);
     return json_append(ctx, row);
 }
 
-enum gz_err court_only_filings_json(struct db *db, json_t **out)
+enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out)
 {
     DEFER(json_unref) json_t *list = json_array();
-    TRY(unknown_court_filings_list_for_staff(db, append_court_only_filing_json, list));
+    TRY(filings_known_only_to_court_list_for_staff(db, append_filing_known_only_to_court, list));
     *out = json_incref(list);
     return GZ_OK;
 }
@@ -107,7 +108,7 @@ enum gz_err filings_of_suits_json(struct db *db, struct bytes reference, json_t 
     if (*out == NULL) return GZ_MEMORY;
     if (reference.n > 0) return GZ_OK;
     json_t *found = NULL;
-    TRY(court_only_filings_json(db, &found));
+    TRY(filings_known_only_to_court_json(db, &found));
     return json_put(*out, "found", found);
 }
 
@@ -153,7 +154,7 @@ static enum gz_err append_court_document_json(void *ctx, const struct court_docu
 
 /* Appends the court's second receipt for a filing, if it has issued one, as it may after losing the
  * filing. The first receipt still proves the filing date. */
-static enum gz_err append_second_court_receipt(const struct filing *f, json_t *list)
+static enum gz_err append_reissued_court_receipt(const struct filing *f, json_t *list)
 {
     DEFER(court_status_fini) struct court_status status = {0};
     TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
@@ -170,7 +171,7 @@ static enum gz_err append_documents_of_filing(const struct bank *bank, struct db
     TRY(filing_get(db, bytes_str(reference), &f));
     if (f.receipt.n > 0)
         TRY(append_filing_file_as_base64(list, reference, "receipt.txt", buf_bytes(&f.receipt)));
-    TRY(append_second_court_receipt(&f, list));
+    TRY(append_reissued_court_receipt(&f, list));
     return court_document_list(db, f.id, append_court_document_json, &x);
 }
 
@@ -219,7 +220,8 @@ static enum gz_err add_details_to_filing_tasks(const struct litigation_context *
 {
     JSON_EACH(task, json_object_get(filing, "tasks")) {
         DEFER(suit_fini) struct suit s = {0};
-        const enum filing_staff_task named = filing_task_from_name(json_member_bytes(task, "task"));
+        const enum filing_staff_task named =
+            filing_staff_task_from_name(json_member_bytes(task, "task"));
         if (named != FILING_TASK_CHANGED && named != FILING_TASK_FEE) continue;
         TRY(suit_get(l->db, json_member_bytes(filing, "reference"), &s));
         const enum gz_err e = (named == FILING_TASK_FEE ? add_fee_payment_to_task
@@ -239,14 +241,14 @@ enum gz_err filings_add_task_details_to_json(const struct litigation_context *l,
 static enum gz_err mark_filing_task_done(struct db *db, struct bytes reference, struct bytes task)
 {
     DEFER(filing_fini) struct filing f = {0};
-    const enum filing_staff_task     named = filing_task_from_name(task);
+    const enum filing_staff_task     named = filing_staff_task_from_name(task);
     enum gz_err                      e = GZ_MISSING;
     TRY(filing_get(db, reference, &f));
     /* For a suit filed on a court's website, the bank gets no report of a fee payment or a
      * withdrawal. So the event is recorded when a staff member closes the matching task. */
     if (named == FILING_TASK_FEE) e = website_filing_mark_fee_paid(db, f.id, clock_now());
     if (named == FILING_TASK_WITHDRAWN || named == FILING_TASK_DEEMED_WITHDRAWN)
-        e = website_filing_mark_withdrawn(db, f.id, filing_task_name(named), clock_now());
+        e = website_filing_mark_withdrawn(db, f.id, filing_staff_task_name(named), clock_now());
     return e != GZ_MISSING ? e : filing_todo_mark_done(db, f.id, named);
 }
 
@@ -262,7 +264,7 @@ enum gz_err filing_finish_task(struct db *db, const struct account *by, struct b
                                const json_t *request, struct buf *why)
 {
     const struct bytes task = json_member_bytes(request, "task");
-    return filing_task_from_name(task) == FILING_TASK_CHANGED
+    return filing_staff_task_from_name(task) == FILING_TASK_CHANGED
                ? suit_proceed_despite_loan_changes(db, by, reference,
                                                    json_member_bytes(request, "reason"), why)
                : finish_filing_task_and_commit(db, reference, task);

@@ -17,7 +17,7 @@ enum gz_err filings_of_suits_json(struct db *db, struct bytes reference, json_t 
                                   struct buf *why);
 /* Lists, as a JSON array, the filings that the court has but the bank's database lacks, and that
  * staff have yet to resolve. */
-enum gz_err court_only_filings_json(struct db *db, json_t **out);
+enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out);
 /* Adds "papers":[{"name","pdf": Base64}] to a result of filings_of_suits_json: the receipts of its
  * filings and the documents that the courts have issued. */
 enum gz_err filings_add_documents_to_json(const struct bank *bank, struct db *db, json_t *answer);

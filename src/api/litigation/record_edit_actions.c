@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "api/litigation/repayment_split_actions.h"
+#include "api/litigation/principal_interest_split_actions.h"
 #include "api/ui_action_button.h"
 #include "api/page_form_upload.h"
 #include "app/form/input_form.h"
@@ -28,7 +28,7 @@ enum { ADDED_FIELDS_MAX = 20 };
  * ! the form requires the field, although the record type does not
  * 0 the field is an amount that defaults to zero
  * =LABEL the form shows the field under this label */
-static const struct add_record_form_spec {
+static const struct new_record_form_definition {
     const char *key, *kind, *name, *explanation, *fields;
     const char *channel; /* A fixed value for the record's field "channel"; NULL if none. */
 } additions[] = {
@@ -81,7 +81,7 @@ json_t *record_field_display_text_json(const struct kind_field *field, struct by
 }
 
 /* Gives ownership of a new value to the array `owner`, and returns it borrowed. */
-static json_t *retain_in_owner_array(json_t *owner, json_t *value)
+static json_t *transfer_json_ownership_to_array(json_t *owner, json_t *value)
 {
     return json_array_append_new(owner, value) == 0 ? value : NULL;
 }
@@ -95,13 +95,13 @@ static struct form_field form_field_from_record_field(const struct kind_field *f
                                            [FIELD_MONEY] = TYPED_MONEY,
                                            [FIELD_DATE] = TYPED_ANY_DAY,
                                            [FIELD_FILE] = TYPED_FILE};
-    json_t                     *choices = retain_in_owner_array(owner, json_array());
+    json_t                     *choices = transfer_json_ownership_to_array(owner, json_array());
     for (size_t i = 0; i < f->choices_n; i++)
         json_array_append_new(choices, json_of_bytes(f->choices[i]));
     return (struct form_field){
-        json_string_value(retain_in_owner_array(owner, json_of_bytes(f->name))),
-        json_string_value(retain_in_owner_array(owner, json_of_bytes(label))), types[f->type],
-        .options = choices};
+        json_string_value(transfer_json_ownership_to_array(owner, json_of_bytes(f->name))),
+        json_string_value(transfer_json_ownership_to_array(owner, json_of_bytes(label))),
+        types[f->type], .options = choices};
 }
 
 /* --- correcting one field of a loan's record -------------------------------------------------- */
@@ -130,8 +130,8 @@ json_t *correct_field_button_json(const struct kind *kind, const struct kind_fie
     if (name == NULL) return NULL;
     const struct bytes now = loan_field_value(f, r, name);
     value.key = "value";
-    value.initial_value =
-        json_string_value(retain_in_owner_array(owner, record_field_display_text_json(field, now)));
+    value.initial_value = json_string_value(
+        transfer_json_ownership_to_array(owner, record_field_display_text_json(field, now)));
     if (field->type == FIELD_TIME) value.hint = "格式如 2026-01-05 09:30:00。";
     return ui_action_button_json(&(struct ui_action_button){
         .key = "correct",
@@ -158,7 +158,7 @@ enum gz_err read_form_field_upload(struct page_call *call, const char *key, stru
 static bool loan_status_needs_no_review(const struct kind *kind, struct bytes entered_status)
 {
     const struct bytes status = form_trim_whitespace(entered_status);
-    return manual_entry_form_of_loan_status(status) == NULL &&
+    return review_form_for_sale_or_write_off(status) == NULL &&
            kind_field_has_choice(kind_field_named(kind, BYTES_LIT("status")), status);
 }
 
@@ -204,7 +204,7 @@ static enum gz_err run_record_correction_action(const struct manual_record_conte
 
 /* --- the forms with which staff add a record to a loan ---------------------------------------- */
 
-struct add_record_form_field {
+struct new_record_form_field {
     const struct kind_field *field;
     struct bytes             label;
     bool                     is_required, defaults_to_zero;
@@ -213,8 +213,8 @@ struct add_record_form_field {
 /* Parses the next field name from `rest`, the field list of a form for adding a record. Returns
  * false at the end of the list. A field that this bank's definition of the record type lacks is
  * skipped. */
-static bool parse_next_add_record_field(const struct kind *kind, struct bytes *rest,
-                                        struct add_record_form_field *out)
+static bool parse_next_field_of_new_record_form(const struct kind *kind, struct bytes *rest,
+                                                struct new_record_form_field *out)
 {
     while (rest->n > 0) {
         const struct bytes word = bytes_slice(*rest, 0, bytes_find(*rest, ' '));
@@ -226,7 +226,7 @@ static bool parse_next_add_record_field(const struct kind *kind, struct bytes *r
         name.n -= is_needed || is_zero;
         const struct kind_field *f = kind_field_named(kind, name);
         if (f == NULL) continue;
-        *out = (struct add_record_form_field){f, label.n > 0 ? label : f->label,
+        *out = (struct new_record_form_field){f, label.n > 0 ? label : f->label,
                                               !is_zero && (is_needed || f->required), is_zero};
         return true;
     }
@@ -246,13 +246,14 @@ static json_t *loan_note_numbers(const struct loan_facts *f)
 /* Builds one field of the form for adding a loan record. A timestamp field asks only for a date,
  * because people seldom know the exact time. A loan note number is chosen from a list, to avoid
  * typing errors. */
-static struct form_field build_add_record_form_field(const struct add_record_form_spec  *a,
-                                                     const struct add_record_form_field *x,
-                                                     const struct loan_facts *f, json_t *owner)
+static struct form_field build_field_of_new_record_form(const struct new_record_form_definition *a,
+                                                        const struct new_record_form_field      *x,
+                                                        const struct loan_facts *f, json_t *owner)
 {
     struct form_field input = form_field_from_record_field(x->field, x->label, owner);
     const bool        is_note = bytes_eq(x->field->name, BYTES_LIT("note_no"));
-    const json_t     *notes = is_note ? retain_in_owner_array(owner, loan_note_numbers(f)) : NULL;
+    const json_t     *notes =
+        is_note ? transfer_json_ownership_to_array(owner, loan_note_numbers(f)) : NULL;
     if (x->field->type == FIELD_TIME) input.type = TYPED_ANY_DAY;
     input.is_optional = !x->is_required;
     if (json_array_size(notes) == 0 || strcmp(a->kind, "loan.drawdown") == 0) return input;
@@ -265,7 +266,8 @@ static struct form_field build_add_record_form_field(const struct add_record_for
 
 /* Returns whether staff may add this kind of record to the loan. A loan without a contract record
  * can only get a contract. Any other loan can get everything but a contract. */
-static bool can_add_record_to_loan(const struct add_record_form_spec *a, const struct loan_facts *f)
+static bool can_add_record_to_loan(const struct new_record_form_definition *a,
+                                   const struct loan_facts                 *f)
 {
     return (strcmp(a->kind, "loan.contract") == 0) == (loan_first_contract(f) == NULL);
 }
@@ -290,8 +292,8 @@ static void add_debt_sale_fields(struct form_field *fields, size_t n)
         .hint = "未通知债务人的，转让对其不发生效力。尚未送达的，可日后在该记录中补填。"};
 }
 
-static json_t *add_record_button_json(const struct add_record_form_spec *a, const struct kind *kind,
-                                      const struct loan_facts *f)
+static json_t *button_for_adding_record_json(const struct new_record_form_definition *a,
+                                             const struct kind *kind, const struct loan_facts *f)
 {
     DEFER(json_unref) json_t *owner = json_array(), *name = json_sprintf("补录%s", a->name);
     DEFER(json_unref)
@@ -301,46 +303,48 @@ static json_t *add_record_button_json(const struct add_record_form_spec *a, cons
      * terminating {0}. */
     struct form_field            fields[ADDED_FIELDS_MAX + 3] = {0};
     size_t                       n = 0;
-    struct add_record_form_field x;
-    for (struct bytes rest = bytes_str(a->fields); parse_next_add_record_field(kind, &rest, &x);) {
+    struct new_record_form_field x;
+    for (struct bytes rest = bytes_str(a->fields);
+         parse_next_field_of_new_record_form(kind, &rest, &x);) {
         if (bytes_eq(x.field->name, BYTES_LIT(PARTY_NUMBER_FIELD)) &&
             !loan_has_parties_with_same_name(f))
             continue;
         assert(n < ADDED_FIELDS_MAX);
-        fields[n] = build_add_record_form_field(a, &x, f, owner);
+        fields[n] = build_field_of_new_record_form(a, &x, f, owner);
         if (fields[n++].key == NULL) return NULL;
     }
-    if (is_repayment) repayment_form_add_total_fields(fields, n);
+    if (is_repayment) repayment_form_add_total_and_split_fields(fields, n);
     if (strcmp(a->key, "loan.status") == 0) add_debt_sale_fields(fields, n);
     return ui_action_button_json(&(struct ui_action_button){
         a->key, "add", json_pack("{s:s}", "what", a->key), .name = json_string_value(name),
         .says = json_string_value(explanation), .has_preview = is_repayment, .fields = fields});
 }
 
-json_t *add_record_buttons_json(const struct litigation_context *l, const struct loan_facts *f,
-                                struct date today)
+json_t *buttons_for_adding_records_json(const struct litigation_context *l,
+                                        const struct loan_facts *f, struct date today)
 {
     json_t *acts = json_array();
-    for (const struct add_record_form_spec *a = additions; a < additions + COUNT_OF(additions);
-         a++) {
+    for (const struct new_record_form_definition *a = additions;
+         a < additions + COUNT_OF(additions); a++) {
         const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
         if (can_add_record_to_loan(a, f))
-            json_array_append_new(acts, add_record_button_json(a, kind, f));
+            json_array_append_new(acts, button_for_adding_record_json(a, kind, f));
     }
-    json_array_append_new(acts, repayment_reallocation_action_json(l, f, today));
+    json_array_append_new(acts, correct_repayment_splits_button_json(l, f, today));
     return acts;
 }
 
 /* Copies the form's values into the record's fields. If the form has amounts, at least one must be
  * non-zero. */
-static enum gz_err copy_form_values_to_record(const struct kind                 *kind,
-                                              const struct add_record_form_spec *a,
+static enum gz_err copy_form_values_to_record(const struct kind                       *kind,
+                                              const struct new_record_form_definition *a,
                                               const json_t *body, struct page_call *call,
                                               json_t *fields)
 {
     size_t                       amounts = 0, filled = 0;
-    struct add_record_form_field x;
-    for (struct bytes rest = bytes_str(a->fields); parse_next_add_record_field(kind, &rest, &x);) {
+    struct new_record_form_field x;
+    for (struct bytes rest = bytes_str(a->fields);
+         parse_next_field_of_new_record_form(kind, &rest, &x);) {
         DEFER(json_unref) json_t *name = json_of_bytes(x.field->name);
         const char               *text = json_member_str(body, json_string_value(name));
         if (x.field->type == FIELD_FILE) continue;
@@ -378,14 +382,15 @@ static struct manual_record_context manual_record_context_of(const struct litiga
 /* Submits a loan's sale or write-off for review. Older clients send no field "buyer", and name the
  * buyer as the record's party or not at all. So "buyer" must be filled in only if the client sends
  * that field. */
-static enum gz_err submit_loan_status_for_review(const struct litigation_context *l,
-                                                 const struct loan_facts *f, struct page_call *call,
-                                                 struct record_edit_result *out)
+static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigation_context *l,
+                                                            const struct loan_facts         *f,
+                                                            struct page_call                *call,
+                                                            struct record_edit_result       *out)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     const json_t                                    *body = call->body;
     const struct manual_entry_form                  *form =
-        manual_entry_form_of_loan_status(form_trim_whitespace(json_member_bytes(body, "status")));
+        review_form_for_sale_or_write_off(form_trim_whitespace(json_member_bytes(body, "status")));
     if (form == NULL) return refuse(&call->why, GZ_MALFORMED, "状态：请从列表中选择");
     const bool  knows_buyer = json_object_get(body, "buyer") != NULL;
     const char *buyer = knows_buyer ? "buyer" : "party.name";
@@ -398,11 +403,11 @@ static enum gz_err submit_loan_status_for_review(const struct litigation_context
         "buyer", json_member_str(body, buyer), "until", json_member_str(body, "notified_on"));
     if (request_body == NULL) return GZ_MEMORY;
     TRY(loan_deadlines_read(l, &call->permit, f->matter_id, date_in_beijing(call->now), &loan));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {.context = manual_record_context_of(l, call),
-                                        .deadlines = &loan,
-                                        .input = request_body,
-                                        .why = &call->why};
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request x = {.context = manual_record_context_of(l, call),
+                                                 .deadlines = &loan,
+                                                 .input = request_body,
+                                                 .why = &call->why};
     TRY(read_form_field_upload(call, "file/1", &x.scan));
     TRY(request_loan_status_change(&x));
     memcpy(out->record_id, x.record, sizeof out->record_id);
@@ -413,18 +418,18 @@ static enum gz_err run_add_record_action(const struct litigation_context *l,
                                          const struct loan_facts *f, struct page_call *call,
                                          struct record_edit_result *out)
 {
-    const struct add_record_form_spec *a = additions;
-    DEFER(json_unref) json_t          *fields = json_object(), *body = json_deep_copy(call->body);
+    const struct new_record_form_definition *a = additions;
+    DEFER(json_unref) json_t *fields = json_object(), *body = json_deep_copy(call->body);
     while (a < additions + COUNT_OF(additions) && !json_member_is(body, "what", a->key)) a++;
     if (a == additions + COUNT_OF(additions) || !can_add_record_to_loan(a, f))
         return refuse(&call->why, GZ_MALFORMED, "不支持补录该类记录：请刷新页面后重试");
     const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
     if (strcmp(a->key, "loan.status") == 0 &&
         !loan_status_needs_no_review(kind, json_member_bytes(body, "status")))
-        return submit_loan_status_for_review(l, f, call, out);
+        return submit_loan_sale_or_write_off_for_review(l, f, call, out);
     TRY(buf_add_str(&out->message, "已补录。"));
     if (strcmp(a->key, "loan.repayment") == 0)
-        TRY(repayment_split_total_by_contract(l, f, call, body, &out->message));
+        TRY(repayment_split_into_principal_interest(l, f, call, body, &out->message));
     const struct manual_record_context x = manual_record_context_of(l, call);
     struct manual_loan_record added = {.loan_id = f->matter_id, .kind = a->kind, .fields = fields};
     TRY(copy_form_values_to_record(kind, a, body, call, fields));
@@ -441,14 +446,14 @@ static enum gz_err dispatch_record_edit_action(const struct litigation_context *
     const bool                         is_addition = json_member_is(call->body, "act", "add");
     if (json_member_is(call->body, "act", "preview")) {
         DEFER(json_unref) json_t *body = json_deep_copy(call->body);
-        return repayment_split_total_by_contract(l, f, call, body, &out->message);
+        return repayment_split_into_principal_interest(l, f, call, body, &out->message);
     }
     if (is_addition && !json_member_is(call->body, "what", RESPLIT_KEY))
         return run_add_record_action(l, f, call, out);
     if (!is_addition && !json_member_is(call->body, "act", "correct"))
         return refuse(&call->why, GZ_MALFORMED, "请写明 act：correct 或 add");
     TRY(buf_add_str(&out->message, "已更正。"));
-    return is_addition ? repayment_run_reallocation_action(l, f, call, out->record_id)
+    return is_addition ? repayment_correct_recorded_splits(l, f, call, out->record_id)
                        : run_record_correction_action(&x, f, call, out->record_id);
 }
 

@@ -15,8 +15,8 @@ json_t *record_field_display_text_json(const struct kind_field *field, struct by
 json_t *correct_field_button_json(const struct kind *kind, const struct kind_field *field,
                                   const struct loan_facts *f, const struct voucher_record *r);
 /* Returns a new array of the actions that add a record to the loan. */
-json_t *add_record_buttons_json(const struct litigation_context *l, const struct loan_facts *f,
-                                struct date today);
+json_t *buttons_for_adding_records_json(const struct litigation_context *l,
+                                        const struct loan_facts *f, struct date today);
 
 /* Gets the file uploaded for a form field; *out is empty if there is none. GZ_MALFORMED: there are
  * several, or the file is empty. */

@@ -2,14 +2,14 @@
 
 #include <stdlib.h>
 
-#include "api/litigation/record_sending_status_json.h"
+#include "api/litigation/loan_records_sent_to_court_json.h"
 #include "api/litigation/filing_status_json.h"
 #include "api/upload_size_limits.h"
 #include "app/audit_note.h"
 #include "app/litigation/lists/loan_screening_job.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
-#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/draft_suits_in_parallel.h"
@@ -52,7 +52,7 @@ static enum gz_err find_changes_since_draft(const struct litigation_context *l,
     return s->row->state == SUIT_DROPPED ? GZ_OK : suit_changes_find_since_draft(l, s, out);
 }
 
-static enum gz_err set_loan_changes_field(const struct suit_changes *c, json_t *to)
+static enum gz_err add_loan_changes_since_draft_to_json(const struct suit_changes *c, json_t *to)
 {
     if (c->borrower != NULL) json_object_set(to, "borrower", c->borrower);
     return suit_changes_add_to_json(c, to);
@@ -81,9 +81,9 @@ enum gz_err suit_with_problems_json(const struct litigation_context *l, struct l
     suit_copy_summary_fields(answer, suit);
     TRY(json_put(answer, "findings", screening_results_json(&problems->findings)));
     json_object_set(answer, "suit", suit);
-    TRY(set_loan_changes_field(&problems->changes, answer));
+    TRY(add_loan_changes_since_draft_to_json(&problems->changes, answer));
     if (l->has_court) TRY(add_court_capability_warnings(l->db, answer));
-    TRY(record_sending_status_add_to_json(l, s, answer));
+    TRY(add_status_of_sending_records_to_court(l, s, answer));
     *out = json_incref(answer);
     return GZ_OK;
 }
@@ -106,7 +106,7 @@ static enum gz_err add_suit_pdfs_to_json(const struct litigation_context *l, str
     enum gz_err e = suit_parse(text, &opened);
     if (e == GZ_OK) e = suit_for_each_document_pdf(opened, l->fonts, append_pdf_as_base64, papers);
     /* GZ_MALFORMED means that the suit lacks facts needed for its documents. That is no error here:
-     * the response has no documents, and its screening results say what is missing. */
+     * the response has no documents, and lists the missing facts as failed pre-suit checks. */
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
@@ -209,7 +209,7 @@ static enum gz_err add_suit_list_row(void *ctx, const struct suit *s)
     enum gz_err                                  e = loaded_suit_get_json(&loaded, &suit);
     if (e == GZ_OK) suit_copy_summary_fields(row, suit);
     if (e == GZ_OK) e = find_changes_since_draft(x->l, &loaded, &changes);
-    if (e == GZ_OK) e = set_loan_changes_field(&changes, row);
+    if (e == GZ_OK) e = add_loan_changes_since_draft_to_json(&changes, row);
     json_array_append_new(x->rows, row);
     return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
 }
@@ -220,7 +220,7 @@ static enum gz_err add_overdue_loan_row(void *ctx, const struct cached_list_entr
     const struct suit_list_builder *x = ctx;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->l->bank->gate);
     json_t                                *opened = NULL, *more = NULL;
-    const enum gz_err e = overview_decrypt(x->l->bank, x->l->db, o, &opened, &more);
+    const enum gz_err e = list_summary_decrypt(x->l->bank, x->l->db, o, &opened, &more);
     if (e != GZ_OK) return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
     DEFER(json_unref) json_t *brief = opened, *detail = more;
     json_t                   *findings = json_object_get(detail, "findings");
@@ -241,7 +241,7 @@ enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **
     TRY(loans_in_default_each(l, add_overdue_loan_row, &(struct suit_list_builder){l, loans}));
     TRY(suit_list(l->db, add_suit_list_row, &(struct suit_list_builder){l, suits}));
     json_t *found = NULL;
-    TRY(court_only_filings_json(l->db, &found));
+    TRY(filings_known_only_to_court_json(l->db, &found));
     *out = json_pack("{s:O, s:O, s:o}", "suits", suits, "loans", loans, "found", found);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

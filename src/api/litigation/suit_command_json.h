@@ -4,8 +4,8 @@
 #include "app/litigation/litigation_context.h"
 #include "store/people/user_account.h"
 
-/* What currently stands in the way of a drafted suit: screening results and later changes to its
- * loan. */
+/* The problems that currently hold up a drafted suit: failed pre-suit checks, and changes to its
+ * loan since drafting. */
 struct suit_problems {
     struct screening_results findings;
     struct suit_changes      changes; /* The loan's changes since drafting. */

@@ -7,10 +7,10 @@
 #include "api/litigation/document_seal_status_json.h"
 #include "api/upload_size_limits.h"
 #include "api/socket_command_helpers.h"
-#include "app/error_advice.h"
-#include "app/litigation/filing/detect_lost_filing.h"
+#include "app/error_advice_texts.h"
+#include "app/litigation/filing/detect_filing_lost_by_court.h"
 #include "app/litigation/filing/file_suit.h"
-#include "app/litigation/filing/unknown_court_filings.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/filing/stamped_page_scans.h"
@@ -41,7 +41,7 @@ static enum gz_err run_suit_show_command(const struct suit_command_context *c,
                                          json_t **answer, struct buf *why)
 {
     const json_t *references = json_object_get(request, "references");
-    const bool    wants_papers = json_member_flag(request, "papers");
+    const bool    wants_papers = json_member_bool(request, "papers");
     (void)who;
     if (references != NULL)
         return suit_show_many_command_json(c->l, references, wants_papers, answer, why);
@@ -67,13 +67,13 @@ static enum gz_err run_suit_review_command(const struct suit_command_context *c,
                                                        : SUIT_DROP,
         .reference = command_request_string_field(request, "reference"),
         .version = (uint64_t)json_member_int(request, "version"),
-        .are_warnings_confirmed = json_member_flag(request, "confirm"),
+        .are_warnings_confirmed = json_member_bool(request, "confirm"),
         .reason = command_request_string_field(request, "reason")};
     TRY(suit_apply_review(c->l, who, &r, clock_now(), why));
     return suit_show_command_json(c->l, r.reference, false, answer, why);
 }
 
-/* --- commands that check, file, seal and follow up a suit at the court ------------------------ */
+/* --- commands that check, stamp, file and follow up a suit at the court ----------------------- */
 
 static enum gz_err run_court_precheck_command(const struct suit_command_context *c,
                                               const struct account *who, const json_t *request,
@@ -92,7 +92,7 @@ static enum gz_err run_suit_status_command(const struct suit_command_context *c,
     TRY(filings_of_suits_json(c->l->db, command_request_string_field(request, "reference"), answer,
                               why));
     TRY(filings_add_task_details_to_json(c->l, *answer));
-    const bool wants_papers = json_member_flag(request, "papers");
+    const bool wants_papers = json_member_bool(request, "papers");
     return wants_papers ? filings_add_documents_to_json(c->l->bank, c->l->db, *answer) : GZ_OK;
 }
 
@@ -102,7 +102,7 @@ static enum gz_err run_file_suit_command(const struct suit_command_context *c,
 {
     DEFER(json_unref) json_t *answers = NULL;
     const struct bytes        reference = command_request_string_field(request, "reference");
-    TRY(suit_preview_supplement_answers(c->l, reference, &answers));
+    TRY(suit_preview_reply_to_supplement_request(c->l, reference, &answers));
     enum gz_err e = suit_submit_to_court(c->l, who, reference,
                                          command_request_string_field(request, "batch"), why);
     if (e == GZ_CONFLICT)
@@ -122,9 +122,10 @@ static enum gz_err decode_request_file(const json_t *request, struct buf *out, s
     return e;
 }
 
-static enum gz_err run_suit_seal_command(const struct suit_command_context *c,
-                                         const struct account *who, const json_t *request,
-                                         json_t **answer, struct buf *why)
+static enum gz_err run_command_to_stamp_suit_documents(const struct suit_command_context *c,
+                                                       const struct account              *who,
+                                                       const json_t *request, json_t **answer,
+                                                       struct buf *why)
 {
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   scan = {0};
@@ -133,24 +134,25 @@ static enum gz_err run_suit_seal_command(const struct suit_command_context *c,
     if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在");
     TRY(e);
     TRY(decode_request_file(request, &scan, why));
-    const struct manual_seal_confirmation word = {command_request_string_field(request, "paper"),
-                                                  .replacement_scan = buf_bytes(&scan)};
-    const bool                            is_again = json_member_flag(request, "again");
-    const enum gz_err                     in_hand = suit_check_sealing_allowed(c->l, &s, why);
+    const struct staff_confirmation_of_stamped_scan word = {
+        command_request_string_field(request, "paper"), .replacement_scan = buf_bytes(&scan)};
+    const bool        is_again = json_member_bool(request, "again");
+    const enum gz_err in_hand = suit_check_sealing_allowed(c->l, &s, why);
     /* GZ_CONFLICT means that the suit is already filed. That is an error only if the user sends a
      * stamped scan or asks to seal again (--again). Otherwise the command just reports the state of
      * the documents' seals. */
     if (in_hand != GZ_CONFLICT || word.document.n > 0 || is_again) TRY(in_hand);
     why->n = 0;
-    if (word.document.n > 0) TRY(document_scan_confirm_seal(c->l, who, &s, &word, why));
+    if (word.document.n > 0)
+        TRY(accept_scan_that_staff_confirm_is_stamped(c->l, who, &s, &word, why));
     else if (in_hand == GZ_OK && seal_service_is_configured(c->l))
         TRY(suit_check_and_seal_documents(
             c->l, who, &s, (struct documents_to_seal_selection){.replaces_seals = is_again}, why));
-    const struct seal_page_request_context v = {.l = c->l, .who = who};
-    struct suit_seal_summary               sealed;
+    const struct stamping_status_request_context v = {.l = c->l, .who = who};
+    struct suit_seal_summary                     sealed;
     TRY(suit_seal_summary_build(&v, &s, &sealed));
     *answer = sealed.suit_json;
-    const bool wants_papers = json_member_flag(request, "papers");
+    const bool wants_papers = json_member_bool(request, "papers");
     return wants_papers ? suit_add_document_pdfs_to_json(c->l, &s, *answer) : GZ_OK;
 }
 
@@ -170,15 +172,16 @@ static enum gz_err run_withdraw_or_amend_command(const struct suit_command_conte
     return run_suit_status_command(c, who, request, answer, why);
 }
 
-static enum gz_err run_finish_task_command(const struct suit_command_context *c,
-                                           const struct account *who, const json_t *request,
-                                           json_t **answer, struct buf *why)
+static enum gz_err run_command_to_mark_filing_task_done(const struct suit_command_context *c,
+                                                        const struct account              *who,
+                                                        const json_t *request, json_t **answer,
+                                                        struct buf *why)
 {
     const struct bytes reference = command_request_string_field(request, "reference");
     const struct bytes task = command_request_string_field(request, "task");
     const enum gz_err  e =
-        unknown_court_filing_needs_staff(unknown_court_filing_state_from_name(task))
-             ? unknown_filing_dismiss(c->l->db, who, reference, why)
+        filing_known_only_to_court_needs_staff(filing_known_only_to_court_parse_state(task))
+             ? dismiss_filing_known_only_to_court(c->l->db, who, reference, why)
              : filing_finish_task(c->l->db, who, reference, request, why);
     if (e == GZ_MISSING && why->n == 0)
         (void)buf_add_str(why, "该待办不存在：见 guzheng case status");
@@ -193,8 +196,9 @@ static enum gz_err run_link_filing_to_loan_command(const struct suit_command_con
                                                    const struct account *who, const json_t *request,
                                                    json_t **answer, struct buf *why)
 {
-    TRY(unknown_filing_assign_to_loan(c->l, who, command_request_string_field(request, "reference"),
-                                      command_request_string_field(request, "contract_no"), why));
+    TRY(assign_court_only_filing_to_loan(
+        c->l, who, command_request_string_field(request, "reference"),
+        command_request_string_field(request, "contract_no"), why));
     c->site->list_court(c->site->ctx);
     TRY(filings_of_suits_json(c->l->db, (struct bytes){0}, answer, why));
     return filings_add_task_details_to_json(c->l, *answer);
@@ -212,12 +216,12 @@ static const struct {
             {"POST /control/cases:return", run_suit_review_command, false},
             {"POST /control/cases:drop", run_suit_review_command, false},
             {"POST /control/cases:check", run_court_precheck_command, true},
-            {"POST /control/cases:seal", run_suit_seal_command, false},
+            {"POST /control/cases:seal", run_command_to_stamp_suit_documents, false},
             {"POST /control/cases:file", run_file_suit_command, true},
             {"POST /control/cases:status", run_suit_status_command, false},
             {"POST /control/cases:withdraw", run_withdraw_or_amend_command, true},
             {"POST /control/cases:amend", run_withdraw_or_amend_command, true},
-            {"POST /control/cases:done", run_finish_task_command, false},
+            {"POST /control/cases:done", run_command_to_mark_filing_task_done, false},
             {"POST /control/cases:take", run_link_filing_to_loan_command, true}};
 
 static enum gz_err refuse_unknown_command(struct buf *why)

@@ -1,7 +1,7 @@
 #include "api/litigation/suit_list_page.h"
 
 #include "api/litigation/suit_command_json.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
@@ -11,8 +11,8 @@
 #include "store/evidence/search.h"
 #include "store/litigation/suit_table.h"
 
-enum gz_err litigation_pages_require_set_up(const struct litigation_pages_context *p,
-                                            struct page_call                      *call)
+enum gz_err litigation_pages_require_feature_available(const struct litigation_pages_context *p,
+                                                       struct page_call                      *call)
 {
     if (p->board != NULL) return GZ_OK;
     return refuse(&call->why, GZ_MISSING,
@@ -24,9 +24,9 @@ static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer
     const struct litigation_pages_context *p = ctx;
     DEFER(json_unref) json_t              *debts = NULL;
     (void)answer;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(deadline_cache_debts_json(p->days, date_in_beijing(call->now), &debts));
-    TRY(suit_list_cache_load_stages(p->board, p->days, date_in_beijing(call->now)));
+    TRY(suit_list_cache_update_suit_stages(p->board, p->days, date_in_beijing(call->now)));
     TRY(suit_list_cache_write_json(p->board, &call->permit, debts, &call->reply->body));
     call->reply->content_type = "application/json";
     call->reply->status = 200;
@@ -36,7 +36,7 @@ static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer
 static enum gz_err get_loan_list_row(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context *p = ctx;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     const enum gz_err e =
         suit_list_cache_loan_row(p->board, &call->permit, call->path_values[0], answer);
     if (e == GZ_MISSING)
@@ -94,8 +94,8 @@ static enum gz_err draft_suits_for_loans(void *ctx, struct page_call *call, json
     DEFER(json_unref) json_t              *chosen = json_array();
     DEFER(json_unref) json_t              *refused = json_array();
     DEFER(json_unref) json_t              *request = json_pack("{s:O}", "loans", chosen);
-    struct overview_rebuild_result         r = {0};
-    TRY(litigation_pages_require_set_up(p, call));
+    struct list_summary_rebuild_result     r = {0};
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(check_bulk_draft_request(call->body, &call->why));
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
@@ -105,7 +105,7 @@ static enum gz_err draft_suits_for_loans(void *ctx, struct page_call *call, json
     if (decisions != NULL) json_object_set(request, "decisions", decisions);
     TRY(suit_draft_command_json(l, &call->who, request, answer, &call->why));
     json_array_extend(json_object_get(*answer, "drafts"), refused);
-    return overviews_rebuild_stale_suits(l, DRAFTS_MAX, &r);
+    return list_summaries_rebuild_for_stale_suits(l, DRAFTS_MAX, &r);
 }
 
 const struct page_route suits_page_routes[] = {

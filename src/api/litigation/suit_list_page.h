@@ -1,8 +1,8 @@
 /* The API of the bank's list of suits (data/api/pages/bank/suits.json).
  *
- *   GET suits: the suits and defaulted loans that the user may see (suit_list_cache.h)
- *   GET loans/ID: the screening results of one loan
- *   POST drafts {"loans":[ID …],"decisions"} → {"drafts":[{"id","outcome","why",…}]} */
+ * GET suits: the suits and defaulted loans that the user may see (suit_list_cache.h)
+ * GET loans/ID: the results of checking whether the bank can sue on one loan
+ * POST drafts {"loans":[ID …],"decisions"} → {"drafts":[{"id","outcome","why",…}]} */
 #pragma once
 #include "api/response_cache.h"
 #include "api/litigation/suit_commands.h"
@@ -33,8 +33,8 @@ struct litigation_pages_context {
     bool                       has_reminders;
 };
 /* Returns GZ_MISSING, with the reason in call->why, if litigation is not set up on this server. */
-enum gz_err litigation_pages_require_set_up(const struct litigation_pages_context *p,
-                                            struct page_call                      *call);
+enum gz_err litigation_pages_require_feature_available(const struct litigation_pages_context *p,
+                                                       struct page_call                      *call);
 /* The handlers of these routes take a struct litigation_pages_context * as ctx. */
 extern const struct page_route suits_page_routes[];
 extern const size_t            suits_page_routes_n;

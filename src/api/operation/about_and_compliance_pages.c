@@ -1,7 +1,7 @@
 #include "api/operation/about_and_compliance_pages.h"
 
 #include "app/loan/verify_evidence.h"
-#include "app/operation/regulatory_declaration.h"
+#include "app/operation/declaration_to_regulator.h"
 #include "app/operation/public_statistics.h"
 #include "app/procedure/complaint_channels.h"
 #include "app/record/issue_certificate.h"
@@ -92,7 +92,7 @@ static enum gz_err get_compliance_status(void *ctx, struct page_call *call, json
     const struct about_page *page = ctx;
     char                     at[TIME_TEXT_SIZE];
     DB_SESSION(db, page->bank->pool);
-    const struct commitment_evidence_sources sources = {
+    const struct commitment_check_context sources = {
         page->bank, page->config, db, audit_monitor_latest_integrity(page->audit), call->now};
     *answer = json_pack("{ss s[]}", "at", time_encode(call->now, BEIJING_MINUTES, at), "promises");
     return regulatory_commitments_to_json(&sources, json_object_get(*answer, "promises"));

@@ -2,7 +2,7 @@
  * page /compliance. */
 #pragma once
 #include "api/page_site.h"
-#include "app/operation/regulatory_commitments.h"
+#include "app/operation/commitments_to_regulator.h"
 
 struct about_page {
     const struct config            *config;

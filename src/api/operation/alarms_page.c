@@ -137,7 +137,7 @@ static json_t *alarm_item_json(const struct alarms_view *v, const struct alarm *
         PUT("title", row->sentence), PUT("state", alarm_state_text(a, indicator)),
         PUT("tone", levels[a->level].tone),
         PUT("when", indicator_format_duration(age_s < 0 ? 0 : age_s)),
-        PUT("who", role_label(alarm_first_notified_role(a->code))), PUT("next", row->remedy),
+        PUT("who", role_label(alarm_first_notified_bank_role(a->code))), PUT("next", row->remedy),
         PUT("facts", alarm_details_json(a, indicator)), PUT("acts", alarm_actions_json(v, a)),
         PUT("story", alarm_history_json(v, a)));
 }

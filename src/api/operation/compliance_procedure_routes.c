@@ -6,7 +6,7 @@
 #include "api/socket_command_helpers.h"
 #include "app/audit_note.h"
 #include "app/litigation/lists/compliance_todos.h"
-#include "app/operation/service_shutdown_blockers.h"
+#include "app/operation/work_blocking_service_shutdown.h"
 #include "app/procedure/compliance_case_action.h"
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
@@ -36,7 +36,7 @@ static struct procedure_view procedure_view_for_request(const struct procedure_r
     return (struct procedure_view){{site->bank, db, &call->who, call->permit},
                                    call->now,
                                    buf_bytes(&site->incident_call_list),
-                                   json_member_flag(call->body, "late")};
+                                   json_member_bool(call->body, "late")};
 }
 
 static enum gz_err find_requested_procedure_case(const struct procedure_view *v,
@@ -88,7 +88,7 @@ static enum gz_err run_procedure_case_action(const struct procedure_route_contex
         return refuse(&call->why, GZ_MALFORMED, "“附件”每次只能上传一个文件");
     (void)page_call_get_uploaded_file(call, "file", 1, &r.attachment);
     if (call->permit.act == ACT_EXIT_SIGN)
-        TRY(service_shutdown_count_blockers(
+        TRY(count_work_blocking_service_shutdown(
             site->bank, db, form_trim_whitespace(json_member_bytes(call->body, "proof")),
             &r.exit_blocker_count, &undone));
     const enum gz_err e = compliance_case_run_action(&v.user, &r, &call->why);

@@ -31,7 +31,7 @@ bool procedure_may_read_case_texts(const struct procedure_view *v, const struct 
            account_role_allows(who, ACT_COMPENSATION_APPROVE);
 }
 
-static struct case_step_display_options visibility_of_procedure_step(
+static struct compliance_event_display_options what_user_may_see_of_case_step(
     const struct procedure_view *v, const struct compliance_case *f,
     const struct procedure_event *e)
 {
@@ -40,7 +40,7 @@ static struct case_step_display_options visibility_of_procedure_step(
     const bool is_reason_shown =
         is_customer_view(v) &&
         procedure_tables[f->row.kind].forms[e->kind].shows_reason_to_customer;
-    return (struct case_step_display_options){is_all || is_reason_shown, is_all};
+    return (struct compliance_event_display_options){is_all || is_reason_shown, is_all};
 }
 
 static json_t *staff_name_json(const struct procedure_view *v, struct bytes name)
@@ -70,8 +70,8 @@ static enum gz_err add_case_history(const struct procedure_view *v, const struct
                                  json_member_is(event, "whose", "staff");
         if (is_customer_view(v) && is_internal) continue;
         TRY(buf_reserve(&text, 1));
-        TRY(compliance_case_append_step_text(v->user.db, f, i,
-                                             visibility_of_procedure_step(v, f, &e), &text));
+        TRY(compliance_case_append_event_as_text(v->user.db, f, i,
+                                                 what_user_may_see_of_case_step(v, f, &e), &text));
         json_array_append_new(history,
                               json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
                                         strlen("2026-03-05T09:30"), "what",
@@ -81,11 +81,12 @@ static enum gz_err add_case_history(const struct procedure_view *v, const struct
     return GZ_OK;
 }
 
-/* Builds a trial event that is never stored. It only tests whether the procedure (such as a
- * complaint) now accepts this kind of event. If the event must name a signature or report, the
- * trial event names the next one due. */
-static struct procedure_event dummy_event_for_action(const struct procedure_view *v,
-                                                     const struct procedure *p, unsigned event_kind)
+/* Builds a dummy event that is never stored. It only tests whether a compliance case, such as a
+ * customer complaint, would now accept this kind of event. If the event must name a shutdown step
+ * or an incident report, the dummy names the next one due. */
+static struct procedure_event dummy_event_to_test_if_action_allowed(const struct procedure_view *v,
+                                                                    const struct procedure      *p,
+                                                                    unsigned event_kind)
 {
     struct procedure_event     e = {.kind = event_kind,
                                     .by = compliance_user_as_actor(&v->user, v->now)};
@@ -105,7 +106,7 @@ static enum gz_err offer_procedure_case_action(const struct procedure_view *v,
 {
     DEFER(form_fini) struct form        form = {0};
     const struct compliance_event_form *f = &procedure_tables[p->kind].forms[event_kind];
-    const struct procedure_event        e = dummy_event_for_action(v, p, event_kind);
+    const struct procedure_event        e = dummy_event_to_test_if_action_allowed(v, p, event_kind);
     const enum event_refusal            refusal =
         event_kind == 0 ? STEP_ACCEPTED : procedure_check_event(p, &e);
     const bool is_explained = refusal == STEP_SAME_PERSON || refusal == STEP_REPORTS ||
@@ -139,7 +140,7 @@ static enum gz_err offer_procedure_case_actions(const struct procedure_view *v, 
     uint8_t person[PERSON_HASH_SIZE];
     if (p->kind == PROCEDURE_EXIT && is_customer_view(v)) {
         TRY(text_from_hex(bytes_str(v->user.account->name), person, sizeof person));
-        TRY(shutdown_notices_count_customers(v->user.db, person, &p->exit.customers));
+        TRY(count_customers_by_shutdown_notice_state(v->user.db, person, &p->exit.customers));
     }
     p->exit.customer_notice_sent_on = p->exit.customers.first_sent_on;
     for (unsigned kind = 1; procedure_machines[p->kind]->event_rules[kind].name != NULL; kind++)
@@ -153,7 +154,7 @@ static json_t *case_title_json(const struct procedure_view *v, const struct comp
     const struct procedure_event first = compliance_case_event_at(f, 0);
     const char                  *reason = json_member_str(json_array_get(f->events, 0), "reason");
     size_t                       n = 0;
-    if (!visibility_of_procedure_step(v, f, &first).shows_reason)
+    if (!what_user_may_see_of_case_step(v, f, &first).shows_reason)
         return json_sprintf("%s %s", procedure_tables[f->row.kind].label, f->row.number);
     for (size_t i = 0; i < TITLE_CHARACTERS && reason[n] != 0 && reason[n] != '\n'; i++)
         (void)text_next_rune(bytes_str(reason), &n);
@@ -201,8 +202,8 @@ struct procedure_cases_by_status {
     json_t                      *open, *waiting, *reserve_fund, *ended;
 };
 
-static enum gz_err add_case_to_status_group(const struct procedure_cases_by_status *g,
-                                            const struct procedure_row             *row)
+static enum gz_err add_compliance_case_to_list_by_status(const struct procedure_cases_by_status *g,
+                                                         const struct procedure_row *row)
 {
     DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
     DEFER(json_unref) json_t                          *item = NULL;
@@ -223,10 +224,12 @@ static enum gz_err add_case_to_status_group(const struct procedure_cases_by_stat
     return json_array_insert(group, at, item) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err group_case_unless_reserve_fund(void *groups, const struct procedure_row *row)
+static enum gz_err add_case_to_list_unless_compensation_fund(void                       *groups,
+                                                             const struct procedure_row *row)
 {
-    return compliance_case_is_compensation_fund(row) ? GZ_OK
-                                                     : add_case_to_status_group(groups, row);
+    return compliance_case_is_compensation_fund(row)
+               ? GZ_OK
+               : add_compliance_case_to_list_by_status(groups, row);
 }
 
 struct incident_warning_list_builder {
@@ -268,10 +271,10 @@ enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_k
     const char                      *label = procedure_tables[kind].label;
     const bool is_whole = is_customer_view(v) || v->is_late_only || kind == PROCEDURE_EXIT;
     TRY(compliance_case_rows_visit(v->user.db, kind, is_whole ? 0 : v->now.s - ENDED_LISTED_S,
-                                   group_case_unless_reserve_fund, &g));
+                                   add_case_to_list_unless_compensation_fund, &g));
     if (kind == PROCEDURE_COMPENSATION) {
         TRY(compliance_case_find_by_number(v->user.db, kind, BYTES_LIT(FUND_NUMBER), &row));
-        TRY(add_case_to_status_group(&g, &row));
+        TRY(add_compliance_case_to_list_by_status(&g, &row));
     }
     if (kind != PROCEDURE_EXIT || procedure_row_of_exit(v->user.db, &row) == GZ_MISSING)
         TRY(offer_procedure_case_action(v, &(struct procedure){.kind = kind}, 0, begin));

@@ -12,8 +12,8 @@ static enum gz_err record_drill_report(const struct emergency_drill_route_contex
     DEFER(json_unref) json_t *request = json_parse(body);
     if (!witness_clock_is_trusted(site->bank->clock))
         return refuse(why, GZ_BUSY, "本机时钟尚不可信，暂不登记：见 guzheng status");
-    TRY(drill_record_report(site->bank, db, command_request_string_field(request, "report"),
-                            clock_now(), why));
+    TRY(drill_store_report_as_evidence(
+        site->bank, db, command_request_string_field(request, "report"), clock_now(), why));
     site->on_recorded(site->ctx);
     return GZ_OK;
 }

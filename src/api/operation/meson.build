@@ -5,7 +5,7 @@ api_sources += files(
   'emergency_drill_route.c',
   'shutdown_evidence_export.c',
   'monitoring_indicator_text.c',
-  'compliance_procedure_facts.c',
+  'compliance_case_detail_rows.c',
   'compliance_procedure_routes.c',
   'compliance_procedure_view.c',
   'alarm_subject_label.c',

@@ -7,7 +7,7 @@
 #include "app/verify/policy_history.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "document/self_checking_html_page.h"
+#include "document/self_checking_evidence_page.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/people/exit_customer.h"
@@ -79,7 +79,7 @@ static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *ca
     DEFER(shutdown_package_inputs_fini)
     struct shutdown_package_inputs p = {.bank = bank, .db = db};
     TRY(text_from_hex(bytes_str(call->who.name), person, sizeof person));
-    TRY(shutdown_notices_count_customers(db, person, &customer_counts));
+    TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
     /* A customer who has not been sent the notice of the service's shutdown gets no evidence
      * package, because the package contains that still confidential notice. */
     TRY(add_reason_if_error_is(

@@ -159,7 +159,8 @@ static struct api_caller_status_caption status_caption_of_caller(const struct ca
 
 /* Returns the date on which an active calling system's keys or security assessment expire, or NULL
  * for an inactive system. Also tracks the earliest key expiry in v. */
-static json_t *track_caller_expiry(struct api_callers_view *v, const struct caller *c)
+static json_t *caller_expiry_json_and_track_earliest(struct api_callers_view *v,
+                                                     const struct caller     *c)
 {
     const int64_t keys = api_caller_last_key_expiry_day(&c->terms);
     const int64_t assessment = c->assessed_day + CALLER_ASSESSMENT_DAYS;
@@ -184,7 +185,8 @@ static enum gz_err add_caller_to_page_group(void *ctx, const struct caller *c)
     json_t *item = JSON_OBJECT_OF(
         PUT("key", c->name), PUT("title", c->name), PUT("number", c->proposal.agreement),
         PUT("says", c->proposal.purpose), PUT("state", caption.state), PUT("tone", caption.colour),
-        PUT("next", caption.next_step), PUT_IF_ANY("due", track_caller_expiry(v, c)),
+        PUT("next", caption.next_step),
+        PUT_IF_ANY("due", caller_expiry_json_and_track_earliest(v, c)),
         PUT("facts", caller_facts_json(c, usage)),
         PUT("acts", caller_actions_json(v->call, c, json_array_size(story))),
         PUT("story", json_incref(story)));

@@ -1,12 +1,12 @@
 #include "api/people/audit_log_case_lookup.h"
 
-#include "api/people/audit_log_lookup_internal.h"
+#include "api/people/audit_log_case_lookup_internal.h"
 #include "app/decoded_filing_status.h"
 #include "host/json_type_conversions.h"
 
 enum { SERIAL_DIGITS_MIN = 6 };
 
-void audit_object_resolver_fini(struct audit_object_resolver *o)
+void audit_log_case_number_lookup_fini(struct audit_log_case_number_lookup *o)
 {
     json_decref(o->contracts);
     json_decref(o->cases);
@@ -19,8 +19,9 @@ enum gz_err audit_lookup_cache_put(json_t **cache, const char *key, json_t *valu
     return json_put(*cache, key, value);
 }
 
-enum gz_err audit_cache_case_number(struct audit_object_resolver *o, const char *cache_key,
-                                    const char *reference, const struct buf *stored_status)
+enum gz_err audit_cache_case_number_from_status(struct audit_log_case_number_lookup *o,
+                                                const char *cache_key, const char *reference,
+                                                const struct buf *stored_status)
 {
     DEFER(court_status_fini) struct court_status status = {0};
     TRY(court_status_parse(buf_bytes(stored_status), NULL, &status));
@@ -31,21 +32,20 @@ enum gz_err audit_cache_case_number(struct audit_object_resolver *o, const char 
         &o->cases, cache_key, json_pack("{ss ss}", "reference", reference, "case_number", number));
 }
 
-enum gz_err audit_object_resolve_search_term(struct audit_object_resolver *o,
-                                             struct audit_search          *search)
+enum gz_err audit_object_resolve_search_term(struct audit_log_case_number_lookup *o,
+                                             struct audit_search                 *search)
 {
     if (search->object[0] == 0) return GZ_OK;
     TRY(o->court != NULL ? audit_resolve_search_term_at_court(o, search)
                          : audit_resolve_search_term_at_bank(o, search));
     o->has_search_match = search->subjects.n > 0;
-    return o->has_search_match
-               ? GZ_OK
-               : audit_search_add_subject_or_party(&search->subjects, search->object);
+    return o->has_search_match ? GZ_OK
+                               : audit_search_add_name_to_match(&search->subjects, search->object);
 }
 
 /* Returns whether the object of an audit log line means something to a reader: an account, a
- * calling system, a list's name, or a serial number such as T20261230-001. Handles, hashes and row
- * numbers do not. */
+ * calling system, a list's name, or a serial number such as T20261230-001. Random loan IDs, hashes
+ * and row numbers do not. */
 static bool has_human_readable_object(const json_t *line)
 {
     const struct bytes act = json_member_bytes(line, "act");
@@ -59,8 +59,8 @@ static bool has_human_readable_object(const json_t *line)
 }
 
 /* Returns the one number or name that says best what an audit log line is about. */
-static const char *main_object_label(struct audit_object_resolver *o, const json_t *line,
-                                     const json_t *view)
+static const char *label_of_what_log_line_is_about(struct audit_log_case_number_lookup *o,
+                                                   const json_t *line, const json_t *view)
 {
     const char    *object = json_member_str(line, "thing"), *loan = json_member_str(line, "loan");
     struct account account;
@@ -75,16 +75,17 @@ static const char *main_object_label(struct audit_object_resolver *o, const json
     return is_search && account_get(o->db, bytes_str(object), &account) == GZ_OK ? object : "";
 }
 
-enum gz_err audit_line_add_contract_and_case(struct audit_object_resolver *o,
+enum gz_err audit_line_add_contract_and_case(struct audit_log_case_number_lookup *o,
                                              const json_t *audit_line, json_t *line_json)
 {
     const char *loan = json_member_str(audit_line, "loan");
     char        key[AUDIT_NAME_SIZE] = "";
-    TRY(o->court != NULL ? audit_cache_line_case_at_court(o, audit_line, key)
-                         : audit_cache_line_case_at_bank(o, audit_line, key));
+    TRY(o->court != NULL ? audit_cache_case_of_log_line_at_court(o, audit_line, key)
+                         : audit_cache_case_of_log_line_at_bank(o, audit_line, key));
     const json_t *of_case = json_object_get(o->cases, key);
     TRY(json_put(line_json, "contract_no", json_string(json_member_str(o->contracts, loan))));
     TRY(json_put(line_json, "reference", json_string(json_member_str(of_case, "reference"))));
     TRY(json_put(line_json, "case_number", json_string(json_member_str(of_case, "case_number"))));
-    return json_put(line_json, "object", json_string(main_object_label(o, audit_line, line_json)));
+    return json_put(line_json, "object",
+                    json_string(label_of_what_log_line_is_about(o, audit_line, line_json)));
 }

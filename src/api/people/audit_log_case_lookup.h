@@ -10,7 +10,7 @@ struct deadline_cache;
 struct suit_list_cache;
 /* Caches the contract and case numbers that one request looks up for audit log lines. The caller
  * sets the first five members. */
-struct audit_object_resolver {
+struct audit_log_case_number_lookup {
     const struct bank      *bank;
     struct db              *db;
     /* The court platform's shared state; NULL on the bank's server. */
@@ -27,14 +27,14 @@ struct audit_object_resolver {
     bool                    has_search_match;
 };
 /* Frees the caches; for use with DEFER. */
-void audit_object_resolver_fini(struct audit_object_resolver *o);
+void audit_log_case_number_lookup_fini(struct audit_log_case_number_lookup *o);
 
 /* Converts the auditor's search term (search->object) into the IDs to look for in the audit log.
  * The term may be a contract number, a suit's reference, a court's case number or any other number
  * in the log. */
-enum gz_err audit_object_resolve_search_term(struct audit_object_resolver *o,
-                                             struct audit_search          *search);
+enum gz_err audit_object_resolve_search_term(struct audit_log_case_number_lookup *o,
+                                             struct audit_search                 *search);
 /* Adds to `line_json`, the JSON shown for an audit log line, what the line is about: `object`,
  * `contract_no`, `reference` and `case_number`. */
-enum gz_err audit_line_add_contract_and_case(struct audit_object_resolver *o,
+enum gz_err audit_line_add_contract_and_case(struct audit_log_case_number_lookup *o,
                                              const json_t *audit_line, json_t *line_json);

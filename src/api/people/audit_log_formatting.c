@@ -68,14 +68,14 @@ static const char *label_of_role(const char *name)
     return name;
 }
 
-enum gz_err audit_line_display_json(struct audit_object_resolver *objects,
+enum gz_err audit_line_display_json(struct audit_log_case_number_lookup *objects,
                                     const struct audit_line *line, json_t **out)
 {
     static const char *const       copied[] = {"at",     "by",     "role",    "unit",  "act",
                                                "event",  "door",   "from",    "thing", "loan",
                                                "result", "reason", "request", "item"};
     const json_t                  *json = line->json;
-    const struct logged_action_key act = audit_line_get_action_key(json);
+    const struct logged_action_key act = audit_line_identify_logged_action(json);
     const struct audit_action_display_name *name = audit_action_find_display_name(act);
     char                                    actor[AUDIT_NAME_SIZE];
     struct account                          account;
@@ -125,8 +125,8 @@ enum gz_err audit_csv_add_header(struct buf *out)
     return buf_add_str(out, "\r\n");
 }
 
-enum gz_err audit_csv_add_line(struct audit_object_resolver *objects, const struct audit_line *line,
-                               struct buf *out)
+enum gz_err audit_csv_add_line(struct audit_log_case_number_lookup *objects,
+                               const struct audit_line *line, struct buf *out)
 {
     DEFER(json_unref) json_t *view = NULL;
     char                      previous[2 * HASH_SIZE + 1], hash[2 * HASH_SIZE + 1];

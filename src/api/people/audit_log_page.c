@@ -20,7 +20,7 @@ static json_t *log_time_json(struct time t)
     return t.s == 0 ? NULL : json_of_time(t);
 }
 
-static json_t *published_log_hash_json(const struct audit_log_anchor_record *r)
+static json_t *published_log_hash_json(const struct recorded_audit_log_hash *r)
 {
     char hash[2 * HASH_SIZE + 1];
     if (r->head.lines_n == 0) return NULL;
@@ -62,12 +62,12 @@ static enum gz_err verify_log_integrity(void *ctx, struct page_call *call, json_
 }
 
 struct audit_search_results {
-    struct audit_object_resolver *objects;
-    size_t                        n, max;
-    bool                          has_more;
+    struct audit_log_case_number_lookup *objects;
+    size_t                               n, max;
+    bool                                 has_more;
     /* Receives the matching lines as JSON, unless they are exported as CSV. */
-    json_t                       *lines_json;
-    struct buf                   *csv;
+    json_t                              *lines_json;
+    struct buf                          *csv;
 };
 
 static enum gz_err add_line_to_audit_results(void *ctx, const struct audit_line *line)
@@ -87,12 +87,12 @@ static enum gz_err search_audit_log(const struct audit_log_page_context *page,
 {
     DEFER(audit_search_fini) struct audit_search search = {0};
     DB_SESSION(db, page->watch->bank->pool);
-    DEFER(audit_object_resolver_fini)
-    struct audit_object_resolver objects = {.bank = page->watch->bank,
-                                            .db = db,
-                                            .court = page->court,
-                                            .suit_cache = page->board,
-                                            .deadlines = page->days};
+    DEFER(audit_log_case_number_lookup_fini)
+    struct audit_log_case_number_lookup objects = {.bank = page->watch->bank,
+                                                   .db = db,
+                                                   .court = page->court,
+                                                   .suit_cache = page->board,
+                                                   .deadlines = page->days};
     TRY(audit_search_parse(db, call->body, &search, &call->why));
     TRY(audit_object_resolve_search_term(&objects, &search));
     search.query.limit = (int64_t)found->max + 1;
@@ -106,7 +106,7 @@ static enum gz_err search_audit_log(const struct audit_log_page_context *page,
     if (objects.has_search_match || found->n > 0)
         audit_note_add_accessed_object(
             bytes_str(search.subjects.n > 0 ? (const char *)search.subjects.p : search.actor));
-    audit_note_set_listed_count(found->n);
+    audit_note_set_number_of_items_listed(found->n);
     return GZ_OK;
 }
 

@@ -79,7 +79,7 @@ static enum gz_err open_borrower_loan(const struct customer_app_context  *site,
 
 /* If the settlement's latest event is the refusal or expiry of an offer, returns that event as
  * JSON. Otherwise returns NULL. */
-static json_t *ended_offer_json(const struct repayment_settlement *s)
+static json_t *refused_or_expired_offer_json(const struct repayment_settlement *s)
 {
     if (s->events.n == 0) return NULL;
     const struct settlement_history_event *m = &s->events.all[s->events.n - 1];
@@ -102,9 +102,9 @@ static const char *why_cannot_propose_settlement(const struct customer_loan_with
 
 /* Adds the repayments that this borrower claims to have made in their defence to the suit.
  * Repayments claimed by other defendants are left out. */
-static enum gz_err add_claimed_repayments_to_json(const struct borrower_settlement_context *o,
-                                                  const struct refreshed_settlement        *c,
-                                                  json_t                                   *answer)
+static enum gz_err add_repayments_alleged_by_borrower(const struct borrower_settlement_context *o,
+                                                      const struct refreshed_settlement        *c,
+                                                      json_t *answer)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(alleged_payments_text_for_customer(c->alleged_payments, o->loan.served.participant_bits,
@@ -122,9 +122,9 @@ enum gz_err customer_app_get_settlement(void *site, struct page_call *call, json
     *answer =
         json_pack("{s:o, s:o*, s:s*, s:o*}", "terms", settlement_encode_for_web_ui(&c.settlement),
                   "owed", obstacle != NULL ? NULL : json_of_money(money_of_fen(c.debt.sums.total)),
-                  "obstacle", obstacle, "ended", ended_offer_json(&c.settlement));
+                  "obstacle", obstacle, "ended", refused_or_expired_offer_json(&c.settlement));
     TRY(*answer == NULL ? GZ_MEMORY : customer_app_add_amount_due(&o.loan, *answer));
-    return add_claimed_repayments_to_json(&o, &c, *answer);
+    return add_repayments_alleged_by_borrower(&o, &c, *answer);
 }
 
 static enum gz_err check_may_propose(struct borrower_settlement_context *o, struct buf *why)
@@ -154,8 +154,8 @@ enum gz_err customer_app_post_settlement_action(void *site, struct page_call *ca
     TRY(open_borrower_loan(site, call, &o));
     TRY(require_id_check_for_binding_offer(o.litigation->db, call));
     if (call->permit.act == ACT_SETTLEMENT_PROPOSE) TRY(check_may_propose(&o, &call->why));
-    /* The permission is not limited to a sub-branch, because a borrower belongs to none. Access was
-     * already checked by finding the borrower among the loan's parties. */
+    /* This permission is not limited to a sub-branch, because a borrower belongs to none. That is
+     * safe: the signed-in customer has already been found among the loan's parties. */
     const struct permission_request permit =
         account_build_permission_request(&call->who, ACT_PHONE_READ);
     struct settlement_request r = {

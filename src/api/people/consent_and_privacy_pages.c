@@ -1,7 +1,7 @@
 #include "api/people/consent_and_privacy_pages.h"
 
 #include "api/page_form_upload.h"
-#include "api/people/customer_court_disclosure_dates.h"
+#include "api/people/dates_records_were_sent_to_court.h"
 #include "api/people/customer_app_handlers.h"
 #include "api/people/consent_and_privacy_view.h"
 #include "app/loan/loan_access_scope.h"
@@ -44,7 +44,7 @@ static enum gz_err begin_privacy_call(const struct privacy_pages *p, struct db *
     struct privacy_request_context x;                                                              \
     TRY(begin_privacy_call(ctx, db, call, &(x)))
 
-static enum gz_err signal_new_privacy_records(const struct privacy_pages *p)
+static enum gz_err signal_privacy_records_ready_for_chain(const struct privacy_pages *p)
 {
     p->recorded(p->ctx);
     return GZ_OK;
@@ -78,15 +78,16 @@ static enum gz_err open_loan_for_staff(const struct privacy_request_context *x, 
     return e == GZ_MISSING ? refuse(x->why, e, "贷款不存在，或属于其他支行") : e;
 }
 
-static enum gz_err open_caller_as_data_subject(const struct privacy_request_context *x,
-                                               struct bytes handle, struct opened_data_subject *out)
+static enum gz_err open_loan_and_signed_in_customer(const struct privacy_request_context *x,
+                                                    struct bytes                          loan_id,
+                                                    struct opened_data_subject           *out)
 {
     uint8_t person[PERSON_HASH_SIZE];
     int64_t id;
     TRY(customer_identity_hash_of_account(x->user, person));
-    TRY(search_matter(x->db, handle, &id));
+    TRY(search_matter(x->db, loan_id, &id));
     TRY(person_loan_check(x->db, person, id));
-    TRY(loan_facts_read_without_size_limit(x->bank, x->db, handle, &out->loan));
+    TRY(loan_facts_read_without_size_limit(x->bank, x->db, loan_id, &out->loan));
     return data_subject_read(x, &out->loan, person, &out->subject);
 }
 
@@ -94,14 +95,15 @@ static enum gz_err open_data_subject(const struct privacy_request_context *x,
                                      const struct page_call *call, struct opened_data_subject *out)
 {
     if (x->is_on_phone) {
-        const enum gz_err e = open_caller_as_data_subject(x, call->path_values[0], out);
+        const enum gz_err e = open_loan_and_signed_in_customer(x, call->path_values[0], out);
         return e == GZ_MISSING ? refuse(x->why, e, "没有找到这笔贷款。请回到首页再看一次。") : e;
     }
     TRY(open_loan_for_staff(x, call->path_values[0], &out->loan));
-    TRY(data_subject_read_nth(x, &out->loan, (uint64_t)parse_id_from_path(call->path_values[1]),
-                              &out->subject));
-    /* The URL selects the person by position among the loan's parties. A request that changes data
-     * must also name that person's record, because positions shift when a record is replaced. */
+    TRY(data_subject_read_nth_person_of_loan(
+        x, &out->loan, (uint64_t)parse_id_from_path(call->path_values[1]), &out->subject));
+    /* The URL selects the person by position among the loan's parties. Positions shift when a
+     * party's record is replaced, so a request that changes data must also give the ID of that
+     * person's record. */
     if (x->body != NULL &&
         !bytes_eq(json_member_bytes(x->body, "party"), out->subject.party.party->id))
         return refuse(x->why, GZ_CONFLICT, "当事人已变更：请刷新页面");
@@ -125,7 +127,7 @@ static enum gz_err get_loan_consents(void *ctx, struct page_call *call, json_t *
     for (uint64_t number = 1;; number++) {
         DEFER(data_subject_fini) struct data_subject s = {0};
         DEFER(json_unref) json_t                    *one = NULL;
-        const enum gz_err e = data_subject_read_nth(&x, &loan, number, &s);
+        const enum gz_err e = data_subject_read_nth_person_of_loan(&x, &loan, number, &s);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         TRY(data_subject_consents_json(&x, &s, &one));
         if (json_array_append(json_object_get(*answer, "people"), one) != 0) return GZ_MEMORY;
@@ -136,13 +138,13 @@ static enum gz_err post_consent_action(void *ctx, struct page_call *call, json_t
 {
     PRIVACY_CALL(x);
     DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
-    struct consent_effects                                     effects = {0};
+    struct consent_event_side_effects                          effects = {0};
     TRY(open_data_subject(&x, call, &o));
     if (json_member_is(x.body, "act", "ask")) return personal_data_request_submit(&x, &o.subject);
     TRY(consent_run_requested_action(&x, &o.subject, &effects));
     if (json_member_is(x.body, "act", "foresee"))
         return consent_withdrawal_effects_json(&x, &effects, answer);
-    return signal_new_privacy_records(ctx);
+    return signal_privacy_records_ready_for_chain(ctx);
 }
 
 static enum gz_err get_customer_personal_data(void *ctx, struct page_call *call, json_t **answer)
@@ -151,7 +153,7 @@ static enum gz_err get_customer_personal_data(void *ctx, struct page_call *call,
     DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
     TRY(open_data_subject(&x, call, &o));
     TRY(personal_data_build_summary_json(&x, &o.subject, answer));
-    TRY(customer_app_add_disclosure_dates(&x, &o.subject, *answer));
+    TRY(customer_app_add_dates_sent_to_court(&x, &o.subject, *answer));
     return data_subject_add_privacy_requests(&x, &o.subject, *answer);
 }
 
@@ -160,8 +162,8 @@ static enum gz_err get_personal_data_as_json(void *ctx, struct page_call *call, 
     PRIVACY_CALL(x);
     DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
     TRY(open_data_subject(&x, call, &o));
-    TRY(personal_data_build_copy_json(&x, &o.subject, answer));
-    return customer_app_add_disclosure_dates(&x, &o.subject, *answer);
+    TRY(personal_data_build_export_json(&x, &o.subject, answer));
+    return customer_app_add_dates_sent_to_court(&x, &o.subject, *answer);
 }
 
 static enum gz_err get_personal_data_as_pdf(void *ctx, struct page_call *call, json_t **answer)
@@ -194,7 +196,7 @@ static enum gz_err post_data_request_answer(void *ctx, struct page_call *call, j
     PRIVACY_CALL(x);
     (void)answer;
     TRY(personal_data_request_answer(&x, parse_id_from_path(call->path_values[0])));
-    return signal_new_privacy_records(ctx);
+    return signal_privacy_records_ready_for_chain(ctx);
 }
 
 static enum gz_err get_agreements(void *ctx, struct page_call *call, json_t **answer)
@@ -209,7 +211,7 @@ static enum gz_err post_agreement_draft_action(void *ctx, struct page_call *call
     const int64_t id = parse_id_from_path(call->path_values[0]);
     (void)answer;
     if (x.permit->act == ACT_TEXT_PUBLISH)
-        return agreement_publish_or_return_draft(&x, id, json_member_is(x.body, "act", "publish"));
+        return agreement_publish_or_reject_draft(&x, id, json_member_is(x.body, "act", "publish"));
     if (json_member_is(x.body, "act", "write")) return agreement_save_draft(&x, 0);
     if (json_member_is(x.body, "act", "edit")) return agreement_save_draft(&x, id);
     if (json_member_is(x.body, "act", "discard")) return agreement_discard_draft(&x, id);

@@ -1,5 +1,5 @@
-/* Agreements, consents and requests about personal data, for staff and on the phone. The files
- * consents.json in data/api/pages describe the endpoints. */
+/* The HTTP handlers for agreements, consents and requests about personal data, for staff and for
+ * the customers' mobile app. The files consents.json in data/api/pages describe the endpoints. */
 #pragma once
 #include "api/page_site.h"
 #include "app/bank.h"

@@ -57,23 +57,24 @@ static json_t *consent_items_json(struct consent_items items)
 
 /* Returns the text of an agreement's version, or NULL if the bank has not published that
  * version. */
-static json_t *agreement_text_json(struct agreement_texts *texts, enum agreement a,
+static json_t *agreement_text_json(struct all_consent_agreement_versions *texts, enum agreement a,
                                    struct bytes version)
 {
-    const struct consent_agreement_version *r = agreement_texts_find(texts, a, version);
+    const struct consent_agreement_version *r = find_published_agreement_version(texts, a, version);
     if (r == NULL) return NULL;
-    const struct agreement_version t = agreement_build_terms(r, &texts->pool);
+    const struct agreement_version t = agreement_version_from_database_row(r, &texts->pool);
     return json_pack("{ss ss% ss ss ss so so}", "version", r->version, "sm3", t.sm3.p, t.sm3.n,
                      "scope", r->scope, "receivers", r->receivers, "body", r->body, "needed",
                      consent_items_json(t.required_items), "free",
                      consent_items_json(t.optional_items));
 }
 
-/* Adds the fields that a consent and a contract share: the record, the agreement's version and that
- * version's text. Returns `out`. */
-static json_t *add_agreement_text_fields(const struct data_subject *s,
-                                         struct agreement_texts *texts, enum agreement a,
-                                         const struct voucher_record *r, json_t *out)
+/* Adds to `out` the fields shown for both a customer's consent and a loan contract: the ID of its
+ * evidence record, and the version and text of the agreement. Returns `out`. */
+static json_t *add_agreement_version_and_text_to_json(const struct data_subject             *s,
+                                                      struct all_consent_agreement_versions *texts,
+                                                      enum agreement                         a,
+                                                      const struct voucher_record *r, json_t *out)
 {
     const struct bytes version =
         loan_field_value(s->loan, r, a == AGREEMENT_CONTRACT ? "template_version" : "version");
@@ -86,17 +87,19 @@ static json_t *add_agreement_text_fields(const struct data_subject *s,
     return out;
 }
 
-static json_t *granted_consent_json(const struct data_subject *s, struct agreement_texts *texts,
-                                    const struct granted_consent *g)
+static json_t *granted_consent_json(const struct data_subject             *s,
+                                    struct all_consent_agreement_versions *texts,
+                                    const struct granted_consent          *g)
 {
     json_t *out = json_pack("{ss so so* so*}", "state", grant_state_keys[g->state], "from",
-                            json_of_date(g->from), "until", json_of_date_if_any(g->until),
-                            "withdrawn_on", json_of_date_if_any(g->withdrawn_on));
+                            json_of_date(g->from), "until", json_of_date_unless_unset(g->until),
+                            "withdrawn_on", json_of_date_unless_unset(g->withdrawn_on));
     json_member_set(out, "purposes", voucher_recorded(g->record, BYTES_LIT("purposes")));
-    return add_agreement_text_fields(s, texts, g->agreement, g->record, out);
+    return add_agreement_version_and_text_to_json(s, texts, g->agreement, g->record, out);
 }
 
-static json_t *agreement_consents_json(const struct data_subject *s, struct agreement_texts *texts,
+static json_t *agreement_consents_json(const struct data_subject             *s,
+                                       struct all_consent_agreement_versions *texts,
                                        enum agreement a, struct date today)
 {
     const struct agreement_version *current =
@@ -116,9 +119,9 @@ static json_t *agreement_consents_json(const struct data_subject *s, struct agre
 enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
                                        const struct data_subject *s, json_t **out)
 {
-    DEFER(agreement_texts_fini) struct agreement_texts texts = {0};
-    const struct voucher_record                       *contract = loan_first_contract(s->loan);
-    TRY(agreement_texts_read(x->db, &texts));
+    DEFER(all_agreement_versions_fini) struct all_consent_agreement_versions texts = {0};
+    const struct voucher_record *contract = loan_first_contract(s->loan);
+    TRY(all_agreement_versions_read(x->db, &texts));
     *out = json_pack(
         "{so so s[]}", "name", privacy_masked_text_json(x, MASK_NAME, s->name), "contract_no",
         privacy_masked_text_json(x, MASK_LAST6, data_subject_contract_no(s)), "authorisations");
@@ -130,15 +133,16 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
         TRY(json_append(json_object_get(*out, "authorisations"), one));
     }
     if (contract != NULL && !s->has_ambiguous_borrower)
-        json_object_set_new(
-            *out, "contract",
-            add_agreement_text_fields(s, &texts, AGREEMENT_CONTRACT, contract, json_object()));
-    TRY(pool_check_allocations(&texts.pool));
+        json_object_set_new(*out, "contract",
+                            add_agreement_version_and_text_to_json(s, &texts, AGREEMENT_CONTRACT,
+                                                                   contract, json_object()));
+    TRY(pool_check_for_failed_allocation(&texts.pool));
     return data_subject_add_privacy_requests(x, s, *out);
 }
 
-enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context *x,
-                                            const struct consent_effects *effects, json_t **out)
+enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context    *x,
+                                            const struct consent_event_side_effects *effects,
+                                            json_t                                 **out)
 {
     static const char *const stops[] = {
         [DO_STOP_ENTERPRISE_INQUIRY] = "银行不能再为这笔贷款查询企业的征信。",
@@ -163,7 +167,7 @@ enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* --- requests about personal data ------------------------------------------------------------- */
+/* --- listing a customer's requests about personal data ---------------------------------------- */
 
 struct customer_data_request_collector {
     const struct privacy_request_context *x;

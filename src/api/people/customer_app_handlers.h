@@ -71,9 +71,9 @@ enum gz_err customer_app_send_evidence_item(const struct customer_app_request   
                                             struct page_call *call);
 /* Returns how long after its event an evidence item was recorded on the chain, as a new JSON
  * reference, or NULL if that is unknown. */
-json_t     *customer_app_recording_delay_json(const struct customer_app_request    *s,
-                                              const struct customer_loan_with_suit *p,
-                                              const json_t                         *evidence_item);
+json_t     *customer_app_evidence_recording_delay_json(const struct customer_app_request    *s,
+                                                       const struct customer_loan_with_suit *p,
+                                                       const json_t *evidence_item);
 /* Returns whether the item is another person's identity document. A defendant can see such a
  * document only at the court. */
 bool evidence_is_others_id_document(const struct customer_loan_with_suit *p, const json_t *item);

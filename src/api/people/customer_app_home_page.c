@@ -32,7 +32,7 @@ static struct bytes borrower_name_of(const struct loan_facts *f)
 {
     for (size_t i = 0; i < f->rows.records_n; i++) {
         struct person_role_in_loan p;
-        if (!loan_person_from_party_record(f, &f->rows.records[i], &p) ||
+        if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &p) ||
             record_names_conflicting_borrower(f, p.party))
             continue;
         if (p.role == PERSON_BORROWER || p.role == PERSON_OWNER)
@@ -131,7 +131,7 @@ static enum gz_err load_and_add_loan_to_home(struct customer_home_page_builder *
         customer_find_role_in_loan(h->context->bank, h->context->db, &f, person, &me);
     /* GZ_MISSING: a correction has since removed the customer from the loan. */
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(court_data_mark_stale_for_loan(h->context->db, matter_id, &h->freshness));
+    TRY(mark_court_data_stale_if_updates_missing(h->context->db, matter_id, &h->freshness));
     TRY(customer_loan_with_suit_load(h->context, h->now, &f, &me, &p));
     TRY(add_served_suit_to_home(h, &p));
     /* If an unrelated borrower has the same contract number, the loan's figures may be that
@@ -161,7 +161,8 @@ static enum gz_err add_customer_loans_to_home(struct customer_home_page_builder 
 /* Sets *is_behind if the index from people to their loans lags by more than INDEX_LATE_S seconds,
  * as it does while it is first built. The page must then not claim that the customer has no loan or
  * suit. */
-static enum gz_err check_person_index_is_behind(struct db *db, struct time now, bool *is_behind)
+static enum gz_err check_if_customer_loan_index_lags(struct db *db, struct time now,
+                                                     bool *is_behind)
 {
     DEFER(record_fini) struct record r = {0};
     int64_t                          record_id, matter_id;
@@ -179,14 +180,15 @@ static enum gz_err add_service_shutdown_notice_flag(struct db *db, const uint8_t
     struct shutdown_notice_counts customer_counts;
     const enum gz_err             e = procedure_row_of_exit(db, &(struct procedure_row){0});
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(shutdown_notices_count_customers(db, person, &customer_counts));
+    TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
     if (customer_counts.unsent == customer_counts.customers_n) return GZ_OK;
     return json_put(home, "has_exit_notice", json_true());
 }
 
 /* Sets "has_warning" if the bank has warned this customer of an incident. The home page repeats the
  * warning, because the bank's app may not have shown it, or no webhook may be configured. */
-static enum gz_err add_incident_warning_flag(struct db *db, const uint8_t *person, json_t *home)
+static enum gz_err add_flag_if_customer_warned_of_incident(struct db *db, const uint8_t *person,
+                                                           json_t *home)
 {
     const enum gz_err e = customer_message_check_exists(db, person, MESSAGE_INCIDENT);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
@@ -206,13 +208,13 @@ enum gz_err customer_app_get_home_page(const struct customer_app_request *s, str
     uint8_t                           person[PERSON_HASH_SIZE];
     bool                              is_behind;
     TRY(customer_identity_hash_of_account(&call->who, person));
-    TRY(check_person_index_is_behind(s->db, call->now, &is_behind));
+    TRY(check_if_customer_loan_index_lags(s->db, call->now, &is_behind));
     TRY(court_data_freshness_get(s->db, call->now, &h.freshness));
     TRY(add_customer_loans_to_home(&h, person));
     *answer = json_pack("{s:O, s:O, s:I, s:b, s:o}", "suits", suits, "loans", loans, "unread",
                         (json_int_t)h.unreadable_count, "is_behind", is_behind, "court_news",
                         customer_app_court_sync_status_json(&h.freshness));
     if (*answer == NULL) return GZ_MEMORY;
-    TRY(add_incident_warning_flag(s->db, person, *answer));
+    TRY(add_flag_if_customer_warned_of_incident(s->db, person, *answer));
     return add_service_shutdown_notice_flag(s->db, person, *answer);
 }

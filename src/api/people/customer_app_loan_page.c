@@ -19,8 +19,9 @@ void customer_app_loan_fini(struct customer_app_loan *l)
     db_close(&l->request.db);
 }
 
-static enum gz_err read_party_loan(const struct page_call *call, enum loan_record_filter filter,
-                                   struct customer_app_loan *l)
+static enum gz_err read_loan_of_signed_in_customer(const struct page_call   *call,
+                                                   enum loan_record_filter   filter,
+                                                   struct customer_app_loan *l)
 {
     const struct customer_app_request *v = &l->request;
     uint8_t                            person[PERSON_HASH_SIZE];
@@ -29,7 +30,7 @@ static enum gz_err read_party_loan(const struct page_call *call, enum loan_recor
     TRY(customer_identity_hash_of_account(&call->who, person));
     TRY(search_matter(v->db, call->path_values[0], &loan_id));
     TRY(customer_check_loan_access(v->db, person, loan_id));
-    TRY((filter == RECORDS_ALL ? loan_facts_read_with_unpublished : loan_facts_read)(
+    TRY((filter == RECORDS_ALL ? loan_facts_read_with_unpublished_records : loan_facts_read)(
         v->bank, v->db, false, call->path_values[0], &l->facts, &why));
     TRY(customer_find_role_in_loan(v->bank, v->db, &l->facts, person, &l->customer));
     return loan_has_conflicting_borrowers(&l->facts) ? GZ_MISSING : GZ_OK;
@@ -40,7 +41,7 @@ enum gz_err customer_app_loan_open(const struct customer_app_context *app, struc
 {
     out->request = (struct customer_app_request){app->bank, NULL, settings_shelf_now(app->shelf)};
     TRY(db_session_open(app->bank->pool, &out->request.db));
-    const enum gz_err e = read_party_loan(call, filter, out);
+    const enum gz_err e = read_loan_of_signed_in_customer(call, filter, out);
     if (e == GZ_MISSING) TRY(buf_add_str(&call->why, "没有找到这笔贷款。请回到首页再看一次。"));
     return e;
 }
@@ -66,7 +67,7 @@ static void add_instalment_rows(const struct loan_calc_result     *calculation,
             .on = date_of_days(row->due), {.principal = row->principal, .interest = row->interest}};
         if (note->plans_n == 0 || row->is_early_repayment) continue;
         if (row->adjusted_due >= days_since_1970_or_zero(today)) {
-            shown = customer_loan_instalment_remainder(calculation, note, row, today);
+            shown = customer_loan_unpaid_part_of_instalment(calculation, note, row, today);
             if (shown.on.year == 0 ||
                 identifier_list_contains(pay->notes_without_schedule, note->no))
                 continue;

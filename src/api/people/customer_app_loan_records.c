@@ -10,7 +10,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-static json_t *record_kind_visible_fields_json(const struct kind *kind)
+static json_t *customer_visible_fields_of_record_kind_json(const struct kind *kind)
 {
     json_t *fields = json_array();
     for (const struct kind_field *x = kind->fields; x < kind->fields + kind->fields_n; x++)
@@ -23,8 +23,8 @@ static json_t *record_kind_visible_fields_json(const struct kind *kind)
 }
 
 /* Returns the text that distinguishes a record from others of the same kind and date. */
-static struct bytes record_distinguishing_text(const struct loan_facts     *f,
-                                               const struct voucher_record *r)
+static struct bytes text_distinguishing_similar_records(const struct loan_facts     *f,
+                                                        const struct voucher_record *r)
 {
     static const char *const fields[] = {"agreement", "notice_kind", "image_kind", "title"};
     for (size_t i = 0; i < COUNT_OF(fields); i++)
@@ -43,15 +43,15 @@ enum gz_err customer_app_get_loan_records(void *site, struct page_call *call, js
         if (kind == NULL || !party_may_see_record(&l.facts, &l.customer, r)) continue;
         if (json_object_getn(kinds, (const char *)r->kind.p, r->kind.n) == NULL)
             json_object_setn_new(kinds, (const char *)r->kind.p, r->kind.n,
-                                 record_kind_visible_fields_json(kind));
+                                 customer_visible_fields_of_record_kind_json(kind));
         const struct bytes due = loan_field_value(&l.facts, r, "due_date");
 
         json_t *row = json_pack(
             "{s:o, s:o, s:o, s:o, s:o}", "id", json_of_bytes_or_null(r->id), "kind",
             json_of_bytes_or_null(r->kind), "at",
             json_of_bytes_or_null(due.n > 0 ? due : loan_field_value(&l.facts, r, "occurred_at")),
-            "about", json_of_bytes_or_null(record_distinguishing_text(&l.facts, r)), "corrects",
-            json_of_bytes_or_null(r->corrects));
+            "about", json_of_bytes_or_null(text_distinguishing_similar_records(&l.facts, r)),
+            "corrects", json_of_bytes_or_null(r->corrects));
         TRY(json_append(records, row));
     }
     return json_assign_or_fail_if_null(answer,
@@ -76,8 +76,8 @@ enum gz_err customer_app_get_record_certificate(void *site, struct page_call *ca
     DEFER(customer_app_loan_fini) struct customer_app_loan l = {0};
     (void)answer;
     TRY(open_loan_and_check_record_access(site, call, &l));
-    TRY(party_issue_record_certificate(l.request.bank, l.request.db, call->path_values[1],
-                                       &call->reply->body));
+    TRY(issue_record_certificate_for_party(l.request.bank, l.request.db, call->path_values[1],
+                                           &call->reply->body));
     call->reply->content_type = "application/octet-stream";
     call->reply->status = 200;
     return GZ_OK;

@@ -102,9 +102,9 @@ bool evidence_is_others_id_document(const struct customer_loan_with_suit *p, con
 /* Returns how promptly an evidence item was recorded on the chain: the court's finding if there is
  * one, or else the bank's own calculation. The bank's result is used only to warn, never to
  * reassure, because the defendant's phone cannot verify the records behind it. */
-json_t *customer_app_recording_delay_json(const struct customer_app_request    *s,
-                                          const struct customer_loan_with_suit *p,
-                                          const json_t                         *evidence_item)
+json_t *customer_app_evidence_recording_delay_json(const struct customer_app_request    *s,
+                                                   const struct customer_loan_with_suit *p,
+                                                   const json_t *evidence_item)
 {
     const json_t *results = json_object_get(p->served.on_file.status.stored, "evidence");
     const struct voucher_record *r =
@@ -130,8 +130,8 @@ static enum gz_err send_evidence_or_certificate(const struct customer_app_reques
     DEFER(buf_fini) struct buf original = {0};
     TRY(evidence_read_file(s->bank, s->db, file.record_id, file.file_number, &original));
     if (is_certificate) {
-        TRY(evidence_issue_cert_for_defendants(s->bank, s->db, f, file, buf_bytes(&original),
-                                               &reply->body));
+        TRY(evidence_issue_certificate_for_defendants(s->bank, s->db, f, file, buf_bytes(&original),
+                                                      &reply->body));
         reply->content_type = "application/json";
         return GZ_OK;
     }

@@ -38,7 +38,7 @@ static json_t *defendant_deadlines_json(const struct customer_loan_with_suit *p)
     return defendant_deadlines_to_json(&days);
 }
 
-static json_t *earlier_suit_service_date_json(const struct suit_served_on_defendant *s)
+static json_t *service_date_of_earlier_suit_json(const struct suit_served_on_defendant *s)
 {
     if (s->earlier_served_on.year == 0) return json_null();
     return json_pack("{s:o, s:s}", "served_on", json_of_date(s->earlier_served_on), "stage",
@@ -48,7 +48,7 @@ static json_t *earlier_suit_service_date_json(const struct suit_served_on_defend
 /* Returns the date of service that the court stated, if that date was still in the future when the
  * court entered it. Deadlines then count from the day of entry instead. Otherwise returns JSON
  * null. */
-static json_t *postdated_service_date_json(const struct suit_served_on_defendant *s)
+static json_t *service_date_if_entered_in_advance_json(const struct suit_served_on_defendant *s)
 {
     DOCKET_EACH(e, &s->on_file.status.progress.docket) {
         const bool may_concern_customer =
@@ -90,11 +90,11 @@ json_t *customer_app_suit_status_json(const struct customer_loan_with_suit *p)
         PUT("result", json_of_bytes_or_null(bytes_str(since.result_name))),
         PUT("judgment", json_of_bytes_or_null(bytes_str(judgment))),
         PUT("is_decided", at->is_decided), PUT("has_decision", at->may_see_decision),
-        PUT("earlier", earlier_suit_service_date_json(s)),
+        PUT("earlier", service_date_of_earlier_suit_json(s)),
         PUT_IF_ANY("ruling", latest_served_ruling_json(s)));
     if (json_object_update(all, s->case_updates) != 0 || json_object_update(all, p->debt) != 0)
         return NULL;
-    json_object_set_new(all, "served_ahead", postdated_service_date_json(s));
+    json_object_set_new(all, "served_ahead", service_date_if_entered_in_advance_json(s));
     json_object_set_new(all, "answer_days", json_integer(at->answer_days));
     json_object_set_new(all, "appeal_days", json_integer(at->appeal_days));
     /* The case's step-by-step history is left out of this summary, because only the suit's detail

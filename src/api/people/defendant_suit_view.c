@@ -10,7 +10,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/case/settlement_request_replies.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 
 void customer_loan_with_suit_fini(struct customer_loan_with_suit *s)
 {
@@ -52,13 +52,13 @@ enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, s
     e = find_suit_served_on_defendant(s->bank, s->db, out->facts.matter_id, &who, &out->served);
     out->is_status_unreadable = e == GZ_CORRUPT;
     if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
-    const struct loan_seen_by_party loan = {s->suit_settings, &out->facts, &out->customer,
-                                            out->is_status_unreadable ? NULL : out->history,
-                                            &out->served};
+    const struct borrower_or_guarantor_loan_view loan = {
+        s->suit_settings, &out->facts, &out->customer,
+        out->is_status_unreadable ? NULL : out->history, &out->served};
     TRY(payment_instructions_calculate(&loan, &out->payment_due));
     if (out->served.suit == NULL) return GZ_OK;
     TRY(court_data_freshness_get(s->db, now, &out->freshness));
-    TRY(court_data_mark_stale_for_loan(s->db, out->facts.matter_id, &out->freshness));
+    TRY(mark_court_data_stale_if_updates_missing(s->db, out->facts.matter_id, &out->freshness));
     return defendant_debt_calculate_json(&l, &loan, &out->debt);
 }
 
@@ -144,7 +144,7 @@ static json_t *inclusive_end_date_json(struct bytes end)
 }
 
 /* Adds the principal drawn and repaid over all loan notes in the suit. */
-static enum gz_err add_principal_totals(const json_t *suit, json_t *claim)
+static enum gz_err add_principal_drawn_and_repaid(const json_t *suit, json_t *claim)
 {
     struct money drawn = {0}, repaid = {0};
     JSON_EACH(note, json_object_get(suit, "notes")) {
@@ -165,7 +165,7 @@ static void append_payments_json(const json_t *source, json_t *list)
 }
 
 /* Lists the payments made after the first missed due date. The claim already deducts them. */
-static json_t *claim_payments_json(const json_t *suit)
+static json_t *payments_deducted_from_claim_json(const json_t *suit)
 {
     const json_t *claim = json_object_get(suit, "claim");
     json_t       *list = json_array();
@@ -225,7 +225,7 @@ static enum gz_err claim_amounts_json(const json_t *suit, json_t **out)
     for (size_t i = 0; i < COUNT_OF(parts); i++)
         json_object_set(claim, parts[i], json_object_get(result, parts[i]));
     TRY(claim_calculate_daily_penalty(suit, &daily));
-    TRY(add_principal_totals(suit, claim));
+    TRY(add_principal_drawn_and_repaid(suit, claim));
     json_object_set_new(claim, "daily", json_of_money(daily));
     json_object_set_new(claim, "daily_from", daily_penalty_start_json(suit));
     json_object_set_new(claim, "daily_all",
@@ -235,7 +235,7 @@ static enum gz_err claim_amounts_json(const json_t *suit, json_t **out)
         claim, "until",
         inclusive_end_date_json(json_member_bytes(json_object_get(suit, "claim"), "cutoff")));
     json_object_set_new(claim, "penalty_from", penalty_start_date_json(suit));
-    json_object_set_new(claim, "payments", claim_payments_json(suit));
+    json_object_set_new(claim, "payments", payments_deducted_from_claim_json(suit));
     return GZ_OK;
 }
 
@@ -279,7 +279,7 @@ static json_t *evidence_list_json(const struct customer_app_request    *s,
                 PUT("is_private", evidence_is_others_id_document(p, item)),
                 PUT_IF_ANY("is_copy", json_member_as_const(item, "is_copy")),
                 PUT_IF_ANY("annex", json_member_as_const(item, "annex")),
-                PUT_IF_ANY("fixing", customer_app_recording_delay_json(s, p, item))));
+                PUT_IF_ANY("fixing", customer_app_evidence_recording_delay_json(s, p, item))));
     }
     return list;
 }

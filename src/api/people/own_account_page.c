@@ -70,7 +70,7 @@ static enum gz_err add_password_row(const struct staff_member *s, json_t *rows)
         staff_has_second_factor(s) ? code : end,
         end};
     const bool is_named = staff_has_real_name_account(s);
-    if (staff_ldap_covers_role(&s->account))
+    if (staff_ldap_holds_passwords_for_role(&s->account))
         return add_account_page_row(
             rows, "密码",
             json_string("使用统一身份密码。修改或找回，请在本单位的统一身份认证系统中办理。"),

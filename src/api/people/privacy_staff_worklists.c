@@ -50,7 +50,7 @@ static void add_worklist_item_action(json_t *item, struct ui_action_button act)
     json_array_append_new(json_object_get(item, "acts"), ui_action_button_json(&act));
 }
 
-/* --- requests about personal data ------------------------------------------------------------- */
+/* --- building the worklist of requests about personal data ------------------------------------ */
 
 struct data_request_groups {
     const struct privacy_request_context *x;
@@ -215,7 +215,7 @@ static json_t *agreement_versions_in_group(json_t *list, enum agreement_version_
 }
 
 static enum gz_err add_agreement_version_item(const struct privacy_request_context   *x,
-                                              struct agreement_texts                 *texts,
+                                              struct all_consent_agreement_versions  *texts,
                                               const struct consent_agreement_version *r,
                                               json_t                                 *list)
 {
@@ -223,7 +223,7 @@ static enum gz_err add_agreement_version_item(const struct privacy_request_conte
     json_t *item =
         new_privacy_worklist_item(r->id, r->version, json_string(agreement_title(r->agreement)));
     const struct date               today = date_in_beijing(x->now);
-    const struct agreement_version  terms = agreement_build_terms(r, &texts->pool);
+    const struct agreement_version  terms = agreement_version_from_database_row(r, &texts->pool);
     const struct agreement_version *current =
         agreement_version_in_force(texts->published, r->agreement, today);
     enum agreement_version_group group = r->published_by == 0 ? VERSIONS_DRAFTED : VERSIONS_OTHER;
@@ -249,8 +249,8 @@ static enum gz_err add_agreement_version_item(const struct privacy_request_conte
 
 enum gz_err agreement_list_json(const struct privacy_request_context *x, json_t **out)
 {
-    DEFER(agreement_texts_fini) struct agreement_texts texts = {0};
-    TRY(agreement_texts_read(x->db, &texts));
+    DEFER(all_agreement_versions_fini) struct all_consent_agreement_versions texts = {0};
+    TRY(all_agreement_versions_read(x->db, &texts));
     *out = json_pack("{ss s[] s[{ss s[]} {ss s[]} {ss s[]}]}", "context",
                      "借款合同和五份授权。消保岗起草，负责人发布；已发布的版本永久保留。", "begin",
                      "groups", "name", "草稿", "items", "name", "现行版本", "items", "name",
@@ -273,5 +273,5 @@ enum gz_err agreement_list_json(const struct privacy_request_context *x, json_t 
         add_edit_agreement_actions(x, (struct consent_agreement_version){.agreement = a}, item);
         TRY(json_append(agreement_versions_in_group(*out, VERSIONS_CURRENT), item));
     }
-    return pool_check_allocations(&texts.pool);
+    return pool_check_for_failed_allocation(&texts.pool);
 }

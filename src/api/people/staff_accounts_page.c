@@ -4,7 +4,7 @@
 #include "api/page_form_upload.h"
 #include "api/people/staff_accounts_view.h"
 #include "api/socket_command_helpers.h"
-#include "api/stated_reason_parser.h"
+#include "api/action_reason_parser.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/people/staff_list_import.h"
 #include "base/beijing.h"
@@ -47,8 +47,8 @@ static void accounts_request_fini(struct accounts_request *x)
 
 /* Loads the names of the bank's branches, and the open suits of its staff. Call this outside a
  * transaction. */
-static enum gz_err load_bank_units_and_suits(const struct accounts_page_context *p,
-                                             struct accounts_request            *x)
+static enum gz_err load_branch_names_and_staff_suits(const struct accounts_page_context *p,
+                                                     struct accounts_request            *x)
 {
     const struct permission_request *permit = &x->call->permit;
     if (x->organisation.is_court) return GZ_OK;
@@ -67,7 +67,7 @@ static enum gz_err get_accounts_page(void *ctx, struct page_call *call, json_t *
     const struct accounts_page_context *p = ctx;
     DB_SESSION(db, p->site->pool);
     DEFER(accounts_request_fini) struct accounts_request x = accounts_request_of(p->site, db, call);
-    TRY(load_bank_units_and_suits(p, &x));
+    TRY(load_branch_names_and_staff_suits(p, &x));
     TRY(staff_change_load_accounts(&x.change_context));
     return accounts_page_json(
         &(struct accounts_view_input){&x.change_context, &x.organisation, &x.suit_assignments},
@@ -87,21 +87,21 @@ static enum gz_err send_staff_template(void *ctx, struct page_call *call, json_t
 
 /* Returns whether the approver's page showed this account's pending request. An approval covers
  * only such requests. */
-static bool approver_saw_pending_request(const struct accounts_request *x,
-                                         const struct staff_member     *s)
+static bool was_pending_request_shown_to_approver(const struct accounts_request *x,
+                                                  const struct staff_member     *s)
 {
     return s->request_event_id <= json_member_int(x->call->body, "seen");
 }
 
-static enum gz_err apply_to_unactivated_accounts(struct accounts_request *x,
-                                                 enum account_event_kind  kind)
+static enum gz_err apply_event_to_unactivated_accounts(struct accounts_request *x,
+                                                       enum account_event_kind  kind)
 {
     DEFER(wiped_buf_fini) struct buf list = {0};
     size_t                           done = 0;
     TRY(staff_account_list(x->change_context.db, &list));
     struct staff_member *all = (void *)list.p;
     for (size_t i = 0; i < list.n / sizeof *all; i++) {
-        if (!approver_saw_pending_request(x, &all[i]) ||
+        if (!was_pending_request_shown_to_approver(x, &all[i]) ||
             !account_bulk_event_is_allowed(&x->change_context, &all[i], kind))
             continue;
         TRY(staff_apply_account_event(&x->change_context, &all[i],
@@ -125,8 +125,8 @@ static enum gz_err import_staff_from_request(struct accounts_request *x)
     return import_staff_file(x, content);
 }
 
-static enum gz_err add_awaiting_approval_message(struct accounts_request            *x,
-                                                 const struct account_role_and_unit *post)
+static enum gz_err append_submitted_for_approval_message(struct accounts_request            *x,
+                                                         const struct account_role_and_unit *post)
 {
     TRY(buf_add_str(&x->message, "已提交，待审批。"));
     if (x->organisation.units == NULL || post->unit[0] == 0) return GZ_OK;
@@ -139,7 +139,7 @@ static enum gz_err invite_staff_member(struct accounts_request *x)
     struct staff_form_answers answers;
     TRY(staff_form_read(&x->organisation, ACCOUNT_INVITE, x->call->body, &answers, &x->call->why));
     TRY(staff_invite(&x->change_context, &answers, &x->call->why));
-    return add_awaiting_approval_message(x, &answers.event.post);
+    return append_submitted_for_approval_message(x, &answers.event.post);
 }
 
 static enum gz_err refuse_account_action(struct accounts_request *x)
@@ -150,11 +150,11 @@ static enum gz_err refuse_account_action(struct accounts_request *x)
 static enum gz_err run_bulk_or_invite_action(struct accounts_request *x)
 {
     if (json_member_is(x->call->body, "act", "allow"))
-        return apply_to_unactivated_accounts(x, ACCOUNT_APPROVE);
+        return apply_event_to_unactivated_accounts(x, ACCOUNT_APPROVE);
     if (json_member_is(x->call->body, "act", "deny"))
-        return apply_to_unactivated_accounts(x, ACCOUNT_DENY);
+        return apply_event_to_unactivated_accounts(x, ACCOUNT_DENY);
     if (json_member_is(x->call->body, "act", "reset"))
-        return apply_to_unactivated_accounts(x, ACCOUNT_RESET);
+        return apply_event_to_unactivated_accounts(x, ACCOUNT_RESET);
     if (json_member_is(x->call->body, "act", "import")) return import_staff_from_request(x);
     return json_member_is(x->call->body, "act", "invite") ? invite_staff_member(x)
                                                           : refuse_account_action(x);
@@ -186,13 +186,13 @@ static enum gz_err run_single_account_action(struct accounts_request *x)
         kind++;
     if (kind > ACCOUNT_LEAVE) return refuse_account_action(x);
     if (kind == ACCOUNT_INVITE) return invite_staff_member(x);
-    if (kind == ACCOUNT_APPROVE && !approver_saw_pending_request(x, &s))
+    if (kind == ACCOUNT_APPROVE && !was_pending_request_shown_to_approver(x, &s))
         return refuse(&call->why, GZ_CONFLICT, "申请内容已变更：请刷新页面，核对后再审批");
     TRY(staff_form_read(&x->organisation, kind, call->body, &answers, &call->why));
     const struct staff_member before = s;
     TRY(staff_apply_account_event(&x->change_context, &s, answers.event, &call->why));
     if (kind == ACCOUNT_MOVE || kind == ACCOUNT_RESET)
-        return add_awaiting_approval_message(x, &answers.event.post);
+        return append_submitted_for_approval_message(x, &answers.event.post);
     TRY(buf_add_str(&x->message, "已办理。"));
     if (kind == ACCOUNT_LEAVE) return hand_over_staff_suits(x, &before, HANDOVER_STAFF_LEAVES);
     return kind == ACCOUNT_APPROVE ? hand_over_staff_suits(x, &before, HANDOVER_STAFF_TRANSFERS)
@@ -219,8 +219,8 @@ static enum gz_err run_account_change_request(const struct accounts_page_context
 {
     DB_SESSION(db, p->site->pool);
     DEFER(accounts_request_fini) struct accounts_request x = accounts_request_of(p->site, db, call);
-    TRY(load_bank_units_and_suits(p, &x));
-    TRY(request_read_stated_reason(call->request, call->body, &x.reason));
+    TRY(load_branch_names_and_staff_suits(p, &x));
+    TRY(request_read_reason_for_action(call->request, call->body, &x.reason));
     x.change_context.reason = buf_bytes(&x.reason);
     DB_BEGIN(db);
     TRY(staff_change_load_accounts(&x.change_context));
@@ -249,8 +249,8 @@ static enum gz_err import_base64_staff_list(struct accounts_request *x)
     return import_staff_file(x, buf_bytes(&file));
 }
 
-static enum gz_err import_staff_by_command(struct settings_shelf *settings, struct page_call *call,
-                                           json_t **answer)
+static enum gz_err import_staff_list_from_command_line(struct settings_shelf *settings,
+                                                       struct page_call *call, json_t **answer)
 {
     const struct command_auth_middleware *g = command_auth_current_middleware();
     const struct page_site site = {.listener = g->listener == AT_COURT_SOCKET ? AT_COURT_PAGES
@@ -271,7 +271,7 @@ enum gz_err accounts_handle_import_command(struct settings_shelf     *settings,
     DEFER(json_unref) json_t  *body = json_parse(r->body);
     DEFER(json_unref) json_t  *answer = NULL;
     struct page_call           call = {.request = r, .now = clock_now(), .body = body};
-    const enum gz_err          e = import_staff_by_command(settings, &call, &answer);
+    const enum gz_err          e = import_staff_list_from_command_line(settings, &call, &answer);
     DEFER(buf_fini) struct buf why = call.why;
     return command_write_reply(e, answer, &why, reply);
 }

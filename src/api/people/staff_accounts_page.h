@@ -2,7 +2,8 @@
 #pragma once
 #include "api/page_site.h"
 
-/* The context of the accounts page's handlers. At the courts only the member `site` is set. */
+/* The context of the accounts page's handlers. On a court's server, all members except `site` are
+ * NULL. */
 struct accounts_page_context {
     const struct page_site *site;
     struct suit_list_cache

@@ -50,7 +50,7 @@ static const char *account_event_explanation(enum account_event_kind    kind,
 {
     if (kind == ACCOUNT_INVITE && staff_ldap_is_used())
         return "登录名须与统一身份认证中的相同。审批通过后，本人须在 7 日内凭激活码激活。";
-    if (kind == ACCOUNT_RESET && s != NULL && staff_ldap_covers_role(&s->account))
+    if (kind == ACCOUNT_RESET && s != NULL && staff_ldap_holds_passwords_for_role(&s->account))
         return "审批通过后，原动态口令失效，本人凭新的激活码重新绑定。统一身份密码不变。";
     return account_event_texts[kind].text;
 }
@@ -63,7 +63,7 @@ bool account_event_is_allowed(const struct staff_change_context *o, const struct
     const struct account_event  trial = {.kind = kind,
                                          .by = {o->now, bytes_str(o->actor->name), o->actor->role},
                                          .trained_until = INT64_MAX};
-    return account_handle_event(&roster, &life, &trial, &(struct account_effects){0}) ==
+    return account_handle_event(&roster, &life, &trial, &(struct account_event_side_effects){0}) ==
            STEP_ACCEPTED;
 }
 
@@ -107,9 +107,9 @@ static json_t *account_action_json(const struct accounts_view_input *from,
 
 /* Offers to hand over the suits that the person can no longer work on, if anybody can take them.
  * *message is left empty if there are none. */
-static enum gz_err add_handover_action(const struct accounts_view_input *from,
-                                       const struct staff_member *s, struct buf *message,
-                                       json_t *actions)
+static enum gz_err add_button_to_hand_over_suits(const struct accounts_view_input *from,
+                                                 const struct staff_member *s, struct buf *message,
+                                                 json_t *actions)
 {
     DEFER(form_fini) struct form form = {0};
     TRY(suit_handover_add_successor_field(from->cases, s, HANDOVER_ACCESS_LOST, &form, message));
@@ -240,21 +240,21 @@ static const struct account_role_and_unit *role_and_unit_after_approval(
     return a->pending_request == REQUESTED_MOVE ? &a->requested_post : &a->post;
 }
 
-static bool has_unknown_unit(const struct staff_organisation   *site,
-                             const struct staff_account_status *a)
+static bool is_staff_branch_name_unknown(const struct staff_organisation   *organisation,
+                                         const struct staff_account_status *a)
 {
-    return site->units != NULL && a->state != ACCOUNT_LEFT &&
-           !known_branches_is_confirmed_name(site->units,
+    return organisation->units != NULL && a->state != ACCOUNT_LEFT &&
+           !known_branches_is_confirmed_name(organisation->units,
                                              bytes_str(role_and_unit_after_approval(a)->unit));
 }
 
 /* Sets the columns of the person's row in the table of staff. */
-static enum gz_err set_staff_columns(const struct accounts_view_input *from,
-                                     const struct staff_member *s, json_t *item)
+static enum gz_err set_columns_of_staff_table_row(const struct accounts_view_input *from,
+                                                  const struct staff_member *s, json_t *item)
 {
     DEFER(buf_fini) struct buf         warning = {0};
     const struct staff_account_status *a = &s->lifecycle;
-    if (has_unknown_unit(from->organisation, a))
+    if (is_staff_branch_name_unknown(from->organisation, a))
         TRY(known_branches_warn_if_unknown(
             from->organisation->units, bytes_str(role_and_unit_after_approval(a)->unit), &warning));
     return json_put(
@@ -279,7 +279,7 @@ static enum gz_err add_staff_member_to_group(const struct accounts_view_input *f
     DEFER(buf_fini) struct buf         stranded = {0};
     DEFER(json_unref) json_t          *actions = json_array();
     char                               day[DATE_TEXT_SIZE];
-    TRY(add_handover_action(from, s, &stranded, actions));
+    TRY(add_button_to_hand_over_suits(from, s, &stranded, actions));
     if (stranded.n > 0 && is.group != STAFF_AWAITING_APPROVAL && a->state != ACCOUNT_INVITED) {
         is.group = STAFF_NEEDING_ATTENTION;
         is.next_step = (const char *)stranded.p;
@@ -296,7 +296,7 @@ static enum gz_err add_staff_member_to_group(const struct accounts_view_input *f
         actions, "story", history_of_account(histories, s->account.id), "due",
         a->state == ACCOUNT_INVITED ? date_encode(date_of_days(a->invited_until), day) : NULL);
     TRY(json_append(json_object_get(json_array_get(groups, is.group), "items"), item));
-    return set_staff_columns(from, s, item);
+    return set_columns_of_staff_table_row(from, s, item);
 }
 
 static void add_bulk_account_actions(const struct accounts_view_input *from,
@@ -322,7 +322,7 @@ static void add_bulk_account_actions(const struct accounts_view_input *from,
             if (!account_bulk_event_is_allowed(from->change_context, &all[i], offers[k].kind))
                 continue;
             covered++;
-            doubtful += has_unknown_unit(from->organisation, &all[i].lifecycle);
+            doubtful += is_staff_branch_name_unknown(from->organisation, &all[i].lifecycle);
         }
         if (covered < 2) continue;
         if (doubtful > 0 && offers[k].kind == ACCOUNT_APPROVE) {

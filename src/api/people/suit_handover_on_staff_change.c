@@ -32,8 +32,9 @@ enum gz_err suit_handover_list_suits(const struct staff_suit_assignments *c,
 
 /* Adds the form field for choosing who takes over the suits. Returns false if nobody can take all
  * of them. */
-static bool add_successor_field(const struct staff_suit_assignments *c, struct assigned_suits suits,
-                                enum suit_handover_cause cause, struct form *form)
+static bool add_form_field_to_choose_successor(const struct staff_suit_assignments *c,
+                                               struct assigned_suits                suits,
+                                               enum suit_handover_cause cause, struct form *form)
 {
     DEFER(json_unref) json_t *options = eligible_new_officer_labels(&c->successors, suits);
     const bool                has_any = json_array_size(options) > 0;
@@ -63,7 +64,7 @@ enum gz_err suit_handover_add_successor_field(const struct staff_suit_assignment
     if (suits.n == 0) return GZ_OK;
     TRY(buf_addf(message, "%s名下有 %zu 件未结案件%s", s->account.person, suits.n, states[cause]));
     return buf_add_str(message,
-                       add_successor_field(c, suits, cause, form)
+                       add_form_field_to_choose_successor(c, suits, cause, form)
                            ? "，请指定接手人。"
                            : "，没有一名经办人有权接手全部案件：请复核人或负责人在“诉讼案件”中"
                              "按支行分别移交。");
@@ -86,7 +87,7 @@ enum gz_err suit_handover_to_successor(const struct suit_handover_request *x, st
         return x->cause == HANDOVER_ACCESS_LOST
                    ? refuse(why, GZ_CONFLICT, "该人员名下没有待移交的案件：请刷新页面")
                    : GZ_OK;
-    (void)add_successor_field(x->suit_assignments, suits, x->cause, &form);
+    (void)add_form_field_to_choose_successor(x->suit_assignments, suits, x->cause, &form);
     TRY(form_finish_and_report_errors(&form, why));
     h.to = new_officer_candidates_find_by_label(&x->suit_assignments->successors,
                                                 json_member_str(form.values, "successor"));

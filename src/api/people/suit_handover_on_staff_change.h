@@ -40,7 +40,8 @@ struct suit_handover_request {
     const struct staff_member           *person;
     enum suit_handover_cause             cause;
     const json_t                        *body;
-    /* The details of the hand-over of suits. Its recipient and reason are filled in later. */
+    /* The details of the hand-over. suit_handover_to_successor fills in the new officer and the
+     * reason. */
     struct suit_reassignment             reassignment;
 };
 /* Hands the person's suits to the successor that the request's body names, and appends the result

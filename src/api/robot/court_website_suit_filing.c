@@ -1,7 +1,7 @@
 #include "api/robot/court_website_suit_filing.h"
 
 #include "api/socket_command_helpers.h"
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "app/audit_note.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/file_suit.h"
@@ -78,7 +78,7 @@ static enum gz_err file_suit_by_api_or_robot(const struct website_filing_context
     }
     if (flow == NULL) return refuse(why, GZ_MISSING, advice_text_for_web(ADVICE_NO_WEBSITE_SCRIPT));
     office.db = l->db; /* The filing and the robot's task share one transaction. */
-    TRY(robot_check_court_permission(&office, flow->system, why));
+    TRY(robot_check_permit_for_court_website(&office, flow->system, why));
     const struct website_filing_channel channel = {flow->system, &office, create_filing_robot_task};
     return suit_submit_on_website(l, who, reference, batch, &channel, why);
 }
@@ -99,8 +99,8 @@ enum gz_err website_filing_run_command(const struct website_filing_context *d,
         answer, json_pack("{s:s}", "way", has_interface ? "interface" : "site"));
 }
 
-enum gz_err website_filing_refuse_if_outdated(const struct website_filing_context *d, struct db *db,
-                                              int64_t task_id, json_t *answer)
+enum gz_err website_filing_refuse_outdated_documents(const struct website_filing_context *d,
+                                                     struct db *db, int64_t task_id, json_t *answer)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(buf_fini) struct buf                                   why = {0};
@@ -108,7 +108,7 @@ enum gz_err website_filing_refuse_if_outdated(const struct website_filing_contex
     enum gz_err e = website_filing_of_robot_task(db, task_id, &s);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(litigation_context_acquire(d->suits, &l, &why));
-    e = filing_check_current_before_send(l, s.filing_id, &why);
+    e = filing_check_not_outdated_before_send(l, s.filing_id, &why);
     if (e == GZ_OK) e = motion_check_before_sending(l, s.filing_id, &why);
     if (e != GZ_CONFLICT) return e;
     return json_put(answer, "refusal", json_stringn((const char *)why.p, why.n));
@@ -124,7 +124,7 @@ static enum gz_err file_suit_and_record_outcome(const struct website_filing_cont
     DEFER(suit_fini) struct suit s = {0};
     bool                         has_interface;
     enum gz_err                  e = suit_get(l->db, bytes_str(reference), &s);
-    audit_note_set_next_suit(bytes_str(reference));
+    audit_note_set_suit_for_next_loan(bytes_str(reference));
     if (e == GZ_OK)
         e = loan_check_user_access_and_audit(l->bank, l->db, &call->permit, s.matter_id);
     if (e == GZ_OK)
@@ -133,7 +133,7 @@ static enum gz_err file_suit_and_record_outcome(const struct website_filing_cont
                                       &has_interface, &why);
     if (e == GZ_OK)
         return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
-    audit_note_mark_object_refused(err_name(e));
+    audit_note_mark_last_object_refused(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_append(refused, row);

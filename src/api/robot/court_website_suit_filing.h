@@ -26,8 +26,9 @@ enum gz_err website_filing_run_command(const struct website_filing_context *d,
 
 /* Call this just before a robot submits this task's filing. If the documents are out of date, it
  * sets "refusal" in `answer` to the reason. */
-enum gz_err website_filing_refuse_if_outdated(const struct website_filing_context *d, struct db *db,
-                                              int64_t task_id, json_t *answer);
+enum gz_err website_filing_refuse_outdated_documents(const struct website_filing_context *d,
+                                                     struct db *db, int64_t task_id,
+                                                     json_t *answer);
 
 /* The route POST filings/site, which files several suits on courts' websites. It takes
  * {"references","batch"} and returns {"filed":[…],"refused":[{"reference","why"}]}. Its ctx is a

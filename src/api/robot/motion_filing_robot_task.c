@@ -32,7 +32,7 @@ enum gz_err motion_robot_check_can_file(void *task_context, struct db *db, const
         const struct flow *flow = flow_library_find(o.scripts, motion_flows[i]);
         if (flow == NULL || !bytes_eq(flow->system, bytes_str(website))) return GZ_MISSING;
     }
-    const enum gz_err e = robot_check_court_permission(&o, bytes_str(website), why);
+    const enum gz_err e = robot_check_permit_for_court_website(&o, bytes_str(website), why);
     return e == GZ_MISSING ? GZ_CONFLICT : e;
 }
 

@@ -153,7 +153,7 @@ static enum gz_err handle_set_website_permission(struct robot_task_context *o, c
 {
     struct robot_website_permission p = {.from_minute = (int)json_member_int(r, "opens"),
                                          .until_minute = (int)json_member_int(r, "closes"),
-                                         .is_every_day = json_member_flag(r, "every_day"),
+                                         .is_every_day = json_member_bool(r, "every_day"),
                                          .visits_per_hour =
                                              (uint64_t)json_member_int(r, "per_hour"),
                                          .at_ms = time_to_ms(clock_now())};
@@ -167,8 +167,8 @@ static enum gz_err handle_set_website_permission(struct robot_task_context *o, c
     (void)snprintf(p.entered_by, sizeof p.entered_by, "%.*s", (int)by.n, (const char *)by.p);
     (void)snprintf(p.permit_reference, sizeof p.permit_reference, "%.*s", (int)document.n,
                    (const char *)document.p);
-    const enum gz_err e = document.n == 0 ? robot_revoke_court_permission(o, &p)
-                                          : robot_store_court_permission(o, &p);
+    const enum gz_err e = document.n == 0 ? robot_revoke_permit_for_court_website(o, &p)
+                                          : robot_store_permit_for_court_website(o, &p);
     if (e == GZ_MALFORMED)
         (void)buf_add_str(why, document.n > 0 && !text_says_something(document)
                                    ? "请填写法院许可的文件名称或文号"
@@ -274,9 +274,9 @@ static enum gz_err run_robot_action(struct robot_route_context *site, const stru
         TRY(acts[i].own != NULL ? acts[i].own(&office, r, answer, why)
                                 : acts[i].staff(&office, &who, r, answer, why));
         const bool submits =
-            acts[i].own == handle_robot_heartbeat && json_member_flag(r, "submits");
-        return submits ? website_filing_refuse_if_outdated(&site->door, db,
-                                                           json_member_int(r, "task"), *answer)
+            acts[i].own == handle_robot_heartbeat && json_member_bool(r, "submits");
+        return submits ? website_filing_refuse_outdated_documents(
+                             &site->door, db, json_member_int(r, "task"), *answer)
                        : GZ_OK;
     }
     return GZ_MISSING;

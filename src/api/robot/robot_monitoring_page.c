@@ -63,7 +63,7 @@ static enum gz_err robot_page_request_open(struct robot_page_context *p, struct 
 }
 
 static void robot_page_request_close(
-    struct robot_page_request *v) /* Frees the view; for use with DEFER. */
+    struct robot_page_request *v) /* Closes the request's database session; for use with DEFER. */
 {
     db_close(&v->task_context.db);
 }
@@ -77,7 +77,8 @@ static enum gz_err get_robots_overview(void *ctx, struct page_call *call, json_t
     return mask_customer_data_in_json(&call->who, *answer);
 }
 
-static enum gz_err get_counts_awaiting_staff(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_counts_of_robot_work_awaiting_staff(void *ctx, struct page_call *call,
+                                                           json_t **answer)
 {
     struct robot_page_context                                *p = ctx;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
@@ -200,8 +201,9 @@ static enum gz_err add_contract_to_refused_list(json_t *refused, const json_t *c
 
 /* Adds a contract number to `chosen`, unless its loan belongs to another sub-branch. That loan is
  * refused as if it did not exist. */
-static enum gz_err accept_contract_if_in_scope(struct robot_page_request *v, json_t *contract_no,
-                                               json_t *chosen, json_t *refused)
+static enum gz_err add_contract_if_user_may_see_loan(struct robot_page_request *v,
+                                                     json_t *contract_no, json_t *chosen,
+                                                     json_t *refused)
 {
     int64_t           matter_id = 0;
     const enum gz_err e = robot_find_loan_by_contract_no(
@@ -209,7 +211,7 @@ static enum gz_err accept_contract_if_in_scope(struct robot_page_request *v, jso
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && !loan_access_checker_may_see(&v->access_checker, matter_id)) {
         audit_note_loan(matter_id);
-        audit_note_mark_object_refused("reach");
+        audit_note_mark_last_object_refused("reach");
         return add_contract_to_refused_list(refused, contract_no,
                                             "合同不存在，或不是本支行的逾期贷款");
     }
@@ -234,7 +236,8 @@ static enum gz_err post_collect_loan_data(void *ctx, struct page_call *call, jso
     TRY(check_contract_number_list(contracts, &call->why));
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
-    JSON_EACH(number, contracts) TRY(accept_contract_if_in_scope(&v, number, chosen, refused));
+    JSON_EACH(number, contracts)
+        TRY(add_contract_if_user_may_see_loan(&v, number, chosen, refused));
     const struct data_collection_request wish = {chosen,
                                                  command_request_string_field(call->body, "from")};
     TURN_TAKE(p->lock);
@@ -284,7 +287,7 @@ static enum gz_err run_action_on_each_task(struct robot_page_context *p, struct 
         enum gz_err e = robot_task_load_and_audit(&v, json_integer_value(task), &t);
         if (e == GZ_OK) e = action(&v.task_context, &call->who, t.id, call->now);
         if (e != GZ_OK && e != GZ_MISSING) return e;
-        if (e == GZ_MISSING) audit_note_mark_object_refused(err_name(e));
+        if (e == GZ_MISSING) audit_note_mark_last_object_refused(err_name(e));
         done += e == GZ_OK;
     }
     if (done == 0 && json_array_size(tasks) > 0)
@@ -341,7 +344,7 @@ static enum gz_err post_restart_tasks(void *ctx, struct page_call *call, json_t 
 
 const struct page_route robots_page_routes[] = {
     {"GET /api/robots", get_robots_overview},
-    {"GET /api/robots/waiting", get_counts_awaiting_staff},
+    {"GET /api/robots/waiting", get_counts_of_robot_work_awaiting_staff},
     {"GET /api/robots/rounds", get_task_groups},
     {"GET /api/robots/tasks/{id}", get_task_details},
     {"GET /api/robots/pictures/{id}", get_task_screenshot},

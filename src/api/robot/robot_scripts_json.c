@@ -66,8 +66,8 @@ static json_t *time_of_day_json(int minute)
     return json_sprintf("%02d:%02d", minute / 60, minute % 60);
 }
 
-static enum gz_err court_website_permission_json(const struct robot_task_context *o,
-                                                 const struct flow *f, json_t **out)
+static enum gz_err permission_to_use_court_website_json(const struct robot_task_context *o,
+                                                        const struct flow *f, json_t **out)
 {
     struct robot_website_permission p;
     const enum gz_err               e = robot_website_permission_get(o->db, f->system, &p);
@@ -115,7 +115,7 @@ static enum gz_err robot_flow_details_json(struct robot_page_request *v, const c
     json_t                           *permission = NULL;
     TRY(robot_explain_task_wait(o, f, BYTES_LIT(""), v->call->now, &held));
     TRY(robot_account_list(o->db, add_robot_account_to_list, &listing));
-    TRY(court_website_permission_json(o, f, &permission));
+    TRY(permission_to_use_court_website_json(o, f, &permission));
     DEFER(json_unref)
     json_t *flow =
         JSON_OBJECT_OF(PUT("id", flow_id), PUT("name", f->name), PUT("about", f->description),

@@ -142,7 +142,7 @@ static json_t *flow_source_line_json(const struct flow *f, const json_t *line)
                      (json_int_t)n, "text", text.p, text.n);
 }
 
-/* --- the data that the robot read ------------------------------------------------------------- */
+/* --- encoding the web pages that the robot read ----------------------------------------------- */
 
 static json_t *scraped_page_json(const json_t *r)
 {

@@ -1,4 +1,5 @@
-/* Encodes one robot task step by step, as JSON (data/api/pages/bank/robots.json). */
+/* Encodes the details of one robot task, with each of its steps, as JSON
+ * (data/api/pages/bank/robots.json). */
 #pragma once
 #include "api/robot/robot_monitoring_page.h"
 

@@ -94,7 +94,7 @@ static enum gz_err task_with_borrower_json(const struct robot_overview_totals *x
 {
     const struct robot_task_context *o = robot_context_of(x);
     TRY(robot_task_json(o, t, out));
-    overview_copy_borrower_name(o->bank, o->db, t->matter_id, *out);
+    copy_borrower_name_from_list_summary(o->bank, o->db, t->matter_id, *out);
     return GZ_OK;
 }
 
@@ -171,7 +171,7 @@ static void count_task_ended_today(struct robot_overview_totals     *x,
     x->robot_ms += h->ended_ms - h->begun_ms;
 }
 
-static void tally_current_task_group(struct robot_overview_totals *x)
+static void count_current_task_group_by_state(struct robot_overview_totals *x)
 {
     if (x->task_group_id != 0) x->groups_by_state[x->group_state]++;
 }
@@ -186,7 +186,7 @@ static enum gz_err count_task_in_totals(void *ctx, const struct robot_task_metad
     if (!loan_access_checker_may_see(&x->view->access_checker, h->matter_id)) return GZ_OK;
     const enum task_group_state s =
         task_has_open_question(x, h->id) ? ROUND_ASKS : task_group_state_of(h->state);
-    if (h->task_group_id != x->task_group_id) tally_current_task_group(x);
+    if (h->task_group_id != x->task_group_id) count_current_task_group_by_state(x);
     if (h->task_group_id != x->task_group_id || s < x->group_state) x->group_state = s;
     x->task_group_id = h->task_group_id;
     if (h->state == ROBOT_WAITING) add_to_json_counter(x->waiting_by_flow, h->script_name, 1);
@@ -210,8 +210,8 @@ static enum gz_err add_robot_last_seen(void *ctx, const struct robot_heartbeat *
 }
 
 /* Appends a running task with its current step and latest screenshot. */
-static enum gz_err add_task_screenshot(const struct robot_overview_totals *x,
-                                       const struct robot_task *t, json_t *tasks)
+static enum gz_err append_task_with_step_and_screenshot(const struct robot_overview_totals *x,
+                                                        const struct robot_task *t, json_t *tasks)
 {
     json_t *task = NULL, *doing = NULL;
     int64_t picture = 0;
@@ -234,7 +234,7 @@ static enum gz_err add_running_task_to_robot(struct robot_overview_totals *x, in
     json_t    *robot = find_or_add_robot_json(x, t.robot);
     if (is_there) json_object_set(robot, "is_there", json_true());
     if (loan_access_checker_may_see(&x->view->access_checker, t.matter_id))
-        return add_task_screenshot(x, &t, json_object_get(robot, "tasks"));
+        return append_task_with_step_and_screenshot(x, &t, json_object_get(robot, "tasks"));
     if (is_there) add_to_json_counter(robot, "elsewhere", 1);
     return GZ_OK;
 }
@@ -250,7 +250,8 @@ static enum gz_err add_stopped_task_to_list(struct robot_overview_totals *x, jso
 }
 
 /* Lists the robot scripts (flows) whose tasks are held up by something that no robot can fix. */
-static enum gz_err list_blocked_robot_flows(const struct robot_overview_totals *x, json_t *list)
+static enum gz_err list_robot_scripts_with_blocked_tasks(const struct robot_overview_totals *x,
+                                                         json_t                             *list)
 {
     const char *id;
     json_t     *n;
@@ -273,7 +274,7 @@ static enum gz_err gather_overview_totals(struct robot_overview_totals *x)
     TRY(robot_question_list_pending(robot_context_of(x)->db, add_robot_question_to_overview, x));
     TRY(robot_task_metadata_list(robot_context_of(x)->db, x->today_start_ms, count_task_in_totals,
                                  x));
-    tally_current_task_group(x);
+    count_current_task_group_by_state(x);
     return GZ_OK;
 }
 
@@ -304,7 +305,7 @@ enum gz_err robot_work_overview_json(struct robot_page_request *v, json_t **out)
     TRY(robot_heartbeat_list(robot_context_of(&x)->db, x.now_ms - DAY_MS, add_robot_last_seen, &x));
     JSON_EACH(id, x.running) TRY(add_running_task_to_robot(&x, json_integer_value(id)));
     JSON_EACH(id, x.stopped) TRY(add_stopped_task_to_list(&x, stopped, json_integer_value(id)));
-    TRY(list_blocked_robot_flows(&x, held));
+    TRY(list_robot_scripts_with_blocked_tasks(&x, held));
     *out = JSON_OBJECT_OF(
         PUT("now", json_of_epoch_ms_or_null(x.now_ms)), PUT("questions", json_incref(x.questions)),
         PUT("stopped", json_incref(stopped)), PUT("stopped_n", x.stopped_n), PUT("open", x.open_n),
@@ -328,7 +329,7 @@ static void task_group_search_fini(struct task_group_search *s)
     json_decref(s->found);
 }
 
-static void add_task_group_if_matching(struct task_group_search *s)
+static void collect_task_group_if_in_requested_state(struct task_group_search *s)
 {
     const struct robot_overview_totals *x = &s->totals;
     const bool                          is_wanted =
@@ -339,12 +340,13 @@ static void add_task_group_if_matching(struct task_group_search *s)
         json_array_append_new(s->found, json_integer(x->task_group_id));
 }
 
-static enum gz_err count_task_and_collect_group(void *ctx, const struct robot_task_metadata *h)
+static enum gz_err count_task_and_collect_matching_groups(void                             *ctx,
+                                                          const struct robot_task_metadata *h)
 {
     struct task_group_search *s = ctx;
     if (h->task_group_id != s->totals.task_group_id &&
         loan_access_checker_may_see(&s->totals.view->access_checker, h->matter_id))
-        add_task_group_if_matching(s);
+        collect_task_group_if_in_requested_state(s);
     return count_task_in_totals(&s->totals, h);
 }
 
@@ -386,8 +388,8 @@ enum gz_err robot_task_groups_json(struct robot_page_request *v, struct bytes st
     TRY(robot_question_list_pending(robot_context_of(&s.totals)->db, add_robot_question_to_overview,
                                     &s.totals));
     TRY(robot_task_metadata_list(robot_context_of(&s.totals)->db, s.totals.today_start_ms,
-                                 count_task_and_collect_group, &s));
-    add_task_group_if_matching(&s);
+                                 count_task_and_collect_matching_groups, &s));
+    collect_task_group_if_in_requested_state(&s);
     JSON_EACH(id, s.found) {
         json_t *one = NULL;
         TRY(task_group_json(&s.totals, json_integer_value(id), &one));

@@ -1,6 +1,6 @@
 #include "app/audit/audit_integrity_monitor.h"
 
-#include "app/real_name_accounts_mode.h"
+#include "app/individual_staff_login_setting.h"
 #include "app/record/restored_backup.h"
 #include "compliance/permission_table.h"
 #include "host/alarm.h"
@@ -38,7 +38,7 @@ struct audit_log_integrity audit_monitor_latest_integrity(struct audit_integrity
     return w->latest_result;
 }
 
-static void share_latest_integrity_result(struct audit_integrity_monitor *w)
+static void copy_integrity_result_for_other_threads(struct audit_integrity_monitor *w)
 {
     TURN_TAKE(w->lock);
     w->latest_result = w->working_state;
@@ -65,7 +65,7 @@ struct log_verification_progress {
     int64_t                     last_urgent_line;
 };
 
-static bool needs_immediate_anchoring(const json_t *line)
+static bool needs_log_hash_on_chain_at_once(const json_t *line)
 {
     if (!json_member_is(line, "result", AUDIT_DONE)) return false;
     const enum act act = permission_find_action_by_name(json_member_bytes(line, "act"));
@@ -82,7 +82,7 @@ static enum gz_err verify_next_line(void *ctx, const struct audit_line *line)
         report_log_alteration(s, AUDIT_WRONG, expected, expected);
     s->last_verified.lines_n = line->line_number;
     memcpy(s->last_verified.hash.b, line->hash.p, HASH_SIZE);
-    if (needs_immediate_anchoring(line->json)) walk->last_urgent_line = line->line_number;
+    if (needs_log_hash_on_chain_at_once(line->json)) walk->last_urgent_line = line->line_number;
     return audit_action_cache_put(walk->action_cache, line);
 }
 
@@ -100,8 +100,8 @@ static enum gz_err verify_new_lines(struct audit_integrity_monitor *w, struct db
     return GZ_OK;
 }
 
-static void schedule_log_anchoring(struct audit_integrity_monitor         *w,
-                                   const struct log_verification_progress *progress)
+static void schedule_putting_log_hash_on_chain(struct audit_integrity_monitor         *w,
+                                               const struct log_verification_progress *progress)
 {
     if (w->working_state.last_verified.lines_n == 0 ||
         hash_eq(w->working_state.last_verified.hash, w->last_head.hash))
@@ -113,13 +113,15 @@ static void schedule_log_anchoring(struct audit_integrity_monitor         *w,
 
 /* Checks the audit log against one anchor: a line count and that line's hash, recorded earlier. The
  * lines up to `last_intact_line` are known to be unchanged. */
-static enum gz_err check_log_against_anchor(struct db *db, struct audit_chain_head head,
-                                            int64_t last_intact_line, struct audit_log_integrity *s)
+static enum gz_err check_log_against_recorded_hash(struct db *db, struct audit_chain_head head,
+                                                   int64_t                     last_intact_line,
+                                                   struct audit_log_integrity *s)
 {
     struct hash       found;
     const enum gz_err e = audit_line_get_hash(db, head.lines_n, &found);
     if (e != GZ_MISSING) TRY(e);
-    report_log_alteration(s, audit_chain_verify_head(&head, e == GZ_OK ? &found : NULL),
+    report_log_alteration(s,
+                          audit_chain_verify_against_saved_hash(&head, e == GZ_OK ? &found : NULL),
                           last_intact_line + 1, head.lines_n);
     return GZ_OK;
 }
@@ -127,18 +129,19 @@ static enum gz_err check_log_against_anchor(struct db *db, struct audit_chain_he
 /* Checks the audit log against every head (line count and hash) recorded on the chain. Checking
  * only the newest is not enough, because it may have been computed from a log that was already
  * rewritten. */
-static enum gz_err check_log_against_all_anchors(struct audit_integrity_monitor *w, struct db *db,
-                                                 struct audit_log_integrity *s)
+static enum gz_err check_log_against_all_recorded_hashes(struct audit_integrity_monitor *w,
+                                                         struct db                      *db,
+                                                         struct audit_log_integrity     *s)
 {
     DEFER(buf_fini) struct buf     list = {0};
-    struct audit_log_anchor_record r = {0};
-    TRY(audit_list_hash_anchor_record_ids(db, &list));
+    struct recorded_audit_log_hash r = {0};
+    TRY(list_ids_of_records_anchoring_audit_log(db, &list));
     const int64_t *ids = (const void *)list.p;
     for (size_t i = 0; i < list.n / sizeof *ids; i++) {
         const int64_t good = r.head.lines_n;
         if (w->is_stopping) return GZ_BUSY;
-        TRY(audit_log_anchor_read(w->bank, db, ids[i], &r));
-        TRY(check_log_against_anchor(db, r.head, good, s));
+        TRY(audit_log_read_recorded_hash(w->bank, db, ids[i], &r));
+        TRY(check_log_against_recorded_hash(db, r.head, good, s));
         if (r.is_published) s->published_anchor = r;
         else w->unpublished_anchor_id = ids[i];
     }
@@ -153,27 +156,27 @@ enum gz_err audit_monitor_verify_whole_log(struct audit_integrity_monitor *w)
     struct log_verification_progress walk = {.state = &state};
     DB_SESSION(db, w->bank->pool);
     TRY(verify_new_lines(w, db, &walk));
-    TRY(check_log_against_all_anchors(w, db, &state));
+    TRY(check_log_against_all_recorded_hashes(w, db, &state));
     if (w->working_state.verdict == AUDIT_INTACT)
-        TRY(check_log_against_anchor(db, w->working_state.last_verified, w->last_head.lines_n,
-                                     &state));
+        TRY(check_log_against_recorded_hash(db, w->working_state.last_verified,
+                                            w->last_head.lines_n, &state));
     state.compared_at = clock_now();
     w->working_state = state;
-    schedule_log_anchoring(w, &walk);
-    share_latest_integrity_result(w);
+    schedule_putting_log_hash_on_chain(w, &walk);
+    copy_integrity_result_for_other_threads(w);
     return GZ_OK;
 }
 
 /* Records the audit log's line count and last hash on the chain, if that is due. A database that
  * was restored from an old backup must first catch up with the chain. */
-static enum gz_err anchor_log_hash_if_due(struct audit_integrity_monitor *w, struct db *db)
+static enum gz_err put_log_hash_on_chain_if_due(struct audit_integrity_monitor *w, struct db *db)
 {
     bool is_behind = false;
     if (w->anchor_due_ms == 0 || clock_monotonic_ms() < w->anchor_due_ms) return GZ_OK;
     TRY(store_is_behind(log_service_chain(w->bank->log), w->bank->organisation, db, &is_behind));
     if (is_behind || !witness_clock_is_trusted(w->bank->clock)) return GZ_OK;
-    TRY(audit_log_anchor_create(w->bank, db, &w->working_state.last_verified,
-                                &w->unpublished_anchor_id));
+    TRY(audit_log_store_hash_for_chain(w->bank, db, &w->working_state.last_verified,
+                                       &w->unpublished_anchor_id));
     w->last_head = w->working_state.last_verified;
     w->anchor_due_ms = 0;
     w->on_record_created(w->ctx);
@@ -182,9 +185,9 @@ static enum gz_err anchor_log_hash_if_due(struct audit_integrity_monitor *w, str
 
 static enum gz_err refresh_last_published_log_hash(struct audit_integrity_monitor *w, struct db *db)
 {
-    struct audit_log_anchor_record r;
+    struct recorded_audit_log_hash r;
     if (w->unpublished_anchor_id == 0) return GZ_OK;
-    TRY(audit_log_anchor_read(w->bank, db, w->unpublished_anchor_id, &r));
+    TRY(audit_log_read_recorded_hash(w->bank, db, w->unpublished_anchor_id, &r));
     if (!r.is_published) return GZ_OK;
     w->working_state.published_anchor = r;
     w->unpublished_anchor_id = 0;
@@ -196,10 +199,10 @@ enum gz_err audit_monitor_verify_new_lines(struct audit_integrity_monitor *w)
     TURN_TAKE(w->check_lock);
     struct log_verification_progress walk = {.state = &w->working_state};
     DB_SESSION(db, w->bank->pool);
-    TRY(check_log_against_anchor(db, w->working_state.last_verified, 0, &w->working_state));
+    TRY(check_log_against_recorded_hash(db, w->working_state.last_verified, 0, &w->working_state));
     TRY(verify_new_lines(w, db, &walk));
-    schedule_log_anchoring(w, &walk);
+    schedule_putting_log_hash_on_chain(w, &walk);
     TRY(refresh_last_published_log_hash(w, db));
-    share_latest_integrity_result(w);
-    return anchor_log_hash_if_due(w, db);
+    copy_integrity_result_for_other_threads(w);
+    return put_log_hash_on_chain_if_due(w, db);
 }

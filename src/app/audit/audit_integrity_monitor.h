@@ -3,7 +3,7 @@
 #pragma once
 #include <pthread.h>
 
-#include "app/audit/audit_log_anchor.h"
+#include "app/audit/audit_log_hash_on_chain.h"
 #include "app/audit/audit_action_cache.h"
 
 struct audit_log_integrity {
@@ -16,7 +16,7 @@ struct audit_log_integrity {
     struct time                    compared_at;
     /* The newest record of the audit log's line count and hash that the courts have cosigned. Its
      * line count is 0 if there is none. */
-    struct audit_log_anchor_record published_anchor;
+    struct recorded_audit_log_hash published_anchor;
 };
 /* Appends one Chinese sentence that says whether the audit log is intact, and if not, which lines
  * were altered. */
@@ -36,13 +36,13 @@ struct audit_integrity_monitor {
     pthread_mutex_t            check_lock;
     struct audit_log_integrity working_state;
     struct audit_chain_head    last_head;
-    /* The ID of the newest chain record of the audit log's hash, while the courts have not cosigned
-     * it yet; and the time when the next such record is due. 0 means none. */
+    /* The ID of the newest record of the audit log's hash while it awaits the courts' signatures on
+     * the chain, and the time when the next such record is due. 0 means none. */
     int64_t                    unpublished_anchor_id, anchor_due_ms;
     pthread_mutex_t            lock;
     struct audit_log_integrity latest_result;
     struct audit_action_cache
-        action_cache; /* the action of each verified line, cached for searches */
+        action_cache; /* the action of each verified audit log line, cached for searches */
 };
 void                       audit_monitor_init(struct audit_integrity_monitor *w);
 void                       audit_monitor_fini(struct audit_integrity_monitor *w);

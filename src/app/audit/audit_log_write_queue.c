@@ -3,7 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#include "app/audit/refused_request_tally.h"
+#include "app/audit/refused_request_counts.h"
 #include "host/host.h"
 #include "host/turn.h"
 
@@ -20,7 +20,7 @@ struct audit_queue {
     pthread_mutex_t              lock;    /* guards the members below; never held while writing */
     struct buf                   entries; /* array of struct audit_entry */
     struct recently_audited_read recent_reads[RECENT_SETS][RECENT_WAYS];
-    struct refused_request_tally anonymous_refusals;
+    struct refused_request_counts_of_hour anonymous_refusals;
 };
 
 enum gz_err audit_queue_open(struct db_pool *pool, struct audit_queue **out)
@@ -38,7 +38,7 @@ void audit_queue_close(struct audit_queue **queue)
 {
     if (*queue == NULL) return;
     buf_fini(&(*queue)->entries);
-    refused_request_tally_fini(&(*queue)->anonymous_refusals);
+    refused_request_counts_fini(&(*queue)->anonymous_refusals);
     free(*queue);
     *queue = NULL;
 }
@@ -76,19 +76,19 @@ enum gz_err audit_queue_add_anonymous_refusal(struct audit_queue       *queue,
 {
     TURN_TAKE(queue->lock);
     if (queue->entries.n / sizeof *entry >= AUDIT_QUEUE_MAX) return GZ_BUSY;
-    return refused_request_tally_add(&queue->anonymous_refusals, entry, &queue->entries);
+    return refused_request_counts_add(&queue->anonymous_refusals, entry, &queue->entries);
 }
 
-static enum gz_err queue_past_hour_refusal_counts(struct audit_queue *q)
+static enum gz_err queue_refused_request_counts_of_past_hour(struct audit_queue *q)
 {
     TURN_TAKE(q->lock);
-    return refused_request_tally_roll_hour(&q->anonymous_refusals, clock_now(), &q->entries);
+    return refused_request_counts_flush_past_hour(&q->anonymous_refusals, clock_now(), &q->entries);
 }
 
 static enum gz_err queue_all_refusal_counts(struct audit_queue *q)
 {
     TURN_TAKE(q->lock);
-    return refused_request_tally_flush(&q->anonymous_refusals, &q->entries);
+    return refused_request_counts_flush(&q->anonymous_refusals, &q->entries);
 }
 
 static size_t count_waiting_entries(struct audit_queue *q)
@@ -121,7 +121,7 @@ static enum gz_err write_oldest_queued_entries(struct audit_queue *q, size_t n)
 enum gz_err audit_queue_flush(struct audit_queue *queue)
 {
     TURN_TAKE(queue->write_lock);
-    TRY(queue_past_hour_refusal_counts(queue));
+    TRY(queue_refused_request_counts_of_past_hour(queue));
     for (size_t left = count_waiting_entries(queue); left > 0;) {
         const size_t n = left < LINES_AT_ONCE ? left : LINES_AT_ONCE;
         TRY(write_oldest_queued_entries(queue, n));

@@ -15,8 +15,8 @@ void        audit_queue_close(struct audit_queue **queue);
  * GZ_BUSY: the queue is full. */
 enum gz_err audit_queue_add(struct audit_queue *queue, const struct audit_entry *entry,
                             uint64_t repeat_key);
-/* Queues the audit entry for a refused request from a caller who is not signed in. Such entries are
- * merged as refused_request_tally.h describes. GZ_BUSY: the queue is full. */
+/* Queues the audit entry for a refused request from a caller who is not signed in. Repeats within
+ * an hour are only counted, not logged singly. GZ_BUSY: the queue is full. */
 enum gz_err audit_queue_add_anonymous_refusal(struct audit_queue       *queue,
                                               const struct audit_entry *entry);
 /* Writes all queued lines to the audit log. After an error, the unwritten lines stay in the

@@ -9,8 +9,8 @@
 
 /* --- parsing the auditor's search criteria ---------------------------------------------------- */
 
-/* The stored and the displayed names of callers without a staff account. A stored name that ends
- * with a colon is followed by a number. */
+/* Maps the names under which the audit log stores callers without a staff account to their Chinese
+ * display names. A stored name that ends with a colon is followed by an ID. */
 static const struct {
     const char *stored, *shown;
 } actor_labels[] = {{"customer:", "客户 "}, {"party:", "被告 "}, {"agent:", "诉讼代理人 "},
@@ -130,13 +130,13 @@ void audit_search_fini(struct audit_search *s)
     buf_fini(&s->filings);
 }
 
-enum gz_err audit_search_add_subject_or_party(struct buf *list, const char *text)
+enum gz_err audit_search_add_name_to_match(struct buf *names_to_match, const char *name)
 {
     char item[AUDIT_NAME_SIZE] = "";
-    audit_copy_text(bytes_str(text), item, sizeof item);
-    for (size_t at = 0; at < list->n; at += sizeof item)
-        if (strcmp((const char *)list->p + at, item) == 0) return GZ_OK;
-    return buf_add(list, (struct bytes){(const uint8_t *)item, sizeof item});
+    audit_copy_text(bytes_str(name), item, sizeof item);
+    for (size_t at = 0; at < names_to_match->n; at += sizeof item)
+        if (strcmp((const char *)names_to_match->p + at, item) == 0) return GZ_OK;
+    return buf_add(names_to_match, (struct bytes){(const uint8_t *)item, sizeof item});
 }
 
 /* --- running an audit log search -------------------------------------------------------------- */
@@ -176,8 +176,8 @@ static enum gz_err check_line_against_search(void *ctx, const struct audit_line 
 {
     struct audit_search_state *run = ctx;
     run->is_match =
-        action_matches_search(
-            run->search, audit_action_find_display_name(audit_line_get_action_key(line->json))) &&
+        action_matches_search(run->search, audit_action_find_display_name(
+                                               audit_line_identify_logged_action(line->json))) &&
         filing_matches_search(run->search, json_member_int(line->json, "filing"));
     return GZ_OK;
 }

@@ -5,7 +5,8 @@
 
 /* An auditor's search criteria. The struct points into itself, so it must not be copied. */
 struct audit_search {
-    /* the database query; its `subject` is filled in for each audited object searched for */
+    /* The database query. Its `subject` is set in turn to each loan or filing that is searched
+     * for. */
     struct audit_query query;
     char               actor[AUDIT_NAME_SIZE], action[AUDIT_NAME_SIZE];
     /* the audited object (such as a loan or filing) to search for, as the auditor typed it */
@@ -14,9 +15,10 @@ struct audit_search {
                               *action_name; /* the action searched for; NULL matches any */
     /* the group of actions searched for; AUDIT_GROUPS_N matches any */
     enum audit_action_category group;
-    /* For the loan or filing searched for: its names as an audit log subject, and the actor names
-     * of its parties. The caller fills in both arrays of char[AUDIT_NAME_SIZE]. A line matches if
-     * it is about one of these subjects or was caused by one of these parties. */
+    /* `subjects` holds the IDs under which the audit log names the loan or filing searched for, and
+     * `parties` the logged names of its defendants and agents. The caller fills both arrays of
+     * char[AUDIT_NAME_SIZE]. A line matches if it is about such an ID or was caused by such a
+     * party. */
     struct buf                 subjects, parties;
     /* At a court, the IDs (int64_t) of the filings searched for. If there are any, lines about
      * other filings are left out, even if those filings have the same reference. */
@@ -29,8 +31,9 @@ void        audit_search_fini(struct audit_search *s); /* Frees its contents. Us
  * limit. GZ_MALFORMED: *why says what is wrong. */
 enum gz_err audit_search_parse(struct db *db, const json_t *body, struct audit_search *out,
                                struct buf *why);
-/* Appends `text` to a search's list of subjects or parties, unless the list has it already. */
-enum gz_err audit_search_add_subject_or_party(struct buf *list, const char *text);
+/* Appends a name to one of the lists of names that audit log lines are matched against, unless the
+ * list has it already. */
+enum gz_err audit_search_add_name_to_match(struct buf *names_to_match, const char *name);
 /* Calls `visit` for each audit log line that matches the search, newest first. */
 enum gz_err audit_search_run(struct db *db, struct audit_action_cache *action_cache,
                              const struct audit_search *s, audit_line_visitor visit, void *ctx);

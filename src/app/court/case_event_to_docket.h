@@ -11,7 +11,7 @@
 
 #include "base/err.h"
 
-/* Maximum lengths in bytes */
+/* The maximum lengths, in bytes, of the names of a judge, a courtroom and a court. */
 enum { CASE_JUDGE_MAX = 64, CASE_ROOM_MAX = 200, CASE_COURT_MAX = 200 };
 
 /* Converts a case system event's `details` into the fields of a docket entry, as a new JSON object

@@ -23,8 +23,8 @@ static struct bytes court_code_of_case_number(struct bytes number)
     return bytes_slice(rest, 0, n <= FILING_COURT_MAX ? n : 0);
 }
 
-enum gz_err lost_cases_queue_unmatched_event(struct db *db, struct new_case_system_event *e,
-                                             const char *event_time)
+enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event *e,
+                                                     const char *event_time)
 {
     struct date  day;
     struct bytes text = event_time == NULL ? (struct bytes){NULL, 0} : bytes_str(event_time);
@@ -48,7 +48,7 @@ enum gz_err lost_cases_list(struct db *db, struct bytes court, json_t **out)
 {
     *out = json_array();
     return *out == NULL ? GZ_MEMORY
-                        : lost_case_each_at_court(db, court, append_lost_case_json, *out);
+                        : lost_case_visit_all_at_court(db, court, append_lost_case_json, *out);
 }
 
 enum gz_err lost_cases_list_matching_suit(struct db *db, const struct filing_row *suit,
@@ -60,8 +60,9 @@ enum gz_err lost_cases_list_matching_suit(struct db *db, const struct filing_row
     if (suit->parent_filing_id != 0) return GZ_OK;
     if (suit->state != COURT_RECEIVED && suit->state != COURT_SUPPLEMENT_DUE) return GZ_OK;
     const enum gz_err e = case_system_queue_get_suit(db, suit->id, &link);
-    return e == GZ_MISSING ? lost_case_each_possible_match(db, suit, append_lost_case_json, *out)
-                           : e;
+    return e == GZ_MISSING
+               ? lost_case_visit_possible_matches_for_suit(db, suit, append_lost_case_json, *out)
+               : e;
 }
 
 enum gz_err lost_cases_write_warning(const json_t *cases, struct buf *out)
@@ -77,17 +78,18 @@ enum gz_err lost_cases_write_warning(const json_t *cases, struct buf *out)
 
 /* --- matching a suit to a lost case by the clerk's answer ------------------------------------- */
 
-struct lost_case_match_search {
+struct search_for_case_lost_in_restore {
     struct bytes                clerk_answer;
     json_t                     *cases;
     /* Sequence number of the case system event that reported the newest of the lost cases. */
     uint64_t                    last_event_seq;
-    struct case_lost_in_restore found; /* the case that the clerk has named; its seq is 0 if none */
+    /* The case that the clerk has named; its event_seq is 0 if there is none */
+    struct case_lost_in_restore found;
 };
 
 static enum gz_err collect_and_match_lost_case(void *ctx, const struct case_lost_in_restore *c)
 {
-    struct lost_case_match_search *a = ctx;
+    struct search_for_case_lost_in_restore *a = ctx;
     a->last_event_seq = c->event_seq;
     if (bytes_eq(a->clerk_answer, bytes_str(c->case_number))) a->found = *c;
     return append_lost_case_json(a->cases, c);
@@ -101,14 +103,15 @@ static enum gz_err require_clerk_to_match_lost_case(const json_t *cases, struct 
                   "：如为同一案件，请写明其案号 (--case 案号)；如均不是，请用 --case new");
 }
 
-enum gz_err lost_cases_apply_clerk_match(struct db *db, const struct filing_row *suit,
-                                         struct bytes                    answer,
-                                         struct case_system_queued_suit *handover, struct buf *why)
+enum gz_err lost_cases_apply_match_chosen_by_clerk(struct db *db, const struct filing_row *suit,
+                                                   struct bytes                    answer,
+                                                   struct case_system_queued_suit *handover,
+                                                   struct buf                     *why)
 {
-    DEFER(json_unref) json_t     *cases = json_array();
-    struct lost_case_match_search a = {.clerk_answer = answer, .cases = cases};
+    DEFER(json_unref) json_t              *cases = json_array();
+    struct search_for_case_lost_in_restore a = {.clerk_answer = answer, .cases = cases};
     if (cases == NULL) return GZ_MEMORY;
-    TRY(lost_case_each_possible_match(db, suit, collect_and_match_lost_case, &a));
+    TRY(lost_case_visit_possible_matches_for_suit(db, suit, collect_and_match_lost_case, &a));
     if (answer.n == 0) return require_clerk_to_match_lost_case(cases, why);
     handover->last_warned_event_seq = a.last_event_seq;
     if (bytes_eq(answer, BYTES_LIT("new"))) return GZ_OK;
@@ -120,13 +123,14 @@ enum gz_err lost_cases_apply_clerk_match(struct db *db, const struct filing_row 
     return lost_case_link_to_suit(db, &a.found, suit->id);
 }
 
-enum gz_err lost_cases_have_new_match(struct db *db, const struct filing_row *suit,
-                                      const struct case_system_queued_suit *handover, bool *out)
+enum gz_err lost_cases_check_for_new_match_to_suit(struct db *db, const struct filing_row *suit,
+                                                   const struct case_system_queued_suit *handover,
+                                                   bool                                 *out)
 {
-    DEFER(json_unref) json_t     *cases = json_array();
-    struct lost_case_match_search a = {.cases = cases};
+    DEFER(json_unref) json_t              *cases = json_array();
+    struct search_for_case_lost_in_restore a = {.cases = cases};
     if (cases == NULL) return GZ_MEMORY;
-    TRY(lost_case_each_possible_match(db, suit, collect_and_match_lost_case, &a));
+    TRY(lost_case_visit_possible_matches_for_suit(db, suit, collect_and_match_lost_case, &a));
     *out = a.last_event_seq > handover->last_warned_event_seq;
     return GZ_OK;
 }

@@ -13,8 +13,8 @@
  * not know. e->case_number is the case number that it assigns, or empty. Fills in e->court from
  * that number, and e->registration_day from `event_time` ("YYYY-MM-DD …", or NULL). Call inside a
  * transaction. */
-enum gz_err lost_cases_queue_unmatched_event(struct db *db, struct new_case_system_event *e,
-                                             const char *event_time);
+enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event *e,
+                                                     const char *event_time);
 /* Lists the cases that a court's case system has and this platform has lost in a restore, as
  * [{"number", "day"}]. */
 enum gz_err lost_cases_list(struct db *db, struct bytes court, json_t **out);
@@ -31,10 +31,12 @@ enum gz_err lost_cases_write_warning(const json_t *cases, struct buf *out);
  * given. For a match, *handover is marked so that the suit is not sent again. Call inside a
  * transaction. GZ_CONFLICT: an answer is required. GZ_MISSING: no unmatched case has this number.
  * Both come with a message in *why. */
-enum gz_err lost_cases_apply_clerk_match(struct db *db, const struct filing_row *suit,
-                                         struct bytes                    answer,
-                                         struct case_system_queued_suit *handover, struct buf *why);
+enum gz_err lost_cases_apply_match_chosen_by_clerk(struct db *db, const struct filing_row *suit,
+                                                   struct bytes                    answer,
+                                                   struct case_system_queued_suit *handover,
+                                                   struct buf                     *why);
 /* Sets *out if, since the clerk approved this suit, the case system has reported another case that
  * has no filing here and may be the same suit. */
-enum gz_err lost_cases_have_new_match(struct db *db, const struct filing_row *suit,
-                                      const struct case_system_queued_suit *handover, bool *out);
+enum gz_err lost_cases_check_for_new_match_to_suit(struct db *db, const struct filing_row *suit,
+                                                   const struct case_system_queued_suit *handover,
+                                                   bool                                 *out);

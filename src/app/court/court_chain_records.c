@@ -51,7 +51,7 @@ enum gz_err court_receipt_sign(const struct court *c, struct filing_receipt rece
 
 /* --- creating the records that the court puts on the chain ------------------------------------ */
 
-struct court_record_draft {
+struct court_chain_record_draft {
     const char         *kind;
     /* The chain record's ID (generated if empty), and the number that identifies the recorded
      * event */
@@ -60,8 +60,9 @@ struct court_record_draft {
     struct intake_value values[VALUES_MAX];
 };
 
-static void add_field_to_record_draft(struct court_record_draft *item, const struct kind *kind,
-                                      const char *name, struct intake_value v)
+static void add_field_to_record_draft(struct court_chain_record_draft *item,
+                                      const struct kind *kind, const char *name,
+                                      struct intake_value v)
 {
     const size_t i = kind_find(kind, bytes_str(name));
     assert(item->n < VALUES_MAX && i < kind->fields_n);
@@ -69,8 +70,8 @@ static void add_field_to_record_draft(struct court_record_draft *item, const str
     item->values[item->n++] = v;
 }
 
-/* Starts a chain record and assigns it to the group ("matter") that holds all of this suit's
- * records. The group's public identifier reveals nothing about the suit. */
+/* Starts a new record for the chain. All records of one suit share a grouping key, which is written
+ * to `matter`. The public ID of that group reveals nothing about the suit. */
 static struct intake_item new_chain_record_for_suit(const struct filing_row *f,
                                                     const struct kind       *kind,
                                                     char                     matter[MATTER_SIZE])
@@ -119,9 +120,10 @@ static const struct kind *record_kind_of_attachment(const struct court          
     return catalog_kind(c->records->catalog, bytes_str(o->record_kind));
 }
 
-enum gz_err court_record_attachment_stage(const struct court *c, struct db *db,
-                                          const struct filing_row *f, struct staged_files *staged,
-                                          struct court_record_attachment *o)
+enum gz_err court_attachment_encrypt_and_store(const struct court *c, struct db *db,
+                                               const struct filing_row        *f,
+                                               struct staged_files            *staged,
+                                               struct court_record_attachment *o)
 {
     char                     matter[MATTER_SIZE];
     const struct intake_item item =
@@ -132,7 +134,7 @@ enum gz_err court_record_attachment_stage(const struct court *c, struct db *db,
 
 static enum gz_err store_court_record(const struct court *c, struct db *db,
                                       const struct filing_row *f, const struct kind *kind,
-                                      struct court_record_draft *item)
+                                      struct court_chain_record_draft *item)
 {
     struct intake_answer answer;
     char                 matter[MATTER_SIZE];
@@ -153,9 +155,9 @@ enum gz_err court_receipt_put_on_chain(const struct court *c, struct db *db,
                                        const struct filing_row *f, const char *evidence_number,
                                        struct court_record_attachment receipt)
 {
-    const struct kind        *kind = record_kind_of_attachment(c, &receipt);
-    struct court_record_draft item = {.id = bytes_str(evidence_number),
-                                      .number = bytes_str(evidence_number)};
+    const struct kind              *kind = record_kind_of_attachment(c, &receipt);
+    struct court_chain_record_draft item = {.id = bytes_str(evidence_number),
+                                            .number = bytes_str(evidence_number)};
     add_field_to_record_draft(&item, kind, "file/1", receipt.file);
     return store_court_record(c, db, f, kind, &item);
 }
@@ -163,9 +165,9 @@ enum gz_err court_receipt_put_on_chain(const struct court *c, struct db *db,
 enum gz_err party_exhibit_put_on_chain(const struct court *c, struct db *db,
                                        const struct filing_row *f, const struct party_exhibit *e)
 {
-    const struct kind        *kind = record_kind_of_attachment(c, &e->file);
-    struct court_record_draft item = {.id = bytes_str(e->id), .number = bytes_str(e->id)};
-    char                      at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
+    const struct kind              *kind = record_kind_of_attachment(c, &e->file);
+    struct court_chain_record_draft item = {.id = bytes_str(e->id), .number = bytes_str(e->id)};
+    char                            at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
     (void)snprintf(when, sizeof when, "\"%s\"", time_encode(e->received_at, BEIJING_MINUTES, at));
     add_field_to_record_draft(&item, kind, "occurred_at",
                               (struct intake_value){.json = bytes_str(when)});
@@ -206,7 +208,7 @@ enum gz_err verification_report_put_on_chain(const struct court *c, struct db *d
     const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("verification.report"));
     char               number[INTAKE_EVENT_NUMBER_MAX], id[ENTRY_ID_SIZE + 3], word[32];
     char               at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
-    struct court_record_draft item = {0};
+    struct court_chain_record_draft item = {0};
     (void)snprintf(id, sizeof id, "\"%s\"", f->receipt_id);
     (void)snprintf(word, sizeof word, "\"%s\"", verdict);
     (void)snprintf(when, sizeof when, "\"%s\"", time_encode(now, BEIJING_MINUTES, at));
@@ -240,9 +242,9 @@ static json_t *contract_number_json(const struct filing_row *f, const json_t *fi
 enum gz_err court_decision_put_on_chain(const struct court *c, struct db *db,
                                         const struct filing_row *f, const struct court_decision *d)
 {
-    const struct kind        *kind = record_kind_of_attachment(c, &d->attachment);
-    struct filing_rules_court court = {.name = bytes_str(f->court)};
-    struct court_record_draft item = {0};
+    const struct kind              *kind = record_kind_of_attachment(c, &d->attachment);
+    struct filing_rules_court       court = {.name = bytes_str(f->court)};
+    struct court_chain_record_draft item = {0};
     char        number[INTAKE_EVENT_NUMBER_MAX], texts[VALUES_MAX][DECISION_VALUE_SIZE];
     const char *name;
     json_t     *value;

@@ -33,9 +33,10 @@ struct court_record_attachment court_attachment_of_operative_part(struct bytes j
 
 /* Encrypts and stores the file of a record that the court will put on the chain for the suit of
  * filing `f`. Call before the transaction. */
-enum gz_err court_record_attachment_stage(const struct court *c, struct db *db,
-                                          const struct filing_row *f, struct staged_files *staged,
-                                          struct court_record_attachment *o);
+enum gz_err court_attachment_encrypt_and_store(const struct court *c, struct db *db,
+                                               const struct filing_row        *f,
+                                               struct staged_files            *staged,
+                                               struct court_record_attachment *o);
 
 /* Puts a filing's receipt on the chain, under the evidence number that is printed in the receipt's
  * last line. Call inside a transaction. */

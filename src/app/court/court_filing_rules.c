@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "app/court/filing_json_helpers.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/refusal.h"
 #include "host/file.h"
 #include "host/folder_list.h"
@@ -15,7 +15,7 @@
 
 enum { POLICY_SIZE_MAX = 4 * 1024 * 1024, RULES_PATH_MAX = 4096 };
 
-struct court_rules {
+struct court_filing_rule_versions {
     size_t n;
     struct court_rules_version_entry {
         struct buf                text, memory;
@@ -23,7 +23,7 @@ struct court_rules {
     } list[COURT_RULES_MAX]; /* the versions of the rules, sorted by start date */
 };
 
-void court_rules_close(struct court_rules **r)
+void court_rules_close(struct court_filing_rule_versions **r)
 {
     if (*r == NULL) return;
     for (size_t i = 0; i < (*r)->n; i++) {
@@ -41,7 +41,7 @@ static int64_t policy_start_day(const struct court_rules_version_entry *p)
 
 /* Inserts a version of the acceptance rules, sorted by start date. GZ_CONFLICT: another version has
  * the same number or start date. */
-static enum gz_err insert_policy_version(struct court_rules                     *r,
+static enum gz_err insert_policy_version(struct court_filing_rule_versions      *r,
                                          const struct court_rules_version_entry *p)
 {
     size_t at = r->n;
@@ -58,7 +58,8 @@ static enum gz_err insert_policy_version(struct court_rules                     
 
 /* Decodes one version of the acceptance rules and adds it to `r`. *why gets one line per validation
  * error, starting with the field's name. */
-static enum gz_err decode_and_add_policy(struct court_rules *r, struct buf *text, struct buf *why)
+static enum gz_err decode_and_add_rules_version(struct court_filing_rule_versions *r,
+                                                struct buf *text, struct buf *why)
 {
     DEFER(buf_fini) struct buf       memory = {0};
     struct court_rules_version_entry p = {0};
@@ -77,12 +78,12 @@ static enum gz_err decode_and_add_policy(struct court_rules *r, struct buf *text
     return GZ_OK;
 }
 
-static enum gz_err read_built_in_rules(struct court_rules *r, struct buf *why)
+static enum gz_err read_built_in_rules(struct court_filing_rule_versions *r, struct buf *why)
 {
     for (size_t i = 0; i < court_policies_n; i++) {
         DEFER(buf_fini) struct buf text = {0};
         TRY(buf_add(&text, court_policies[i].content));
-        TRY(decode_and_add_policy(r, &text, why));
+        TRY(decode_and_add_rules_version(r, &text, why));
     }
     return GZ_OK;
 }
@@ -90,7 +91,7 @@ static enum gz_err read_built_in_rules(struct court_rules *r, struct buf *why)
 /* Adds the built-in labels that a court's own rules lack. Filers' programs need these labels to
  * display docket codes and document types that they do not know. Returns whether a label was
  * added. */
-static bool add_docket_labels(json_t *court_labels, const json_t *built_in_labels)
+static bool add_missing_docket_labels_to_rules(json_t *court_labels, const json_t *built_in_labels)
 {
     const size_t n = json_object_size(court_labels);
     for (enum docket_entry_code code = 0; code <= DOCKET_CODES_N; code++) {
@@ -104,20 +105,20 @@ static bool add_docket_labels(json_t *court_labels, const json_t *built_in_label
 /* Adds the built-in kinds of follow-up filings (amendment, appeal and so on), with their labels, to
  * a court's rules that lack them. The rules may predate these kinds. Rules that set "kinds_closed"
  * get no new kinds. */
-static enum gz_err add_missing_filing_kinds(struct buf *text)
+static enum gz_err add_missing_filing_kinds_to_rules(struct buf *rules_json)
 {
     static const char *const  kinds[] = {"amendment",        "evidence",          "preservation",
                                          "appeal",           "enforcement",       "settlement",
                                          "evidence_opinion", "jurisdiction_reply"};
     const struct bytes        newest = court_policies[court_policies_n - 1].content;
     DEFER(json_unref) json_t *default_rules = json_parse(newest);
-    DEFER(json_unref) json_t *court_rules = json_parse(buf_bytes(text));
+    DEFER(json_unref) json_t *court_rules = json_parse(buf_bytes(rules_json));
     json_t                   *rows = json_object_get(court_rules, "kinds");
     const size_t              n = json_array_size(rows);
     if (n == 0) return GZ_OK;
-    const bool has_new_labels = add_docket_labels(json_object_get(court_rules, "labels"),
-                                                  json_object_get(default_rules, "labels"));
-    for (size_t i = 0; i < COUNT_OF(kinds) && !json_member_flag(court_rules, "kinds_closed"); i++) {
+    const bool has_new_labels = add_missing_docket_labels_to_rules(
+        json_object_get(court_rules, "labels"), json_object_get(default_rules, "labels"));
+    for (size_t i = 0; i < COUNT_OF(kinds) && !json_member_bool(court_rules, "kinds_closed"); i++) {
         const json_t *row =
             find_json_row_by_field(json_object_get(default_rules, "kinds"), "kind", kinds[i]);
         if (find_json_row_by_field(rows, "kind", kinds[i]) != NULL) continue;
@@ -127,8 +128,8 @@ static enum gz_err add_missing_filing_kinds(struct buf *text)
     if (json_array_size(rows) > n)
         (void)json_object_update_missing(json_object_get(court_rules, "labels"),
                                          json_object_get(default_rules, "labels"));
-    text->n = 0;
-    return json_add_text(court_rules, text);
+    rules_json->n = 0;
+    return json_add_text(court_rules, rules_json);
 }
 
 static int is_policy_file_name(const struct dirent *e)
@@ -137,7 +138,8 @@ static int is_policy_file_name(const struct dirent *e)
     return e->d_name[0] != '.' && n > 5 && strcmp(e->d_name + n - 5, ".json") == 0;
 }
 
-static enum gz_err read_policy_file(struct court_rules *r, const char *path, struct buf *why)
+static enum gz_err read_policy_file(struct court_filing_rule_versions *r, const char *path,
+                                    struct buf *why)
 {
     DEFER(buf_fini) struct buf saved = {0}, text = {0}, defects = {0};
     DEFER(json_unref) json_t  *parsed = NULL;
@@ -145,8 +147,8 @@ static enum gz_err read_policy_file(struct court_rules *r, const char *path, str
     if (e != GZ_OK) (void)buf_addf(why, "%s: %s\n", path, err_sentence(e));
     TRY(e);
     TRY(buf_add(&text, buf_bytes(&saved)));
-    TRY(add_missing_filing_kinds(&text));
-    e = decode_and_add_policy(r, &text, &defects);
+    TRY(add_missing_filing_kinds_to_rules(&text));
+    e = decode_and_add_rules_version(r, &text, &defects);
     if (e == GZ_OK) return GZ_OK;
     /* Parse the file again, so that a syntax error is reported with its line number. */
     TRY(handwritten_json_parse(path, buf_bytes(&saved), &parsed, why));
@@ -154,7 +156,8 @@ static enum gz_err read_policy_file(struct court_rules *r, const char *path, str
     return e;
 }
 
-static enum gz_err read_rules_folder(struct court_rules *r, const char *folder, struct buf *why)
+static enum gz_err read_rules_folder(struct court_filing_rule_versions *r, const char *folder,
+                                     struct buf *why)
 {
     DEFER(folder_list_fini) struct folder_list names = {0};
     const enum gz_err e = folder_list_read(folder, is_policy_file_name, &names);
@@ -171,9 +174,10 @@ static enum gz_err read_rules_folder(struct court_rules *r, const char *folder, 
     return refusef(why, GZ_MISSING, "%s: no *.json in it\n", folder);
 }
 
-enum gz_err court_rules_open(const char *folder, struct court_rules **out, struct buf *why)
+enum gz_err court_rules_open(const char *folder, struct court_filing_rule_versions **out,
+                             struct buf *why)
 {
-    DEFER(court_rules_close) struct court_rules *r = calloc(1, sizeof *r);
+    DEFER(court_rules_close) struct court_filing_rule_versions *r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     TRY(folder[0] == 0 ? read_built_in_rules(r, why) : read_rules_folder(r, folder, why));
     *out = r;
@@ -181,28 +185,29 @@ enum gz_err court_rules_open(const char *folder, struct court_rules **out, struc
     return GZ_OK;
 }
 
-static size_t rules_version_index_on_date(const struct court_rules *r, struct date day)
+static size_t rules_version_index_on_date(const struct court_filing_rule_versions *r,
+                                          struct date                              day)
 {
     size_t i = r->n - 1;
     while (i > 0 && policy_start_day(&r->list[i]) > date_to_days(day)) i--;
     return i;
 }
 
-const struct court_filing_rules *court_rules_in_force_on(const struct court_rules *r,
-                                                         struct date               day)
+const struct court_filing_rules *court_rules_in_force_on(const struct court_filing_rule_versions *r,
+                                                         struct date day)
 {
     return &r->list[rules_version_index_on_date(r, day)].policy;
 }
 
-const struct court_filing_rules *court_rules_next_version(const struct court_rules *r,
-                                                          struct date               day)
+const struct court_filing_rules *court_rules_next_version(
+    const struct court_filing_rule_versions *r, struct date day)
 {
     const size_t i = rules_version_index_on_date(r, day) + 1;
     return i < r->n ? &r->list[i].policy : NULL;
 }
 
-const struct court_filing_rules *court_rules_find_version(const struct court_rules *r,
-                                                          uint64_t                  version)
+const struct court_filing_rules *court_rules_find_version(
+    const struct court_filing_rule_versions *r, uint64_t version)
 {
     for (size_t i = 0; i < r->n; i++)
         if (r->list[i].policy.version == version) return &r->list[i].policy;

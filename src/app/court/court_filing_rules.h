@@ -10,19 +10,21 @@ enum { COURT_RULES_MAX = 64 };
 extern const struct embedded_file court_policies[];
 extern const size_t               court_policies_n;
 
-struct court_rules;
+struct court_filing_rule_versions;
 /* Reads every *.json in `folder` as one version, or the built-in versions if `folder` is "". Fails
  * with GZ_MALFORMED, GZ_CONFLICT (a duplicate version or first day), GZ_IO or GZ_MISSING, and adds
  * a line to *why. */
-enum gz_err court_rules_open(const char *folder, struct court_rules **out, struct buf *why);
-void        court_rules_close(struct court_rules **r); /* Frees the rules. Use with DEFER. */
+enum gz_err court_rules_open(const char *folder, struct court_filing_rule_versions **out,
+                             struct buf *why);
+void        court_rules_close(
+           struct court_filing_rule_versions **r); /* Frees the rules. Use with DEFER. */
 /* Returns the version of the acceptance rules in force on `day`, or the earliest if none has
  * begun. */
-const struct court_filing_rules *court_rules_in_force_on(const struct court_rules *r,
-                                                         struct date               day);
+const struct court_filing_rules *court_rules_in_force_on(const struct court_filing_rule_versions *r,
+                                                         struct date day);
 /* Returns the version of the acceptance rules with this number, or NULL. */
-const struct court_filing_rules *court_rules_find_version(const struct court_rules *r,
-                                                          uint64_t                  version);
+const struct court_filing_rules *court_rules_find_version(
+    const struct court_filing_rule_versions *r, uint64_t version);
 /* Returns the first version of the acceptance rules that comes into force after `day`, or NULL. */
-const struct court_filing_rules *court_rules_next_version(const struct court_rules *r,
-                                                          struct date               day);
+const struct court_filing_rules *court_rules_next_version(
+    const struct court_filing_rule_versions *r, struct date day);

@@ -17,23 +17,23 @@ typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct 
 struct filing_list_index;
 struct filing_text_cache;
 struct court {
-    /* What the court needs to record its own evidence on the chain: its organisation, keys, vaults
-     * and copy of the log. */
-    const struct bank        *records;
-    const struct court_rules *rules;
+    /* What the court needs to record its own evidence on the chain: its organisation, keys,
+     * encrypted storage and copy of the chain. */
+    const struct bank                       *records;
+    const struct court_filing_rule_versions *rules;
     const json_t             *directory; /* the directory of courts (document/paper_head.h) */
     const char               *folder;    /* the directory for partly uploaded files */
     /* How many batches of received filings are committed but not yet synced to disk. */
     _Atomic int              *batches;
     /* Cache of texts derived from filings, such as the rows of the staff's lists */
     struct filing_text_cache *kept;
-    struct filing_list_index *index; /* in-memory index of the staff's lists */
+    struct filing_list_index *index; /* in-memory index for listing filings to court staff */
     claim_recalculator        recalculate;
     /* The private key that decrypts evidence which a defendant stored in the bank's app before the
      * suit. May be NULL. */
     const struct unwrap_key  *seal_secret;
-    /* The public half of seal_secret, with which a defendant's stored evidence is encrypted for the
-     * court. */
+    /* The court's public key, to which the bank's app encrypts the evidence that a customer stores.
+     * Its private key is seal_secret. */
     struct key                seal_key;
     /* Whether files can be uploaded to the courts' case system (its mapping file sets
      * `file_path`). */

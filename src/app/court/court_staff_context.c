@@ -128,7 +128,7 @@ enum gz_err staff_find_filing_for_docket_entry(const struct court_staff_context 
         return refuse(why, GZ_MISSING, "该申请已移送其他法院：去向见“移送记录”");
     if (s.n == 0) return refuse(why, GZ_MISSING, "本院无该编号的申请");
     if (s.n > 1) return refuse(why, GZ_CONFLICT, "多个申请人使用该编号：请按 机构名称/编号 填写");
-    audit_note_add_filing(out->reference, out->id);
+    audit_note_add_accessed_filing(out->reference, out->id);
     return staff_court_is_appeal_court_for(d, out) ? check_appeal_court_access(d, out, code, why)
                                                    : GZ_OK;
 }

@@ -35,8 +35,8 @@ struct staff_action_request {
     struct bytes  target_court; /* for a transfer: the receiving court */
     struct bytes  pdf;          /* a PDF: the judge's ruling, or the clerk's notice */
     uint64_t      version;      /* the filing version that the user saw; 0: any version */
-    /* ID of a docket entry that was lost in a database restore (docket_recovery_after_restore.h);
-     * 0: the first one that this user may enter again. */
+    /* The ID of a docket entry that was lost in a database restore and is to be entered again. 0
+     * selects the first such entry that this user may enter. */
     int64_t       entry_id;
     /* For `accept` after a database restore: the number of the case that the case system already
      * has for this suit, or "new" if it has none. */
@@ -50,8 +50,8 @@ struct staff_action_request {
     bool          is_same_person;
     /* For the action `docket`: the fields that the user typed (manual_docket_entry.h). */
     const json_t *docket_fields;
-    /* For the action `docket`: true if the user's form has a field for justifying an unusual
-     * decision. */
+    /* When staff add a docket entry by hand: true if their form has a field for justifying an
+     * unusual decision. */
     bool          can_give_reason;
     bool          text_has_no_names; /* the program wrote `text`, so no names need masking */
 };

@@ -54,8 +54,8 @@ static bool is_same_procedural_step(const struct docket_entry *e, const struct d
 
 /* Whether an earlier docket entry allows the new entry's procedural step to happen a second time.
  * For example, releasing an asset allows a new freeze. */
-static bool earlier_entry_allows_repeating_step(const struct docket_entry *new_entry,
-                                                const struct docket_entry *earlier_entry)
+static bool earlier_entry_lets_step_happen_again(const struct docket_entry *new_entry,
+                                                 const struct docket_entry *earlier_entry)
 {
     static const uint64_t openers[DOCKET_CODES_N] = {
         [DOCKET_JURISDICTION_RULED] = RULINGS,
@@ -93,7 +93,7 @@ static const struct docket_entry *find_duplicate_entry(const struct docket      
         const struct docket_entry *old = &d->entries[i];
         const bool counts = scope == SEARCH_ALL || old->is_entered || old->actor == BY_FILER;
         if (counts && is_same_procedural_step(&e, old)) return old;
-        if (earlier_entry_allows_repeating_step(&e, old)) return NULL;
+        if (earlier_entry_lets_step_happen_again(&e, old)) return NULL;
         if (e.code == DOCKET_DOMICILE && old->party != e.party) continue;
         if (docket_entry_has_code(&e, REPLACING) && old->code == e.code &&
             (scope == SEARCH_ALL || !counts))

@@ -114,7 +114,7 @@ static enum gz_err process_callback_responses(struct callback_sender *t, struct 
 
 /* --- starting callbacks ----------------------------------------------------------------------- */
 
-static enum gz_err collect_callback_filer(void *ctx, const struct filer *f)
+static enum gz_err append_filer_to_list(void *ctx, const struct filer *f)
 {
     return buf_add(ctx, (struct bytes){(const uint8_t *)f, sizeof *f});
 }
@@ -159,7 +159,7 @@ enum gz_err filer_callbacks_send(struct callback_sender *t, struct db *db, int64
     size_t                     first = 0;
     *wait_ms = -1;
     TRY(process_callback_responses(t, db));
-    TRY(filer_list(db, collect_callback_filer, &filers));
+    TRY(filer_list(db, append_filer_to_list, &filers));
     const struct filer *list = (const struct filer *)(const void *)filers.p;
     const size_t        n = filers.n / sizeof *list;
     while (first < n && list[first].id <= t->last_filer_id) first++;

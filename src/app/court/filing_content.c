@@ -19,12 +19,12 @@ struct filed_document filed_document_decode(const json_t *stored)
 
 static void decode_and_add_party(struct filing_content *l, const json_t *stored)
 {
-    DEFER(json_unref) json_t *label = docket_roster_label(l->participants_json, stored);
+    DEFER(json_unref) json_t *label = case_participant_display_name(l->participants_json, stored);
 
     const struct filed_party party = {.position = (int)l->parties.n + 1,
                                       .role = case_role_decode(stored),
                                       .is_person = json_member_is(stored, "type", "person"),
-                                      .is_dropped = json_member_flag(stored, "is_dropped"),
+                                      .is_dropped = json_member_bool(stored, "is_dropped"),
                                       .role_name = json_member_str(stored, "role"),
                                       .name = json_member_str(stored, "name"),
                                       .id_number = json_member_str(stored, "id_number"),
@@ -51,7 +51,7 @@ static void decode_and_add_asset(struct filing_content *l, json_t *stored)
     const struct asset_to_freeze asset = {.number = json_member_int(stored, "number"),
                                           .name = json_member_str(stored, "name"),
                                           .kind = json_member_str(stored, "kind"),
-                                          .is_renewal = json_member_flag(stored, "is_renewal"),
+                                          .is_renewal = json_member_bool(stored, "is_renewal"),
                                           .stored = stored};
     POOL_APPEND(&l->pool, l->assets, &asset);
 }
@@ -72,7 +72,7 @@ enum gz_err filing_content_decode(json_t *stored, struct filing_content *out)
         const struct filed_document document = filed_document_decode(one);
         POOL_APPEND(&out->pool, out->documents, &document);
     }
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 enum gz_err filing_content_read(const struct court_staff_context *d, const struct filing_row *f,

@@ -2,7 +2,7 @@
  * borrowed from the stored JSON, and are "" if the field is absent. */
 #pragma once
 #include "app/court/court_staff_context.h"
-#include "app/plaintiff_responses.h"
+#include "app/plaintiff_response_to_defendant.h"
 #include "litigation/memory_pool.h"
 
 struct filed_party {
@@ -41,7 +41,7 @@ struct asset_to_freeze {
     json_t     *stored;
 };
 
-/* The plaintiff's response to a defendant's document (plaintiff_response.h). */
+/* The plaintiff's response to a defendant's document (receive_plaintiff_responses.h). */
 struct filed_response {
     struct defendant_document_ref key;
     struct date                   received_on;

@@ -1,5 +1,6 @@
 /* Stores the files that belong to filings. A file is uploaded in chunks, and an upload can be
- * resumed. Once the file's SM3 hash matches, it is encrypted in the vault under its filer's key. */
+ * resumed. Once the file's SM3 hash matches, it is stored encrypted under the key of the
+ * organisation that uploaded it. */
 #pragma once
 #include <jansson.h>
 
@@ -28,8 +29,7 @@ enum gz_err court_file_store_upload_chunk(const struct court *c, struct db *db,
 struct court_file {
     struct bytes       content;
     struct hash        sm3;
-    /* set by court_file_stage_encrypted; if NULL, court_file_add_to_filer_uploads stores the
-     * content itself */
+    /* The file's content if court_file_stage_encrypted has already encrypted it; otherwise NULL. */
     struct blob_draft *staged;
 };
 struct court_file court_file_from_content(struct bytes content);

@@ -38,8 +38,8 @@ static inline const json_t *find_json_row_by_field(const json_t *list, const cha
     return NULL;
 }
 
-/* Returns the row of the list that has the same "number" as `item`, or NULL. The rows are items of
- * evidence or their results. */
+/* Returns the row of the list that has the same "number" as `item`, or NULL. Each row is an item of
+ * evidence or the result of verifying one. */
 static inline const json_t *find_evidence_with_same_number(const json_t *list, const json_t *item)
 {
     const json_t *number = json_object_get(item, "number");

@@ -97,8 +97,8 @@ static void advance_filing_version(struct filing_row *f, struct time at)
     if (f->change_number < ms) f->change_number = ms;
 }
 
-static enum gz_err apply_change_and_serialise(struct filing_row *f, json_t *status,
-                                              const struct docket_entry_draft *e)
+static enum gz_err add_docket_entry_and_serialise_status(struct filing_row *f, json_t *status,
+                                                         const struct docket_entry_draft *e)
 {
     if (e->code != NULL) TRY(append_docket_entry(status, e));
     advance_filing_version(f, e->at);
@@ -116,7 +116,7 @@ enum gz_err filing_status_apply_change(struct filing_row *f, json_t *status,
                                        const struct docket_entry_draft *e)
 {
     (void)json_object_del(status, QUIET_SINCE);
-    return apply_change_and_serialise(f, status, e);
+    return add_docket_entry_and_serialise_status(f, status, e);
 }
 
 enum gz_err filing_status_apply_minor_change(struct filing_row *f, json_t *status,
@@ -124,7 +124,7 @@ enum gz_err filing_status_apply_minor_change(struct filing_row *f, json_t *statu
 {
     if (json_object_get(status, QUIET_SINCE) == NULL)
         TRY(json_put(status, QUIET_SINCE, json_integer((json_int_t)f->version)));
-    return apply_change_and_serialise(f, status, e);
+    return add_docket_entry_and_serialise_status(f, status, e);
 }
 
 bool filing_has_no_major_change_since(const struct filing_row *f, uint64_t version)

@@ -1,6 +1,6 @@
-/* The status (现状) of a filing, as the API returns it to the filer. It holds no names or identity
- * numbers. Every change increases its version and adds a docket entry. Only a mere change in how
- * many loan records the court holds adds no entry. */
+/* Builds and changes the status (现状) of a filing, which the API returns to the filer. It holds no
+ * names or identity numbers. Every change increases its version and adds a docket entry, except
+ * that no entry is added if only the count of loan records at the court changes. */
 #pragma once
 #include <jansson.h>
 

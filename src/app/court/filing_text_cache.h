@@ -10,8 +10,8 @@ enum cached_text_kind {
     CACHED_SEARCH_TERMS,     /* the filing's search terms */
     CACHED_LIST_ROW,         /* the filing's row in the staff's list */
     CACHED_NEXT_STEPS,       /* the case's next steps */
-    CACHED_STAFF_TASKS,      /* the staff's tasks that concern the defendants */
-    CACHED_MONITORED_EVENTS, /* the events that a supervisor monitors */
+    CACHED_STAFF_TASKS,      /* the court staff's to-do tasks about the case's defendants */
+    CACHED_MONITORED_EVENTS, /* the case's events that a court supervisor monitors */
     CACHED_IMPORT_TASK,      /* the staff's task to import the filing into the case system */
     CACHED_APPEAL_ROW,       /* the case's row in the higher court's list of appeals */
     CACHED_KINDS

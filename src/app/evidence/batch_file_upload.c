@@ -188,7 +188,7 @@ static enum gz_err remove_folder_unless_needed(struct db *db, const char *root, 
 {
     char path[PATH_MAX];
     bool is_needed = false;
-    TRY(batch_upload_folder_is_in_use(db, bytes_str(folder), &is_needed));
+    TRY(upload_folder_has_unfinished_batch_file(db, bytes_str(folder), &is_needed));
     TRY(path_join(root, folder, path, sizeof path));
     if (is_needed) return GZ_OK;
     TRY(folder_remove(path));
@@ -232,24 +232,24 @@ static enum gz_err import_queued_batch_file(const struct batch_queue_importer *r
 
 /* Finds the next queued batch file, from another upload folder, that may be imported ahead of its
  * turn. GZ_MISSING: there is none. */
-static enum gz_err find_small_file_to_import_early(const struct batch_queue_importer *r,
-                                                   struct delivery                   *out)
+static enum gz_err find_small_file_that_may_skip_queue(const struct batch_queue_importer *r,
+                                                       struct delivery                   *out)
 {
     struct delivery first;
     char            path[PATH_MAX];
     for (int64_t after = 0;; after = out->id) {
-        TRY(batch_file_next_waiting_in_idle_folder(r->db, after, out));
+        TRY(batch_file_next_ready_to_import(r->db, after, out));
         TRY(delivery_origin(r->db, out, &first));
         TRY(find_batch_file_path(r->root, out, path));
         if (file_may_pass(catalog_mapping(r->bank->catalog, first.name), path)) return GZ_OK;
     }
 }
 
-static void import_one_small_file_early(void *ctx)
+static void import_small_file_ahead_of_queue(void *ctx)
 {
     struct batch_queue_importer *r = ctx;
     struct delivery              d;
-    if (r->early_import_failed || find_small_file_to_import_early(r, &d) != GZ_OK) return;
+    if (r->early_import_failed || find_small_file_that_may_skip_queue(r, &d) != GZ_OK) return;
     r->early_import_failed =
         import_queued_batch_file(r, &d, &(struct submit_door){.kind = DOOR_PAGE}) != GZ_OK;
 }
@@ -258,10 +258,10 @@ enum gz_err batch_upload_import_next_file(const struct bank *bank, struct db *db
 {
     struct batch_queue_importer r = {.bank = bank, .db = db, .root = root};
     const struct submit_door    entry_point = {
-           .kind = DOOR_PAGE, .between = import_one_small_file_early, .ctx = &r};
+           .kind = DOOR_PAGE, .between = import_small_file_ahead_of_queue, .ctx = &r};
     struct delivery d;
     /* Interrupted imports are queued again first, so that files keep their order. */
-    TRY(interrupted_imports_reset(db));
+    TRY(interrupted_batch_imports_reset(db));
     TRY(batch_file_delivery_oldest_waiting(db, &d));
     return import_queued_batch_file(&r, &d, &entry_point);
 }
@@ -287,13 +287,14 @@ static bool is_upload_folder_idle(const char *path, struct time now)
 /* Checks whether the upload folder was recently submitted for import, although this database has no
  * row for it. The server may have been started with an older database by mistake, so such a folder
  * is kept until the right database is back. */
-static enum gz_err is_folder_of_other_database(struct db *db, const char *path, const char *name,
-                                               struct time now, bool *out)
+static enum gz_err is_recent_upload_missing_from_database(struct db *db, const char *path,
+                                                          const char *name, struct time now,
+                                                          bool *out)
 {
     char mark[PATH_MAX];
     bool is_known = false;
     TRY(path_join(path, given_mark, mark, sizeof mark));
-    TRY(batch_upload_folder_has_delivery(db, bytes_str(name), &is_known));
+    TRY(upload_folder_has_any_batch_file(db, bytes_str(name), &is_known));
     *out = !is_known && access(mark, F_OK) == 0 &&
            !file_is_older(AT_FDCWD, mark, UPLOAD_RETAIN_DAYS, now);
     return GZ_OK;
@@ -309,7 +310,7 @@ enum gz_err batch_upload_remove_idle_folders(struct db *db, const char *root, st
         const char *name = list.entries[i]->d_name;
         TRY(path_join(root, name, path, sizeof path));
         if (!is_upload_folder_idle(path, now)) continue;
-        TRY(is_folder_of_other_database(db, path, name, now, &is_kept));
+        TRY(is_recent_upload_missing_from_database(db, path, name, now, &is_kept));
         if (!is_kept) TRY(remove_folder_unless_needed(db, root, name));
     }
     return GZ_OK;

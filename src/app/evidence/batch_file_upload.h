@@ -34,9 +34,9 @@ struct batch_upload_file {
     /* The file is written under `temp_path` until the upload is complete. */
     char     path[PATH_MAX], temp_path[PATH_MAX];
 };
-/* Starts an upload. `number` identifies the batch file, also when its control file is uploaded.
- * `name` identifies an original. GZ_MISSING: the folder does not exist or belongs to another
- * account. GZ_MALFORMED: the number is out of range. */
+/* Starts uploading a batch file, its control file, or an original document that it refers to.
+ * `number` identifies the batch file, and `name` the original. GZ_MISSING: the folder does not
+ * exist or belongs to another account. GZ_MALFORMED: the number is out of range. */
 enum gz_err batch_upload_file_open(const char *root, int64_t account, const char *folder,
                                    enum batch_upload_file_type part, uint64_t number,
                                    struct bytes name, struct batch_upload_file *out);
@@ -62,9 +62,8 @@ enum gz_err batch_upload_queue_for_import(struct db *db, const char *root, int64
                                           const char *folder, struct delivery *files, size_t n);
 
 /* Imports the first queued file, and then removes its folder unless another queued file needs it.
- * After each group of rows, the next file of another folder is imported if it is small and
- * independent of earlier rows (file_may_pass). GZ_MISSING: the queue is empty. After an error of
- * submit_batch, the file stays queued. */
+ * Between groups of rows, a small file of another folder may be imported if it does not depend on
+ * earlier rows. GZ_MISSING: the queue is empty. If submit_batch fails, the file stays queued. */
 enum gz_err batch_upload_import_next_file(const struct bank *bank, struct db *db, const char *root);
 /* Removes idle upload folders that no queued file needs. */
 enum gz_err batch_upload_remove_idle_folders(struct db *db, const char *root, struct time now);

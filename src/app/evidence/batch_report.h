@@ -1,8 +1,7 @@
 /* The report on a batch file. It lists each rejected row with its cells and all its validation
  * errors, and comes with a workbook of only those rows, which can be corrected and uploaded again.
  * It also lists the recorded rows that have warnings; they get no workbook. Rows contain personal
- * data, so each report is encrypted under its own key in the identity vault and expires after
- * REPORT_DAYS. */
+ * data, so each report is encrypted under its own key and expires after REPORT_DAYS. */
 #pragma once
 #include <jansson.h>
 

@@ -3,7 +3,7 @@
 #include "base/beijing.h"
 #include "log/comeback.h"
 #include "store/evidence/audit.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 
 /* Forces a full read of the court's list of filings, because the other instance of this bank's
  * system may have filed suits until it was shut down. */
@@ -16,13 +16,14 @@ static enum gz_err force_reread_of_court_filings(struct db *db)
     return court_sync_state_set(db, &feed);
 }
 
-static enum gz_err audit_other_instance_off_confirmation(struct db *db, const struct comeback *c,
-                                                         struct bytes by, struct time now)
+static enum gz_err audit_old_server_confirmed_off(struct db             *db,
+                                                  const struct comeback *restore_info,
+                                                  struct bytes by, struct time now)
 {
     DEFER(buf_fini) struct buf detail = {0};
     char                       text[TIME_TEXT_SIZE];
     TRY(buf_addf(&detail, "noticed=%s",
-                 time_encode((struct time){c->noticed_s, 0}, BEIJING_MINUTES, text)));
+                 time_encode((struct time){restore_info->noticed_s, 0}, BEIJING_MINUTES, text)));
     const struct audit a = {.at_ms = time_to_ms(now),
                             .action = BYTES_LIT("old_is_off"),
                             .matter = BYTES_LIT(""),
@@ -40,7 +41,7 @@ enum gz_err confirm_old_off(const char *folder, struct db *db, struct bytes by, 
     TRY(comeback_read(folder, &c));
     if (c.noticed_s == 0) return GZ_MISSING;
     if (!comeback_waits(&c)) return GZ_CONFLICT;
-    TRY(audit_other_instance_off_confirmation(
-        db, &c, by, now)); /* Audit the confirmation before it takes effect. */
+    TRY(audit_old_server_confirmed_off(db, &c, by,
+                                       now)); /* Audit the confirmation before it takes effect. */
     return comeback_confirm_old_instance_stopped(folder, now.s);
 }

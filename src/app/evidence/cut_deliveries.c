@@ -42,7 +42,7 @@ static enum gz_err reset_interrupted_import(struct db *db, const struct interrup
     return db_commit(db);
 }
 
-enum gz_err interrupted_imports_reset(struct db *db)
+enum gz_err interrupted_batch_imports_reset(struct db *db)
 {
     TURN_TAKE(reset_lock);
     while (first_cut != NULL) {

@@ -77,16 +77,16 @@ static enum gz_err begin_manual_record(const struct manual_record_context *x,
 
 /* --- assigning the record to a loan and a source system --------------------------------------- */
 
-static enum gz_err set_source_and_contract_no(const struct manual_record_draft *entry,
-                                              struct bytes source, struct bytes contract_no)
+static enum gz_err set_source_system_and_contract_no(const struct manual_record_draft *entry,
+                                                     struct bytes source, struct bytes contract_no)
 {
     TRY(set_json_text_field(entry->json, "source", source));
     TRY(set_json_text_field(entry->json, "matter", contract_no));
     return set_manual_record_field(entry, "contract_no", contract_no);
 }
 
-/* Puts the item in the same loan as record_id by copying that record's contract number, which
- * intake uses to find the loan. */
+/* Assigns the new record to the same loan as the record `record_id`, by copying that record's
+ * contract number. */
 static enum gz_err copy_contract_no_from_record(const struct manual_record_context *x,
                                                 int64_t record_id, struct bytes source,
                                                 const struct manual_record_draft *entry)
@@ -94,7 +94,7 @@ static enum gz_err copy_contract_no_from_record(const struct manual_record_conte
     DEFER(wiped_buf_fini) struct buf       contract_no = {0};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
     TRY(record_read_field_value(x->bank, x->db, record_id, "contract_no", &contract_no));
-    return set_source_and_contract_no(entry, source, buf_bytes(&contract_no));
+    return set_source_system_and_contract_no(entry, source, buf_bytes(&contract_no));
 }
 
 static enum gz_err capture_first_record_id(void *first_id, const struct record *r)
@@ -122,10 +122,10 @@ static enum gz_err assign_manual_record_to_loan(const struct manual_record_conte
 /* Gives the new record the same source system and loan as the record `record_id`, because event
  * numbers are unique only within a source system. GZ_CONFLICT: the new record would correct an
  * entry about a deadline or judgment; such a correction would leave the old value in effect. */
-static enum gz_err copy_source_and_loan_from_record(const struct manual_record_context *x,
-                                                    struct bytes                        record_id,
-                                                    const char *reference_field,
-                                                    const struct manual_record_draft *entry)
+static enum gz_err inherit_source_system_and_loan(const struct manual_record_context *x,
+                                                  struct bytes                        record_id,
+                                                  const char                       *reference_field,
+                                                  const struct manual_record_draft *entry)
 {
     DEFER(record_fini) struct record target = {0};
     struct record_origin             origin;
@@ -169,7 +169,7 @@ static enum gz_err normalise_typed_value(const struct kind_field *f, json_t *val
     }
     TRY(buf_reserve(&room, 4 * text.n + CONVERSION_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_configure_conversion(f, &conversion);
+    typed_cell_enable_lenient_parsing(f, &conversion);
     TRY(conversion_apply(&conversion, text, &arena, &text, &defect));
     if (defect != CELL_NONE) return GZ_OK;
     const int failed = json_string_setn(value, text.n == 0 ? "" : (const char *)text.p, text.n);
@@ -177,8 +177,8 @@ static enum gz_err normalise_typed_value(const struct kind_field *f, json_t *val
 }
 
 /* If only a date was typed in a time field, moves it to the kind's matching date field, if any. */
-static enum gz_err move_date_out_of_time_field(const struct manual_record_draft *entry,
-                                               const char                       *time_field)
+static enum gz_err move_date_only_value_to_date_field(const struct manual_record_draft *entry,
+                                                      const char                       *time_field)
 {
     json_t      *fields = json_object_get(entry->json, "fields");
     const char  *day_field = voucher_day_field(bytes_str(time_field));
@@ -197,8 +197,8 @@ static enum gz_err normalise_typed_fields(const struct manual_record_draft *entr
 {
     const char *name;
     json_t     *value;
-    TRY(move_date_out_of_time_field(entry, "occurred_at"));
-    TRY(move_date_out_of_time_field(entry, "delivered_at"));
+    TRY(move_date_only_value_to_date_field(entry, "occurred_at"));
+    TRY(move_date_only_value_to_date_field(entry, "delivered_at"));
     json_object_foreach(json_object_get(entry->json, "fields"), name, value) {
         const size_t at = kind_find(entry->kind, bytes_str(name));
         if (at < entry->kind->fields_n) TRY(normalise_typed_value(&entry->kind->fields[at], value));
@@ -292,8 +292,9 @@ static enum gz_err parse_and_validate_manual_record(const struct manual_record_c
 
 /* --- storing the entered records -------------------------------------------------------------- */
 
-/* Stores the record's files before the transaction begins. The record's disclosures (its salted
- * fields) are built here too, because building them verifies the signatures of a PDF. */
+/* Stores the record's files before the transaction begins. The record's salted field values, which
+ * are hashed for the evidence chain, are also built now, because that includes verifying a PDF's
+ * signatures. */
 static enum gz_err stage_record_files_before_transaction(const struct manual_record_context *x,
                                                          struct manual_record_draft         *entry,
                                                          struct staged_files                *staged)
@@ -368,8 +369,8 @@ static enum gz_err build_correction_proof_record(const struct manual_record_cont
                                                  struct manual_record_draft *out, struct buf *why)
 {
     TRY(begin_manual_record(x, NULL, ANNOTATION_KIND, NULL, out));
-    TRY(set_source_and_contract_no(out, json_member_bytes(correction, "source"),
-                                   json_member_bytes(correction, "matter")));
+    TRY(set_source_system_and_contract_no(out, json_member_bytes(correction, "source"),
+                                          json_member_bytes(correction, "matter")));
     TRY(set_manual_record_field(out, ANNOTATION_FIELD,
                                 json_member_bytes(correction, "event_number")));
     TRY(set_manual_record_field(out, "reason", BYTES_LIT("来源说明")));
@@ -387,7 +388,7 @@ static enum gz_err build_correction_record(const struct manual_record_context *x
     TRY(set_manual_record_field(out, "reason", c->reason));
     TRY(normalise_typed_fields(out));
     return explain_loan_assignment_error(
-        copy_source_and_loan_from_record(x, c->record, "corrects", out), why);
+        inherit_source_system_and_loan(x, c->record, "corrects", out), why);
 }
 
 enum gz_err enter_correction(const struct manual_record_context *x,
@@ -426,7 +427,7 @@ static enum gz_err build_manual_loan_record(const struct manual_record_context *
                        : strcmp(a->kind, ANNOTATION_KIND) == 0 ? ANNOTATION_FIELD
                                                                : "";
     TRY(explain_loan_assignment_error(a->about.n > 0
-                                          ? copy_source_and_loan_from_record(x, a->about, link, out)
+                                          ? inherit_source_system_and_loan(x, a->about, link, out)
                                           : assign_manual_record_to_loan(x, a->loan_id, out),
                                       why));
     for (size_t i = 0; i < ENTERED_FILES_MAX; i++)
@@ -460,7 +461,7 @@ enum gz_err enter_correction_or_annotation(const struct manual_record_context *x
         return refuse(why, GZ_MALFORMED, "须有 key、fields，以及更正或附注的 kind");
     TRY(begin_manual_record(x, key, kind, fields, &entered));
     TRY(normalise_typed_fields(&entered));
-    const enum gz_err e = copy_source_and_loan_from_record(
+    const enum gz_err e = inherit_source_system_and_loan(
         x, json_member_bytes(entry, "about"), is_note ? ANNOTATION_FIELD : "corrects", &entered);
     TRY(explain_loan_assignment_error(e, why));
     TRY(store_manual_records(x, &entered, 1, id, why));

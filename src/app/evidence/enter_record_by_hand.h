@@ -60,8 +60,8 @@ struct manual_loan_record {
     enum gz_err (*on_record)(void *ctx, const char *id);
     void                            *ctx;
     const struct manual_loan_record *next; /* The next record of the same transaction, or NULL. */
-    /* If set, the evidence number of the record that this one corrects, annotates or follows. The
-     * new record then gets that record's source, and so belongs to the same loan. */
+    /* If set, the evidence number of an earlier record that this one corrects, annotates or
+     * follows. The new record then gets the same source system and loan. */
     struct bytes                     about;
     /* If set, the record names mobile banking (手机银行) as its source system. */
     bool                             is_by_customer;

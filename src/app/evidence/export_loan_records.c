@@ -46,8 +46,8 @@ static bool may_disclose_field_in_export(struct bytes kind, struct bytes field)
     return bytes_starts(field, BYTES_LIT("file/")) || court_may_see_record_field(kind, field);
 }
 
-/* Renders the certificate, but only if it verifies against the originals that the vault holds
- * now. */
+/* Renders the record's certificate, but only if it verifies against the record's original files as
+ * they are stored now. */
 static enum gz_err verify_and_render_certificate(const struct record_export_request *p,
                                                  struct record_with_certificate     *r)
 {

@@ -3,15 +3,15 @@
 #include "host/host.h"
 #include "store/db/db_bulk.h"
 
-struct idempotent_request_group {
+struct intake_requests_with_idempotency_keys {
     struct db              *db;
     struct intake_request **requests;
 };
 
 static enum gz_err check_idempotency_key_is_new(void *ctx, size_t i)
 {
-    const struct idempotent_request_group *g = ctx;
-    struct idempotency                     before;
+    const struct intake_requests_with_idempotency_keys *g = ctx;
+    struct idempotency                                  before;
     if (g->requests[i]->key == NULL) return GZ_OK;
     const enum gz_err e = idempotency_get(g->db, g->requests[i]->key->key, &before);
     if (e == GZ_OK) return GZ_CONFLICT;
@@ -20,8 +20,8 @@ static enum gz_err check_idempotency_key_is_new(void *ctx, size_t i)
 
 static enum gz_err store_idempotency_key(void *ctx, size_t i)
 {
-    const struct idempotent_request_group *g = ctx;
-    struct intake_request                 *r = g->requests[i];
+    const struct intake_requests_with_idempotency_keys *g = ctx;
+    struct intake_request                              *r = g->requests[i];
     struct idempotency key = {.record_id = r->answer.record_id, .was_new = true};
     if (r->key == NULL || r->answer.result != INTAKE_ACCEPTED) return GZ_OK;
     memcpy(key.key, r->key->key, sizeof key.key);
@@ -30,13 +30,13 @@ static enum gz_err store_idempotency_key(void *ctx, size_t i)
 
 static const struct intake_item *intake_item_at_index(void *ctx, size_t i)
 {
-    const struct idempotent_request_group *g = ctx;
+    const struct intake_requests_with_idempotency_keys *g = ctx;
     return g->requests[i]->item;
 }
 
 enum gz_err intake_lots_record(const struct intake_lots *l, struct intake_request **group, size_t n)
 {
-    struct idempotent_request_group                     g = {l->db, group};
+    struct intake_requests_with_idempotency_keys        g = {l->db, group};
     DEFER(key_gate_leave) struct key_gate              *gate = key_gate_enter(l->bank->gate);
     DEFER(record_pipeline_drop) struct record_pipeline *pipeline = l->pipeline;
     DB_BEGIN(l->db);

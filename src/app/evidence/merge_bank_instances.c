@@ -15,8 +15,8 @@ static_assert((int)RECORDS_AT_ONCE <= (int)SUBMISSION_ITEMS_MAX);
 
 struct bank_merge_context {
     const struct bank_merge_request *request;
-    /* The sorted fingerprints that were already submitted to the evidence log, although the
-     * surviving bank instance has no record for them. */
+    /* The sorted hashes (fingerprints) of records that were already submitted to the evidence log,
+     * but that the surviving bank instance does not store. */
     struct buf                       submitted;
     struct submission_item           queued[RECORDS_AT_ONCE];
     uint32_t                         queued_n;
@@ -34,7 +34,7 @@ static int fingerprint_cmp(const void *a, const void *b)
     return memcmp(a, b, HASH_SIZE);
 }
 
-static enum gz_err add_submitted_fingerprints(struct bank_merge_context *w, uint64_t seq)
+static enum gz_err load_fingerprints_of_submission(struct bank_merge_context *w, uint64_t seq)
 {
     DEFER(outbox_submission_fini) struct outbox_submission s = {0};
     DEFER(buf_fini) struct buf                             memory = {0};
@@ -52,14 +52,14 @@ static enum gz_err add_submitted_fingerprints(struct bank_merge_context *w, uint
     return GZ_OK;
 }
 
-/* Loads those fingerprints of the other bank instance that need not be sent to the evidence log
- * again: those that the courts had cosigned, and those that an earlier merge queued. */
+/* Loads the hashes (fingerprints) of the other bank instance's records that need not be sent to the
+ * evidence log again, because the courts have cosigned them or an earlier merge has queued them. */
 static enum gz_err load_submitted_fingerprints(struct bank_merge_context *w)
 {
     uint64_t last = 0;
     TRY(buf_reserve(&w->submitted, HASH_SIZE));
     TRY(outbox_last_seq(w->request->surviving.db, &last));
-    for (uint64_t seq = 1; seq <= last; seq++) TRY(add_submitted_fingerprints(w, seq));
+    for (uint64_t seq = 1; seq <= last; seq++) TRY(load_fingerprints_of_submission(w, seq));
     qsort(w->submitted.p, w->submitted.n / HASH_SIZE, HASH_SIZE, fingerprint_cmp);
     return GZ_OK;
 }
@@ -71,7 +71,7 @@ static void queue_fingerprint_if_unsent(struct bank_merge_context *w, struct has
         w->queued[w->queued_n++] = (struct submission_item){.fingerprint = fingerprint};
 }
 
-static enum gz_err move_fingerprints_to_outbox(struct bank_merge_context *w)
+static enum gz_err submit_queued_fingerprints_to_outbox(struct bank_merge_context *w)
 {
     DEFER(outbox_submission_fini) struct outbox_submission s = {.count = w->queued_n};
     if (w->queued_n == 0) return GZ_OK;
@@ -145,9 +145,9 @@ static enum gz_err report_if_erased_only_in_other_instance(const struct bank_mer
                                   origin.number, explain_unreadable_record(GZ_ERASED)});
 }
 
-/* Merges one record of the other bank instance. The surviving instance may already have the record,
- * from before the two diverged or from an earlier merge. After an earlier merge, an unsent
- * fingerprint is queued again, because that merge's submission may have been rolled back. */
+/* Merges one record of the other bank instance, unless the surviving instance already has it. If an
+ * earlier merge copied the record but its hash never reached the evidence log, the hash is queued
+ * again, because that submission may have been rolled back. */
 static enum gz_err merge_record_of_other_instance(struct bank_merge_context *w, int64_t id)
 {
     DEFER(record_fini) struct record other_record = {0}, existing_record = {0};
@@ -169,7 +169,7 @@ static enum gz_err merge_next_record_batch(struct bank_merge_context *w, int64_t
     DB_BEGIN(w->request->surviving.db);
     for (int64_t id = first_id; id < first_id + RECORDS_AT_ONCE; id++)
         TRY(merge_record_of_other_instance(w, id));
-    TRY(move_fingerprints_to_outbox(w));
+    TRY(submit_queued_fingerprints_to_outbox(w));
     return db_commit(w->request->surviving.db);
 }
 

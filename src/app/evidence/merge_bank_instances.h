@@ -5,7 +5,7 @@
  * sequence numbers by itself. The fingerprints for which the other instance issued receipts are
  * therefore sent to the log as well. Neither instance may run during the merge. */
 #pragma once
-#include "app/evidence/record_from_other_instance.h"
+#include "app/evidence/read_record_of_other_instance.h"
 
 /* A record of the other bank instance that was not merged and needs a person's review. */
 struct unmerged_record {

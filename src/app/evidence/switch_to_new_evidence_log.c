@@ -61,7 +61,8 @@ static enum gz_err find_first_diverging_submission(const struct log_switch_conte
 /* Checks whether submission `seq` still awaits the log's answer and was signed with the key that
  * stays in use. Such a submission must be resent unchanged, because a key must never sign two
  * different submissions with the same number. */
-static enum gz_err is_submission_unanswered(struct log_switch_context *w, uint64_t seq, bool *out)
+static enum gz_err must_resend_unanswered_submission(struct log_switch_context *w, uint64_t seq,
+                                                     bool *out)
 {
     DEFER(outbox_submission_fini) struct outbox_submission s = {0};
     struct submission                                      read;
@@ -74,8 +75,9 @@ static enum gz_err is_submission_unanswered(struct log_switch_context *w, uint64
     return GZ_OK;
 }
 
-/* Imports the submissions that the new log has in this bank's name, from `seq` on. Records that the
- * database has get their log indexes; the other entries are counted in *unknown_entries. */
+/* Imports this bank's submissions from the new evidence log, from number `seq` on. Each record that
+ * the database knows is given its position in the log. Log entries without such a record are
+ * counted in *unknown_entries. */
 static enum gz_err import_submissions_from_new_log(struct log_switch_context *w, uint64_t seq,
                                                    uint64_t *unknown_entries)
 {
@@ -120,7 +122,7 @@ enum gz_err switch_to_new_evidence_log(const struct log_switch_request *c, struc
     *out = (struct log_switch_result){0};
     DB_BEGIN(db);
     TRY(find_first_diverging_submission(&w, &seq));
-    TRY(is_submission_unanswered(&w, seq, &stays));
+    TRY(must_resend_unanswered_submission(&w, seq, &stays));
     if (!stays) TRY(outbox_rewind(db, seq, &taken_back));
     TRY(import_submissions_from_new_log(&w, seq, &out->unknown_entries));
     if (out->unknown_entries > 0 && !c->accepts_unknown_entries) return GZ_CONFLICT;

@@ -123,7 +123,7 @@ static enum gz_err list_unprintable_characters(const struct form_value *v, struc
         if (memmem(v->text.p, before, one.p, one.n) != NULL) continue;
         if (named++ == NAMED_MAX) return buf_add_str(out, "等");
         TRY(buf_add_str(out, "“"));
-        TRY(printed_text_add_char_or_code_point(rune, out));
+        TRY(append_char_or_code_point_if_invisible(rune, out));
         TRY(buf_add_str(out, "”"));
     }
     return GZ_OK;
@@ -149,7 +149,7 @@ static enum gz_err check_text_is_printable(struct form_value *v)
 
 /* Converts the user's text to the form in which a court document prints it, so that later checks
  * and readers see exactly what will be printed. */
-static enum gz_err convert_to_printed_text(struct form_value *v, enum printed_line_end_mode as)
+static enum gz_err convert_to_printed_text(struct form_value *v, enum line_end_printing_mode as)
 {
     TRY(check_text_is_printable(v));
     TRY(printed_text_add(NULL, v->text, as, &v->printed));

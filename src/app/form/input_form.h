@@ -32,7 +32,8 @@ struct form {
     enum form_author author;
     struct fonts    *fonts; /* if set, texts must be printable in a suit's documents */
     void            *ctx;   /* the caller's data for the fields' `check` callbacks */
-    bool             accepts_json_integers; /* a JSON integer counts as its digits in every field */
+    /* If set, any field accepts a JSON integer and reads it as text */
+    bool             accepts_json_integers;
     /* True if the answers come from storage instead of a user; TYPED_TEXT fields are then not
      * validated. */
     bool             is_stored;

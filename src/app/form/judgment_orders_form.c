@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -216,14 +216,14 @@ void judgment_form_declare_fields(struct form *form, const struct judgment_order
 
 /* --- converting an operative part to form answers --------------------------------------------- */
 
-void judgment_form_set_rate_answers(struct continuing_interest_list list, struct awarded_sums sums,
-                                    json_t *answers)
+void judgment_form_prefill_interest_rates(struct continuing_interest_list list,
+                                          struct awarded_sums sums, json_t *answers)
 {
     static const char *const keys[] = {"rate", "interest_rate"};
     json_t                  *rows = json_array();
     for (size_t i = 0; i < COUNT_OF(keys); i++) json_object_del(answers, keys[i]);
     POOL_EACH(a, list) {
-        if (find_only_interest_on_full_awarded_sum(list, a->base_kind, sums) != NULL)
+        if (find_sole_interest_accruing_on_whole_award(list, a->base_kind, sums) != NULL)
             json_object_set_new(answers, keys[a->base_kind], json_string(a->rate_text));
         else
             json_array_append_new(rows, JSON_OBJECT_OF(PUT("on", accrual_base_labels[a->base_kind]),
@@ -233,7 +233,7 @@ void judgment_form_set_rate_answers(struct continuing_interest_list list, struct
     json_object_set_new(answers, "rates", rows);
 }
 
-void judgment_form_set_party_answers(const struct liable_party *party, json_t *answers)
+void judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers)
 {
     const char *limit = party->is_principal_limit ? "max_principal" : "max";
     json_object_del(answers, judgment_form_party_field_key("max", party->party_number).key);
@@ -273,7 +273,7 @@ json_t *judgment_orders_to_form_answers(const struct judgment_orders *p)
         PUT("late_rate", p->late_rate), PUT_DAY_IF_ANY("late_from", p->late_from),
         PUT("other", p->other));
     if (answers == NULL) return NULL;
-    judgment_form_set_rate_answers(p->continuing_interest, p->sums, answers);
-    POOL_EACH(party, p->liable) judgment_form_set_party_answers(party, answers);
+    judgment_form_prefill_interest_rates(p->continuing_interest, p->sums, answers);
+    POOL_EACH(party, p->liable) judgment_form_prefill_party_liability(party, answers);
     return answers;
 }

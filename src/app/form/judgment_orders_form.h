@@ -56,11 +56,12 @@ struct judgment_orders judgment_form_read_orders(struct form                    
 /* Converts an operative part back to the form's answers, as the inverse of
  * judgment_form_read_orders. Returns a new object, or NULL if out of memory. */
 json_t *judgment_orders_to_form_answers(const struct judgment_orders *p);
-/* judgment_form_set_rate_answers replaces the form's answers about the interest rates that the
- * decision names. judgment_form_set_party_answers replaces those about one party's liability. */
-void judgment_form_set_rate_answers(struct continuing_interest_list list, struct awarded_sums sums,
-                                    json_t *answers);
-void judgment_form_set_party_answers(const struct liable_party *party, json_t *answers);
+/* judgment_form_prefill_interest_rates replaces the form's answers about the interest rates that
+ * the decision names. judgment_form_prefill_party_liability replaces those about one party's
+ * liability. */
+void    judgment_form_prefill_interest_rates(struct continuing_interest_list list,
+                                             struct awarded_sums sums, json_t *answers);
+void    judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers);
 
 /* The key of a form field that concerns one party, such as "liable.2". */
 struct party_form_field_key {

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "app/form/judgment_orders_form.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
 #include "litigation/loan_event.h"
@@ -328,6 +328,6 @@ struct judgment_orders judgment_form_read_orders(struct form                    
     const enum gz_err e =
         join_lines_with_semicolons(bytes_str(form_field_text(&r, "other")), &other);
     r.orders.other = pool_copy_string(pool, buf_bytes(&other));
-    if (e != GZ_OK || pool_check_allocations(pool) != GZ_OK) form->failure = GZ_MEMORY;
+    if (e != GZ_OK || pool_check_for_failed_allocation(pool) != GZ_OK) form->failure = GZ_MEMORY;
     return r.orders;
 }

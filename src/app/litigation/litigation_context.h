@@ -6,32 +6,32 @@
 
 #include "app/bank.h"
 #include "document/font.h"
-#include "robot/suit_vocabulary.h"
+#include "robot/suit_term_translation.h"
 #include "store/db/db.h"
 
 struct litigation_pool;
 struct official_seal_config;
 struct settings_shelf;
 struct litigation_context {
-    const struct bank            *bank;
-    struct db                    *db;
-    struct fonts                 *fonts;
-    struct litigation_pool       *pool; /* supplies contexts for further threads; may be NULL */
-    struct settings_shelf        *settings_store; /* holds every version of the settings */
+    const struct bank      *bank;
+    struct db              *db;
+    struct fonts           *fonts;
+    struct litigation_pool *pool;           /* supplies contexts for further threads; may be NULL */
+    struct settings_shelf  *settings_store; /* holds every version of the settings */
     /* The settings in force when the work began (suit_settings.h). */
-    const json_t                 *settings;
+    const json_t           *settings;
     /* The dictionary that maps values read from scanned documents to the standard terms used in
      * suits. If NULL, values from scans are not used in suits. */
-    const struct suit_vocabulary *terms;
+    const struct suit_term_translations *terms;
     /* The service that puts the bank's seal on documents (filing/electronic_seal_client.h); NULL if
      * it is not set up. */
-    struct official_seal_config  *sealing;
-    bool                          has_court; /* True if suits are filed with a court online. */
+    struct official_seal_config         *sealing;
+    bool             has_court; /* True if suits are filed with a court online. */
     /* True if the bank delivers evidence records to a court that accepts them. */
-    bool                          delivers_records;
+    bool             delivers_records;
     /* The lock that the caller holds if its work must run one call at a time; otherwise NULL. */
-    pthread_mutex_t              *serial_lock;
-    void                         *ctx;
+    pthread_mutex_t *serial_lock;
+    void            *ctx;
     void (*on_new_records)(void *ctx); /* called when there are new records to publish */
 };
 

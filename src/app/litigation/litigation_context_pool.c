@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "app/litigation/settings_shelf.h"
 #include "base/refusal.h"
 

@@ -18,8 +18,9 @@ void screening_results_fini(struct screening_results *f)
     *f = (struct screening_results){0};
 }
 
-enum gz_err screening_results_add_text(struct screening_results *f, enum screening_finding_code id,
-                                       struct bytes reason, const char *remedy)
+enum gz_err screening_results_add_with_reason(struct screening_results   *f,
+                                              enum screening_finding_code id, struct bytes reason,
+                                              const char *remedy)
 {
     DEFER(wiped_buf_fini) struct buf           message = {0};
     const struct screening_finding_definition *r = screening_finding_definition_of(id);
@@ -42,7 +43,7 @@ enum gz_err screening_results_add_text(struct screening_results *f, enum screeni
     POOL_APPEND(&f->pool, *f, &one);
     f->blocking_n += r->level == SCREENING_STOP;
     f->warnings_n += r->level == SCREENING_NOTICE;
-    return pool_check_allocations(&f->pool);
+    return pool_check_for_failed_allocation(&f->pool);
 }
 
 enum gz_err screening_results_add(struct screening_results *f, enum screening_finding_code id,
@@ -50,7 +51,7 @@ enum gz_err screening_results_add(struct screening_results *f, enum screening_fi
 {
     DEFER(wiped_buf_fini) struct buf reason = {0};
     TRY(screening_finding_append_message(id, message_args, &reason));
-    return screening_results_add_text(f, id, buf_bytes(&reason), NULL);
+    return screening_results_add_with_reason(f, id, buf_bytes(&reason), NULL);
 }
 
 struct screening_result *screening_results_last_added(const struct screening_results *f)
@@ -103,7 +104,7 @@ static bool find_code_of_stored_result(const json_t *row, enum screening_finding
 {
     const struct bytes code = json_member_bytes(row, "code");
     const char        *source = json_string_value(json_object_get(row, "source"));
-    for (enum screening_check_source s = 0; s < SCREENING_SOURCES_N; s++) {
+    for (enum check_that_raised_screening_finding s = 0; s < SCREENING_SOURCES_N; s++) {
         if (!screening_code_from_name(s, code, out)) continue;
         if (source != NULL
                 ? strcmp(source, screening_source_name(s)) == 0
@@ -125,7 +126,7 @@ enum gz_err screening_results_add_stored(struct screening_results *f, json_t *ro
 {
     enum screening_finding_code id = SCREENING_CODES_N;
     if (!find_code_of_stored_result(row, &id)) return GZ_CORRUPT;
-    TRY(screening_results_add_text(f, id, json_member_bytes(row, "words"), ""));
+    TRY(screening_results_add_with_reason(f, id, json_member_bytes(row, "words"), ""));
     struct screening_result *one = screening_results_last_added(f);
     screening_result_make_warning(f, one);
     const char   *grade = json_member_str(row, "grade");
@@ -156,7 +157,7 @@ json_t *screening_result_json(const struct screening_result *one)
                        PUT("place", one->place), PUT("words", one->message),
                        PUT("source", screening_source_name(r->source)),
                        PUT("grade", screening_severity_name(one->level)),
-                       PUT("who", screening_resolved_by_name(r->resolved_by)),
+                       PUT("who", name_of_who_can_resolve_screening_problem(r->resolved_by)),
                        PUT("can_decide", one->can_override), PUT("title", one->title),
                        PUT("reason", one->reason), PUT("effect", one->effect),
                        PUT("remedy", one->remedy), PUT_IF(one->note[0] != 0, "note", one->note),

@@ -47,8 +47,9 @@ enum gz_err screening_results_add(struct screening_results *f, enum screening_fi
                                   const struct bytes *message_args);
 /* Adds a screening result with the caller's texts. If `remedy` is NULL, the standard remedy is
  * used. */
-enum gz_err screening_results_add_text(struct screening_results *f, enum screening_finding_code id,
-                                       struct bytes reason, const char *remedy);
+enum gz_err screening_results_add_with_reason(struct screening_results   *f,
+                                              enum screening_finding_code id, struct bytes reason,
+                                              const char *remedy);
 /* Adds a screening result from the JSON that a draft suit has stored. Older drafts stored only
  * "code" and "words" (the message). GZ_CORRUPT: the code is unknown. */
 enum gz_err screening_results_add_stored(struct screening_results *f, json_t *row);

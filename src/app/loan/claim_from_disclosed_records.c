@@ -29,10 +29,10 @@ static json_t *day_number_to_json(int32_t day)
     return json_of_date(date_of_days(day));
 }
 
-/* Adds the loan note's whole repayment plan to the calculation's input. The input that the bank
- * uses stops at the bank's cutoff date. After an acceleration it also leaves later instalments on
- * non-working days. A judge needs the whole plan in order to use a later date or to reject the
- * acceleration. */
+/* Adds the loan note's whole repayment plan to the input of the claim calculation, so that a judge
+ * can recalculate for a later date or without the acceleration. The bank's own input is not enough:
+ * it stops at the bank's cutoff date, and does not move instalments after an acceleration to
+ * working days. */
 static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *note)
 {
     DEFER(json_unref) json_t     *pay_days = json_array();
@@ -60,7 +60,7 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(buf_fini) struct buf               why = {0};
     int64_t                                  drawn = 0;
-    TRY(loan_claim_calculate_with_json(&facts, terms, cutoff, costs, &claim, &why));
+    TRY(loan_claim_calculate_and_encode_json(&facts, terms, cutoff, costs, &claim, &why));
     if (claim.result_json == NULL) return GZ_MISSING;
     if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_RECORD) != NULL)
         return GZ_MALFORMED;

@@ -48,13 +48,13 @@ static void replace_ocr_name_with_recorded_name(const struct loan_facts *f, json
     recognition_field_mark_confirmed(field);
 }
 
-void scan_confirm_unclear_ocr_fields(const struct loan_facts *f, json_t *ocr_result)
+void scan_confirm_unclear_fields_from_records(const struct loan_facts *f, json_t *ocr_result)
 {
     JSON_EACH(field, json_object_get(ocr_result, "fields")) {
         /* A number with a wrong check digit is flagged differently, so a number that OCR flags as
          * unclear has a correct check digit. */
         const bool is_unclear = strcmp(json_member_str(field, "check"), RECOGNITION_UNCLEAR) == 0;
-        if (json_member_flag(field, "settled_by_name"))
+        if (json_member_bool(field, "settled_by_name"))
             replace_ocr_name_with_recorded_name(f, field);
         else if (is_unclear && is_id_number_of_any_party(f, json_member_bytes(field, "text")))
             recognition_field_mark_confirmed(field);

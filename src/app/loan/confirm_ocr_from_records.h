@@ -1,7 +1,7 @@
 /* Resolves doubtful OCR results with the loan's party records. The RPA robots and the bank's own
  * OCR both use this module, so that they agree. The module does no I/O. */
 #pragma once
-#include "app/loan/collected_page_data.h"
+#include "app/loan/data_read_from_pages_and_scans.h"
 #include "app/loan/loan_facts_from_records.h"
 
 /* The most characters of an identity number that OCR may misread, for example under a pen stroke or
@@ -11,7 +11,7 @@ enum { SCAN_MISREAD_MAX = 3 };
 /* Updates `ocr_result`, an OCR result (recognition.h). A name with a possibly misread rare
  * character is replaced by the party's name. An unclear number is accepted if its check digit is
  * right and a party has it. These fields lose their warning marks, and all other marks stay. */
-void scan_confirm_unclear_ocr_fields(const struct loan_facts *f, json_t *ocr_result);
+void scan_confirm_unclear_fields_from_records(const struct loan_facts *f, json_t *ocr_result);
 
 /* Returns the recorded name of the party that matches `name`, ignoring characters that the OCR
  * models do not know. The result is empty if no party matches. */

@@ -4,8 +4,8 @@
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
 
-/* Returns whether r is another borrower's contract, or a party record in which a source other than
- * the contract's names a different borrower. */
+/* Returns whether the record names a different borrower than the loan's first contract does. The
+ * record may be another contract, or a borrower's party record from another source system. */
 bool record_names_conflicting_borrower(const struct loan_facts *f, const struct voucher_record *r);
 /* Returns whether any of the loan's records belongs to a second borrower under the same contract
  * number. The drawdowns and repayments then cannot be attributed to either borrower. */

@@ -22,11 +22,11 @@ static int64_t clamp_unpaid_to_amount_due(int64_t unpaid, int64_t due)
     return unpaid < due ? at_least_zero(unpaid) : due;
 }
 
-/* Returns what is still to be paid on a planned instalment. Repayments cover the earliest
- * instalments first. The planned interest is used if the calculated interest differs only by
- * rounding or because of an unrecorded rate. The result has the planned due date or, once that has
- * passed, the postponed due date. */
-struct upcoming_instalment customer_loan_instalment_remainder(
+/* Returns the unpaid part of a planned instalment, counting repayments against the earliest
+ * instalments first. The interest is the amount in the repayment plan, unless the calculated
+ * interest differs by more than rounding or an unrecorded rate explains. The due date is the
+ * planned one or, once that has passed, the date to which it was postponed. */
+struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
     const struct loan_calc_result *a, const struct loan_note *n,
     const struct loan_instalment *instalment, struct date today)
 {
@@ -55,7 +55,7 @@ static void set_next_instalment(const struct loan_calc_result *a, const struct l
 {
     struct upcoming_instalment next = {0};
     for (size_t i = 0; i < n->rows_n && next.on.year == 0; i++)
-        next = customer_loan_instalment_remainder(a, n, &n->rows[i], today);
+        next = customer_loan_unpaid_part_of_instalment(a, n, &n->rows[i], today);
     if (next.on.year == 0) return;
     const int64_t lead =
         out->next_due.year == 0 ? 1 : date_to_days(out->next_due) - date_to_days(next.on);
@@ -76,7 +76,7 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
 
 /* Returns whether the checks of the loan's records found a problem, such as a duplicate or
  * unmatched record, that may make the calculated repayments too high or too low. */
-static bool has_records_making_balance_unreliable(const struct loan_calc_result *a)
+static bool is_balance_unreliable_due_to_records(const struct loan_calc_result *a)
 {
     static const enum screening_finding_code doubts[] = {
         SCREENING_LOAN_BORROWER, SCREENING_LOAN_DRAWDOWN, SCREENING_LOAN_PLAN_SUM,
@@ -117,9 +117,9 @@ enum gz_err customer_loan_summary_calculate(const struct customer_loan_query *qu
                              &claim));
     if (loan_find_screening_result(a, SCREENING_LOAN_RECORD) != NULL) return GZ_MALFORMED;
     if (a->contract == NULL) return GZ_MISSING;
-    struct customer_loan_summary loan = {
-        .is_drawn = a->notes_n > 0,
-        .is_up_to_date = f->rows.unpublished == 0 && !has_records_making_balance_unreliable(a)};
+    struct customer_loan_summary loan = {.is_drawn = a->notes_n > 0,
+                                         .is_up_to_date = f->rows.unpublished == 0 &&
+                                                          !is_balance_unreliable_due_to_records(a)};
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
         keep_earlier_date(&loan.borrowed_on, n->drawn_on);
         if (!identifier_list_contains(query->excluded_notes, n->no))
@@ -130,9 +130,9 @@ enum gz_err customer_loan_summary_calculate(const struct customer_loan_query *qu
     return GZ_OK;
 }
 
-/* Returns the arrears of one loan note on `day`. `n` is the note as calculated at the end of that
- * day, and gives the day's payments. `start_of_day` is the loan as calculated at the day's start,
- * and gives the debt, because the day of payment bears no interest. */
+/* Returns the overdue amounts of one loan note at the end of `day`. The debt is taken from
+ * `start_of_day`, the loan as calculated for that morning, because no interest accrues on the day
+ * of a payment. The payments that the note `n` received on that day are then deducted. */
 static struct loan_sums arrears_of_note(const struct loan_note        *n,
                                         const struct loan_calc_result *start_of_day, int32_t day)
 {

@@ -15,10 +15,10 @@ struct customer_loan_summary {
     struct date  overdue_since; /* The first missed due date. Year 0: nothing is overdue. */
     struct date  next_due;      /* The next due date that is not overdue. Year 0: none. */
     struct money next_sum;      /* The amount still to be paid on next_due. */
-    /* True if the figures are known to be current: no record is unpublished or doubtful, and each
-     * loan note agrees with the bank's last recorded balance. A repaid note needs a recorded
-     * balance of zero, and any other note a repayment plan. If false, "nothing is overdue" may only
-     * mean that nothing is known. */
+    /* True if the figures are known to be current. This needs all records to be on the chain and
+     * free of doubt, and each loan note to agree with the bank's last recorded balance. A repaid
+     * note must have a recorded balance of zero, and any other note a repayment plan. If false, an
+     * overdue amount of zero may only mean that data is missing. */
     bool         is_up_to_date;
 };
 /* Calculates a loan's summary figures as of today. `interest_rules` has the lender's interest
@@ -44,7 +44,7 @@ struct upcoming_instalment {
     struct loan_sums sums;
     bool             differs_from_plan; /* The amounts differ from the recorded repayment plan. */
 };
-struct upcoming_instalment customer_loan_instalment_remainder(
+struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
     const struct loan_calc_result *a, const struct loan_note *n,
     const struct loan_instalment *instalment, struct date today);
 /* Calculates the amount that must be paid on the query's day to leave nothing overdue. Principal

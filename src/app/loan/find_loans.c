@@ -96,7 +96,7 @@ static bool has_more_characters_than(struct bytes text, size_t n)
 
 /* Returns a firm's name without its leading city and district names, which people leave out when
  * searching: 云汀市青棠区恒润五金店 becomes 恒润五金店. */
-static struct bytes strip_place_names(struct bytes name)
+static struct bytes strip_leading_place_names_of_firm(struct bytes name)
 {
     static const char *const marks[] = {"省", "市", "区", "县"};
     size_t                   from = 0;
@@ -140,7 +140,7 @@ static enum gz_err add_search_keys_for_field_value(const struct bank            
 {
     DEFER(wiped_buf_fini) struct buf folded = {0};
     TRY(normalise_for_index(value, &folded));
-    const struct bytes whole = buf_bytes(&folded), own = strip_place_names(whole);
+    const struct bytes whole = buf_bytes(&folded), own = strip_leading_place_names_of_firm(whole);
     if (whole.n == 0) return GZ_OK;
     TRY(add_search_index_key(bank, whole, keys));
     if (!f->is_name) return add_search_index_key(bank, last_digits_of_number(whole), keys);
@@ -215,7 +215,7 @@ static enum gz_err store_search_index_batch(struct db                           
         TRY(matter_get_id(db, loan.id, &m));
         if (!matter_is_erased(&m)) TRY(loan_index_put(db, &loan));
     }
-    TRY(loan_index_mark_records_processed(db, batch->next.last_record_id));
+    TRY(loan_index_set_last_indexed_record_id(db, batch->next.last_record_id));
     return db_commit(db);
 }
 
@@ -235,7 +235,8 @@ enum gz_err loan_search_index_update(const struct bank *bank, struct db *db, boo
     return store_search_index_batch(db, &batch);
 }
 
-enum gz_err loan_search_index_try_update(const struct bank *bank, struct db *db, bool *is_behind)
+enum gz_err loan_search_index_update_if_writable(const struct bank *bank, struct db *db,
+                                                 bool *is_behind)
 {
     const enum gz_err e = loan_search_index_update(bank, db, is_behind);
     if (e != GZ_BUSY && e != GZ_IO) return e;
@@ -255,8 +256,8 @@ static enum gz_err value_matches_search(const struct searchable_record_field *s,
     return GZ_OK;
 }
 
-/* Appends the party's role and name, unless the party is the borrower, and then the matching
- * value. */
+/* Describes a search hit by appending the value that matched. If the value belongs to a party other
+ * than the borrower, that party's role and name come first. */
 static enum gz_err describe_loan_match(const struct loan_facts *f, const struct voucher_record *r,
                                        const struct searchable_record_field *s, struct buf *out)
 {
@@ -299,29 +300,34 @@ struct candidate_loans {
     int64_t ids[CANDIDATES_MAX], read_ids[CANDIDATES_MAX];
 };
 
-static enum gz_err add_candidates_from_index(const struct loan_search *s, struct bytes text,
-                                             struct candidate_loans *c)
+static enum gz_err add_candidate_loans_from_search_index(const struct loan_search *s,
+                                                         struct bytes              text,
+                                                         struct candidate_loans   *c)
 {
     return loan_index_find(s->db, lookup_hash_sought(s->bank, text), c->ids, CANDIDATES_MAX, &c->n);
 }
 
 /* Adds the loans indexed under every variant spelling of a name's beginning, because the index
  * stores names as written. The function recurses over the characters: `chosen_prefix` has the
- * variants chosen so far, and `rest` the remaining characters in their usual forms. */
-static enum gz_err add_candidates_for_name_variants(const struct loan_search *s,
-                                                    struct buf *chosen_prefix, struct bytes rest,
-                                                    struct candidate_loans *c)
+ * variants chosen so far, and `remaining_characters` the remaining characters in their usual forms.
+ */
+static enum gz_err add_loans_matching_name_spellings(const struct loan_search *s,
+                                                     struct buf               *chosen_prefix,
+                                                     struct bytes              remaining_characters,
+                                                     struct candidate_loans   *c)
 {
-    if (rest.n == 0) return add_candidates_from_index(s, buf_bytes(chosen_prefix), c);
+    if (remaining_characters.n == 0)
+        return add_candidate_loans_from_search_index(s, buf_bytes(chosen_prefix), c);
     const size_t   chosen = chosen_prefix->n;
     size_t         at = 0;
-    const uint32_t usual = text_next_rune(rest, &at);
+    const uint32_t usual = text_next_rune(remaining_characters, &at);
     for (size_t n = 0; name_character_variant_at(usual, n) != 0; n++) {
         uint8_t own[4];
         chosen_prefix->n = chosen;
         TRY(buf_add(chosen_prefix,
                     (struct bytes){own, text_put_rune(name_character_variant_at(usual, n), own)}));
-        TRY(add_candidates_for_name_variants(s, chosen_prefix, bytes_slice(rest, at, rest.n), c));
+        TRY(add_loans_matching_name_spellings(
+            s, chosen_prefix, bytes_slice(remaining_characters, at, remaining_characters.n), c));
     }
     return GZ_OK;
 }
@@ -332,7 +338,7 @@ static enum gz_err collect_candidate_loans(const struct loan_search *s, struct b
                                            struct bytes normalised, struct candidate_loans *c)
 {
     const struct bytes parts[] = {
-        normalised, first_n_characters(strip_place_names(normalised), PREFIX_MAX),
+        normalised, first_n_characters(strip_leading_place_names_of_firm(normalised), PREFIX_MAX),
         text_is_plain(normalised) ? last_digits_of_number(normalised) : normalised};
     const enum gz_err e = loan_number_search(s->bank, s->db, (struct bytes){0}, text, &c->ids[0]);
     if (e != GZ_OK && e != GZ_MISSING) return e;
@@ -341,18 +347,18 @@ static enum gz_err collect_candidate_loans(const struct loan_search *s, struct b
         /* If the full number typed has matched a loan, do not also search by its last digits. */
         if (i > 0 && (bytes_eq(parts[i], normalised) || (c->n > 0 && text_is_plain(normalised))))
             continue;
-        TRY(add_candidates_from_index(s, parts[i], c));
+        TRY(add_candidate_loans_from_search_index(s, parts[i], c));
     }
     if (text_is_plain(normalised)) return GZ_OK;
     DEFER(wiped_buf_fini) struct buf spelling = {0}, typed = {0};
-    TRY(add_candidates_for_name_variants(s, &spelling, parts[1], c));
+    TRY(add_loans_matching_name_spellings(s, &spelling, parts[1], c));
     /* Also look up the text as typed. Older records may contain a look-alike Unicode character
-     * (twin_character.h), which add_candidates_for_name_variants never produces. */
+     * (twin_character.h), which add_loans_matching_name_spellings never produces. */
     TRY(normalise_for_index(text, &typed));
     if (bytes_eq(buf_bytes(&typed), normalised)) return GZ_OK;
-    TRY(add_candidates_from_index(s, buf_bytes(&typed), c));
-    return add_candidates_from_index(
-        s, first_n_characters(strip_place_names(buf_bytes(&typed)), PREFIX_MAX), c);
+    TRY(add_candidate_loans_from_search_index(s, buf_bytes(&typed), c));
+    return add_candidate_loans_from_search_index(
+        s, first_n_characters(strip_leading_place_names_of_firm(buf_bytes(&typed)), PREFIX_MAX), c);
 }
 
 /* Reads the records of a loan that the index has suggested. GZ_MISSING: the loan is outside the

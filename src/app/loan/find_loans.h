@@ -24,7 +24,7 @@ struct loan_search_match {
     /* Describes the match to the user, such as a guarantor's name and masked phone number. */
     struct bytes display_text;
     struct bytes evidence_number; /* The matching record's evidence number. */
-    /* The record field whose value is masked in formatted_amount_or_date, or NULL. */
+    /* The name of the record field whose value `display_text` shows masked, or NULL. */
     const char  *masked_field;
 };
 struct loan_search {
@@ -46,6 +46,7 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
 enum gz_err loan_search_index_update(const struct bank *bank, struct db *db, bool *is_behind);
 /* Like loan_search_index_update, for read-only requests. If the database cannot be written at the
  * moment, it sets *is_behind instead of failing. */
-enum gz_err loan_search_index_try_update(const struct bank *bank, struct db *db, bool *is_behind);
+enum gz_err loan_search_index_update_if_writable(const struct bank *bank, struct db *db,
+                                                 bool *is_behind);
 /* Returns the loan's lender, sub-branch and contract template. The strings point into `f`. */
 struct loan_lender_and_template loan_branch_and_template_of(const struct loan_facts *f);

@@ -26,8 +26,8 @@ const struct unmatched_record_message *unmatched_record_message_of(enum unmatche
     return reason == UNMATCHED_LOAN_NOTE ? &note : &contract;
 }
 
-enum gz_err unmatched_records_report_cutoff_ms(struct db *db, int batch_deadline_minute,
-                                               struct time now, int64_t *out)
+enum gz_err cutoff_ms_for_reporting_unmatched_records(struct db *db, int batch_deadline_minute,
+                                                      struct time now, int64_t *out)
 {
     bool    is_late = false;
     int64_t at_ms = time_to_ms(beijing_midnight(date_in_beijing(now)));
@@ -69,11 +69,10 @@ enum gz_err find_drawdown_by_loan_note_no(const struct loan_facts *f, struct byt
                                           const struct voucher_record **out)
 {
     DEFER(comparable_loan_note_number_fini)
-    struct comparable_loan_note_number own = {0},
-                                       drawn = {0};
-    const struct voucher_record *alike = NULL, *likely = NULL;
-    size_t                       longest = 0;
-    bool                         are_several = false;
+    struct comparable_loan_note_number own = {0}, drawn = {0};
+    const struct voucher_record       *alike = NULL, *likely = NULL;
+    size_t                             longest = 0;
+    bool                               are_several = false;
     TRY(comparable_loan_note_number_set(&own, note_no));
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = *out = &f->rows.records[i];
@@ -114,8 +113,8 @@ static enum gz_err store_unmatched_records_of_loan(struct db *db, const struct l
     return db_commit(db);
 }
 
-static enum gz_err update_loan_unmatched_records(const struct bank *bank, struct db *db,
-                                                 int64_t loan_id)
+static enum gz_err recheck_unmatched_records_of_loan(const struct bank *bank, struct db *db,
+                                                     int64_t loan_id)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct matter                            head;
@@ -128,25 +127,25 @@ static enum gz_err update_loan_unmatched_records(const struct bank *bank, struct
 
 /* Looks for a drawdown with exactly the record's loan note number. Nearly every record has one, and
  * this check avoids reading the whole loan. GZ_MISSING: there is none. */
-static enum gz_err find_drawdown_with_same_note_no(const struct bank *bank, struct db *db,
-                                                   const struct record_awaiting_loan_match *r)
+static enum gz_err find_drawdown_with_same_note_no(
+    const struct bank *bank, struct db *db, const struct record_to_check_for_unknown_contract *r)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     DEFER(wiped_buf_fini) struct buf       own = {0}, drawn = {0};
     TRY(record_read_field_value(bank, db, r->id, "note_no", &own));
     for (int64_t id = INT64_MAX; !bytes_eq(buf_bytes(&own), buf_bytes(&drawn));) {
         drawn.n = 0;
-        TRY(loan_next_uncorrected_drawdown(db, r->loan_id, &id));
+        TRY(loan_next_drawdown_without_correction(db, r->loan_id, &id));
         TRY(record_read_field_value(bank, db, id, "note_no", &drawn));
     }
     return GZ_OK;
 }
 
-/* Sets *out to whether the new record `r` can change which records of its loan match no drawdown.
- * Call it only for a loan that has a contract. */
-static enum gz_err can_new_record_change_matches(const struct bank *bank, struct db *db,
-                                                 const struct record_awaiting_loan_match *r,
-                                                 bool                                    *out)
+/* Sets *out to whether the new record `r` requires all of its loan's records to be matched to
+ * drawdowns again. Call it only for a loan that has a contract. */
+static enum gz_err does_record_require_recheck_of_loan(
+    const struct bank *bank, struct db *db, const struct record_to_check_for_unknown_contract *r,
+    bool *out)
 {
     *out = strcmp(r->kind, CORRECTION_KIND) == 0;
     if (strcmp(r->kind, "loan.contract") == 0 || strcmp(r->kind, "loan.drawdown") == 0)
@@ -157,62 +156,62 @@ static enum gz_err can_new_record_change_matches(const struct bank *bank, struct
     return *out ? GZ_OK : e;
 }
 
-struct record_match_check_batch {
-    size_t                            n;
-    struct record_awaiting_loan_match records[UNMATCHED_BATCH];
-    bool                              lacks_contract[UNMATCHED_BATCH];
+struct batch_of_records_to_match_to_loans {
+    size_t                                      n;
+    struct record_to_check_for_unknown_contract records[UNMATCHED_BATCH];
+    bool                                        lacks_contract[UNMATCHED_BATCH];
     /* The loan whose records were most recently checked all together. Its other records in this
      * batch need no further check. */
-    int64_t                           last_checked_loan_id;
+    int64_t                                     last_checked_loan_id;
 };
 
-static enum gz_err check_record_has_contract_and_note(const struct bank *bank, struct db *db,
-                                                      struct record_match_check_batch *batch,
-                                                      size_t                           index)
+static enum gz_err match_record_to_contract_and_loan_note(
+    const struct bank *bank, struct db *db, struct batch_of_records_to_match_to_loans *batch,
+    size_t index)
 {
-    const struct record_awaiting_loan_match *r = &batch->records[index];
-    int64_t                                  contract;
-    bool                                     is_changed = false;
-    const enum gz_err                        e = search_contract(db, r->loan_id, &contract);
+    const struct record_to_check_for_unknown_contract *r = &batch->records[index];
+    int64_t                                            contract;
+    bool                                               is_changed = false;
+    const enum gz_err e = search_contract(db, r->loan_id, &contract);
     batch->lacks_contract[index] = e == GZ_MISSING && is_loan_record_kind(bytes_str(r->kind));
     if (e != GZ_OK || r->loan_id == batch->last_checked_loan_id) return e;
-    TRY(can_new_record_change_matches(bank, db, r, &is_changed));
+    TRY(does_record_require_recheck_of_loan(bank, db, r, &is_changed));
     if (!is_changed) return GZ_OK;
     batch->last_checked_loan_id = r->loan_id;
-    return update_loan_unmatched_records(bank, db, r->loan_id);
+    return recheck_unmatched_records_of_loan(bank, db, r->loan_id);
 }
 
-static enum gz_err store_record_match_check_batch(struct db                             *db,
-                                                  const struct record_match_check_batch *batch)
+static enum gz_err store_record_match_check_batch(
+    struct db *db, const struct batch_of_records_to_match_to_loans *batch)
 {
     TRY(db_begin_early(db));
     DEFER(db_rollback) struct db *open = db;
     for (size_t i = 0; i < batch->n; i++) {
-        const struct record_awaiting_loan_match *r = &batch->records[i];
+        const struct record_to_check_for_unknown_contract *r = &batch->records[i];
         if (batch->lacks_contract[i])
             TRY(unmatched_record_add(db, bytes_str(r->uuid), r->loan_id, UNMATCHED_CONTRACT));
         if (strcmp(r->kind, ANNOTATION_KIND) == 0)
-            TRY(unmatched_record_remove_by_annotation(db, r->id));
+            TRY(unmatched_record_dismiss_once_annotated(db, r->id));
     }
-    TRY(records_mark_loan_match_checked(db, batch->records[batch->n - 1].id));
+    TRY(set_last_record_checked_for_unknown_contract(db, batch->records[batch->n - 1].id));
     return db_commit(db);
 }
 
-/* Does nothing until the record groups (matters) from older releases have been merged by contract
- * number, because a record's contract may be in another group. Unreadable loans are skipped; their
- * error is reported when their amounts are requested. */
+/* Older releases could store one loan in several parts. This function does nothing until all such
+ * parts are merged, because a record's contract may be in another part. Unreadable loans are
+ * skipped; their error is reported when their amounts are requested. */
 enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
                                                int64_t until_ms, bool *did_work)
 {
-    struct record_match_check_batch batch = {0};
-    int64_t                         matter_id, record_id;
+    struct batch_of_records_to_match_to_loans batch = {0};
+    int64_t                                   matter_id, record_id;
     enum gz_err e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
     *did_work = false;
     if (e != GZ_MISSING) return e;
-    TRY(records_awaiting_loan_match_read(db, batch.records, &batch.n));
+    TRY(read_records_to_check_for_unknown_contract(db, batch.records, &batch.n));
     if (batch.n == 0 || batch.records[0].received_ms >= until_ms) return GZ_OK;
     for (size_t i = 0; i < batch.n; i++) {
-        e = check_record_has_contract_and_note(bank, db, &batch, i);
+        e = match_record_to_contract_and_loan_note(bank, db, &batch, i);
         if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     }
     *did_work = true;

@@ -7,16 +7,16 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "store/evidence/stray.h"
 
-/* Checks the next batch of records for unmatched ones, provided that the oldest was received before
- * until_ms. *did_work: a batch was checked. */
+/* Checks whether each record in the next batch has a matching contract and drawdown. Does nothing
+ * unless the oldest record was received before until_ms. Sets *did_work if a batch was checked. */
 enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
                                                int64_t until_ms, bool *did_work);
 
 /* Sets *out to the cutoff time for reporting unmatched records. A record received before it is
  * reported, because a night's batch files should by now have supplied its contract or drawdown.
  * `batch_deadline_minute` is the minute of the day (Beijing time) by which those files arrive. */
-enum gz_err unmatched_records_report_cutoff_ms(struct db *db, int batch_deadline_minute,
-                                               struct time now, int64_t *out);
+enum gz_err cutoff_ms_for_reporting_unmatched_records(struct db *db, int batch_deadline_minute,
+                                                      struct time now, int64_t *out);
 
 /* The texts that tell the submitting system and staff why a record matches no contract or drawdown.
  * They contain no contract or loan note numbers. */

@@ -22,11 +22,17 @@ enum { JOIN_BATCH = 64 };
 
 /* When two loans with one contract number are merged, the one with the higher rank absorbs the
  * other, because a suit and its documents cannot be moved. */
-enum loan_merge_priority { RANK_RECORDS, RANK_CONTRACT, RANK_SUIT, RANK_APPROVED, RANK_FILED };
+enum loan_merge_survivor_priority {
+    RANK_RECORDS,
+    RANK_CONTRACT,
+    RANK_SUIT,
+    RANK_APPROVED,
+    RANK_FILED
+};
 struct loan_merge_candidate {
-    struct matter            matter;
-    struct suit              suit; /* The loan's lawsuit; its id is 0 if there is none. */
-    enum loan_merge_priority rank;
+    struct matter                     matter;
+    struct suit                       suit; /* The loan's lawsuit; its id is 0 if there is none. */
+    enum loan_merge_survivor_priority rank;
 };
 
 static void loan_merge_candidate_fini(struct loan_merge_candidate *l)
@@ -95,8 +101,8 @@ static enum gz_err merge_loan_into(struct db *db, const struct loan_merge_candid
     return audit_loan_merge(db, &other->matter, "matter_joined", target->matter.handle);
 }
 
-static enum gz_err merge_loans_of_two_record_groups(struct db *db, int64_t matter_id,
-                                                    int64_t other_id)
+static enum gz_err merge_loans_unless_already_merged(struct db *db, int64_t matter_id,
+                                                     int64_t other_id)
 {
     DEFER(loan_merge_candidate_fini) struct loan_merge_candidate a = {0}, b = {0};
     TRY(joined_matter_loan(db, matter_id, &matter_id));
@@ -108,10 +114,10 @@ static enum gz_err merge_loans_of_two_record_groups(struct db *db, int64_t matte
     return is_head ? merge_loan_into(db, &a, &b) : merge_loan_into(db, &b, &a);
 }
 
-/* --- indexing record groups by contract number ------------------------------------------------ */
+/* --- indexing loans by contract number -------------------------------------------------------- */
 
-static enum gz_err index_record_group_by_contract_no(const struct bank *bank, struct db *db,
-                                                     int64_t matter_id, int64_t record_id)
+static enum gz_err index_loan_by_contract_no(const struct bank *bank, struct db *db,
+                                             int64_t matter_id, int64_t record_id)
 {
     DEFER(wiped_buf_fini) struct buf number = {0};
     struct contract_number_index_row name, known;
@@ -128,10 +134,11 @@ static enum gz_err index_record_group_by_contract_no(const struct bank *bank, st
     e = contract_number_index_get(db, name.normalised_hash, &known);
     if (e == GZ_MISSING) return loan_name_add(db, &name);
     TRY(e);
-    return merge_loans_of_two_record_groups(db, known.matter_id, matter_id);
+    return merge_loans_unless_already_merged(db, known.matter_id, matter_id);
 }
 
-enum gz_err merge_next_batch_of_split_loans(const struct bank *bank, struct db *db, bool *did_work)
+enum gz_err merge_next_loans_with_same_contract_no(const struct bank *bank, struct db *db,
+                                                   bool *did_work)
 {
     int64_t     matter_id, record_id;
     enum gz_err e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
@@ -145,8 +152,8 @@ enum gz_err merge_next_batch_of_split_loans(const struct bank *bank, struct db *
         e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
         if (e == GZ_MISSING) break;
         TRY(e);
-        TRY(index_record_group_by_contract_no(bank, db, matter_id, record_id));
-        TRY(contract_number_backfill_mark_done(db, matter_id));
+        TRY(index_loan_by_contract_no(bank, db, matter_id, record_id));
+        TRY(contract_number_backfill_mark_done_up_to(db, matter_id));
     }
     progress_note();
     return db_commit(db);
@@ -154,6 +161,7 @@ enum gz_err merge_next_batch_of_split_loans(const struct bank *bank, struct db *
 
 enum gz_err join_matters_all(const struct bank *bank, struct db *db)
 {
-    for (bool did_work = true; did_work;) TRY(merge_next_batch_of_split_loans(bank, db, &did_work));
+    for (bool did_work = true; did_work;)
+        TRY(merge_next_loans_with_same_contract_no(bank, db, &did_work));
     return GZ_OK;
 }

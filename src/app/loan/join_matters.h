@@ -1,14 +1,15 @@
-/* A matter is a group of one loan's records. This module indexes the matters of earlier releases by
- * contract number, and joins matters with the same number into one loan. A destroyed matter stays
- * separate, because its number cannot be read. Callers must not be in a transaction or hold the
- * lock against encryption key changes. */
+/* Older releases could store one loan's records in several separate parts, called matters. This
+ * module indexes those parts by contract number, and merges parts with the same number into one
+ * loan. A destroyed part stays separate, because its number cannot be read. Callers must not be in
+ * a transaction or hold the lock against encryption key changes. */
 #pragma once
 #include "app/bank.h"
 
-/* Indexes the next batch of matters (groups of one loan's records) by contract number, and merges
- * those with equal numbers. *did_work is false if none was left. */
-enum gz_err merge_next_batch_of_split_loans(const struct bank *bank, struct db *db, bool *did_work);
-/* Indexes and merges all remaining matters (groups of one loan's records). Call it before a loan is
- * sued on or destroyed, since part of the loan may be among them. It costs one query if none
- * remain. */
+/* Indexes the next batch of loans from older releases by contract number, and merges loans with
+ * equal numbers. *did_work is false if none was left. */
+enum gz_err merge_next_loans_with_same_contract_no(const struct bank *bank, struct db *db,
+                                                   bool *did_work);
+/* Finishes merging the loans that older releases stored in several parts with the same contract
+ * number. Call it before a loan is sued on or destroyed, so that no part is missed. It costs one
+ * query if nothing is left to merge. */
 enum gz_err join_matters_all(const struct bank *bank, struct db *db);

@@ -3,7 +3,7 @@
 #include "app/audit_note.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "app/loan/conflicting_borrowers.h"
-#include "app/real_name_accounts_mode.h"
+#include "app/individual_staff_login_setting.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
@@ -63,7 +63,7 @@ enum gz_err loan_check_user_access_and_audit(const struct bank *bank, struct db 
 {
     const enum gz_err e = loan_check_user_access(bank, db, p, matter_id);
     audit_note_loan(matter_id);
-    if (e == GZ_MISSING) audit_note_mark_object_refused("reach");
+    if (e == GZ_MISSING) audit_note_mark_last_object_refused("reach");
     return e;
 }
 
@@ -90,7 +90,7 @@ static enum gz_err store_loan_branch_batch(struct db                            
         TRY(matter_get_id(db, batch->records[i].matter_id, &m));
         if (!matter_is_erased(&m)) TRY(loan_branch_put(db, batch->records[i], &batch->branches[i]));
     }
-    TRY(branch_cache_set_last_record_id(db, batch->records[batch->n - 1].id));
+    TRY(loan_branch_cache_set_last_record_id(db, batch->records[batch->n - 1].id));
     return db_commit(db);
 }
 
@@ -108,8 +108,8 @@ enum gz_err loan_branch_cache_update(const struct bank *bank, struct db *db, boo
 {
     struct loan_branch_cache_batch batch = {0};
     int64_t                        after = 0;
-    TRY(branch_cache_get_last_record_id(db, &after));
-    TRY(contract_and_correction_records_after(db, after, batch.records, &batch.n));
+    TRY(loan_branch_cache_get_last_record_id(db, &after));
+    TRY(list_contracts_and_corrections_after_id(db, after, batch.records, &batch.n));
     *did_work = batch.n > 0;
     for (size_t i = 0; i < batch.n; i++) {
         if (!is_last_record_of_loan_in_batch(&batch, i)) continue;

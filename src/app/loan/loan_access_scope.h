@@ -19,11 +19,11 @@ bool loan_branch_is_in_user_scope(const struct permission_request *p, const stru
  * scope, does not exist, was destroyed, or has an unreadable contract. */
 enum gz_err loan_check_user_access(const struct bank *bank, struct db *db,
                                    const struct permission_request *p, int64_t matter_id);
-/* Like loan_check_user_access, and also names the loan in the audit log. Use it when a user opens
- * or acts on a loan. */
+/* Checks that the user may access the loan, and notes the loan in the request's audit log entry.
+ * Use it when a user opens or acts on a loan. */
 enum gz_err loan_check_user_access_and_audit(const struct bank *bank, struct db *db,
                                              const struct permission_request *p, int64_t matter_id);
 
-/* Updates the cache table loan_branch for the next batch of new records, oldest first. *did_work:
- * there were new records. */
+/* Updates the cached lender and sub-branch of loans from the next batch of new contracts and
+ * corrections, oldest first. Sets *did_work if there were any. */
 enum gz_err loan_branch_cache_update(const struct bank *bank, struct db *db, bool *did_work);

@@ -17,7 +17,7 @@ struct calculation_record_builder {
     struct loan_field_name_and_value *next_field;
 };
 
-static int compare_by_corrected_record(const void *a, const void *b)
+static int compare_corrections_by_target_record(const void *a, const void *b)
 {
     const struct voucher_record *x = *(const struct voucher_record *const *)a;
     const struct voucher_record *y = *(const struct voucher_record *const *)b;
@@ -103,7 +103,7 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f, const json_
     if (records == NULL || x.corrections == NULL || x.next_field == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (rows[i].corrects.n > 0) x.corrections[x.corrections_n++] = &rows[i];
-    qsort(x.corrections, x.corrections_n, sizeof(void *), compare_by_corrected_record);
+    qsort(x.corrections, x.corrections_n, sizeof(void *), compare_corrections_by_target_record);
     for (size_t i = 0; i < n; i++) records[i] = make_calculation_record(&x, &rows[i]);
     out->records = records;
     out->records_n = n;

@@ -46,7 +46,8 @@ enum gz_err loan_claim_calculate(const struct loan_facts *f, const json_t *inter
     return calculate_loan_claim(f, interest_rules, day, out, &why);
 }
 
-enum gz_err loan_claim_classify_records(const struct loan_facts *f, struct loan_claim *out)
+enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
+                                                     struct loan_claim       *out)
 {
     return loan_claim_calculate(f, NULL, (struct date){INPUT_YEAR_LAST, 12, 31}, out);
 }
@@ -130,9 +131,10 @@ static enum gz_err calculate_claim_from_input_json(const json_t *input, json_t *
     return parse_encoded_claim_json(&out, result_json);
 }
 
-enum gz_err loan_claim_calculate_with_json(const struct loan_facts *f, const json_t *interest_rules,
-                                           struct date day, json_t *costs, struct loan_claim *out,
-                                           struct buf *why)
+enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
+                                                 const json_t *interest_rules, struct date day,
+                                                 json_t *costs, struct loan_claim *out,
+                                                 struct buf *why)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     const char                              *too_large = "";
@@ -175,13 +177,13 @@ enum gz_err loan_claim_restrict_to_notes(struct loan_claim *c, const json_t *num
     return calculate_claim_from_input_json(c->input_json, &c->result_json, why);
 }
 
-const struct voucher_record *loan_claim_record_of_entry(const struct loan_claim *c,
-                                                        const struct loan_entry *e)
+const struct voucher_record *loan_claim_source_record_of_entry(const struct loan_claim *c,
+                                                               const struct loan_entry *e)
 {
     return &c->rows[e->record_index];
 }
 
-enum gz_err loan_claim_describe_settings_used(const struct loan_claim *c, struct buf *out)
+enum gz_err loan_claim_list_default_interest_terms_used(const struct loan_claim *c, struct buf *out)
 {
     const struct loan_entry *in_force = c->calculation.contract;
     for (size_t i = 0; in_force != NULL && i < c->input.settings_n; i++) {
@@ -209,25 +211,28 @@ json_t *loan_claim_encode_snapshot(const struct loan_claim *c)
     return json_incref(kept);
 }
 
-static enum gz_err find_changes_since_snapshot(const struct loan_claim         *current,
-                                               struct bytes                     snapshot,
-                                               struct loan_changes_since_draft *out, bool *is_new)
+static enum gz_err find_changes_since_snapshot(const struct loan_claim              *current,
+                                               struct bytes                          snapshot,
+                                               struct loan_changes_since_suit_draft *out,
+                                               bool                                 *is_new)
 {
-    DEFER(wiped_buf_fini) struct buf memory = {0};
-    struct json_input_errors         refusals;
-    struct loan_result_at_drafting   suit;
-    const char                      *why = NULL;
-    const enum gz_err e = json_calculation_run_in_arena(loan_result_at_drafting_decode, snapshot,
-                                                        &memory, &refusals, &suit);
+    DEFER(wiped_buf_fini) struct buf         memory = {0};
+    struct json_input_errors                 refusals;
+    struct loan_claim_snapshot_in_draft_suit suit;
+    const char                              *why = NULL;
+    const enum gz_err e = json_calculation_run_in_arena(loan_draft_suit_claim_snapshot_decode,
+                                                        snapshot, &memory, &refusals, &suit);
     TRY(e == GZ_MALFORMED ? GZ_CORRUPT : e);
     for (size_t i = 0; is_new != NULL && i < current->calculation.findings_n; i++)
-        is_new[i] = loan_screening_result_is_new_blocker(&current->calculation.findings[i], &suit);
-    return loan_find_changes_since_draft(&current->input, &current->calculation, &suit, out, &why);
+        is_new[i] = loan_problem_newly_blocks_filing(&current->calculation.findings[i], &suit);
+    return loan_find_changes_since_suit_was_drafted(&current->input, &current->calculation, &suit,
+                                                    out, &why);
 }
 
-enum gz_err loan_claim_changes_since_snapshot(const struct loan_claim         *current,
-                                              const json_t                    *snapshot,
-                                              struct loan_changes_since_draft *out, bool *is_new)
+enum gz_err loan_claim_changes_since_snapshot(const struct loan_claim              *current,
+                                              const json_t                         *snapshot,
+                                              struct loan_changes_since_suit_draft *out,
+                                              bool                                 *is_new)
 {
     DEFER(free_secret_text) char *text = json_dumps(snapshot, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;

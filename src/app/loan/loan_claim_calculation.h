@@ -5,14 +5,14 @@
 #include <jansson.h>
 
 #include "app/loan/loan_facts_from_records.h"
-#include "litigation/loan/loan_changes_since_draft.h"
+#include "litigation/loan/loan_changes_since_suit_draft.h"
 
 #define CALCULATION_TITLE "利息计算表" /* "Interest calculation": an exhibit's title. */
 
 struct loan_claim {
     /* The calculation's result, with one entry for each of the loan's records, in order. */
     struct loan_calc_result calculation;
-    /* Input and output of `guzheng calc claim`; owned. NULL if there is no claim. */
+    /* The claim calculation's input and result as owned JSON. NULL if nothing can be claimed. */
     json_t                 *input_json, *result_json;
     size_t                  notes_n; /* The number of loan notes sued on. */
 
@@ -32,9 +32,10 @@ enum gz_err loan_claim_calculate(const struct loan_facts *f, const json_t *inter
 /* Like loan_claim_calculate, but also fills out->input_json and out->result_json if anything can be
  * claimed. Having no claim is not an error. `costs` is a JSON array of the costs claimed, or NULL.
  * GZ_MALFORMED: the costs are invalid. On refusal, *why says what to do. */
-enum gz_err loan_claim_calculate_with_json(const struct loan_facts *f, const json_t *interest_rules,
-                                           struct date day, json_t *costs, struct loan_claim *out,
-                                           struct buf *why);
+enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
+                                                 const json_t *interest_rules, struct date day,
+                                                 json_t *costs, struct loan_claim *out,
+                                                 struct buf *why);
 /* Restricts a claim from loan_claim_calculate to the loan notes in the array `numbers`, and encodes
  * its input and result as JSON. `costs` is a JSON array of the costs claimed, or NULL.
  * GZ_MALFORMED: the costs are invalid, as *why explains. */
@@ -43,22 +44,25 @@ enum gz_err loan_claim_restrict_to_notes(struct loan_claim *c, const json_t *num
 /* Determines which of the loan's records count for the claim, and to which loan note each belongs.
  * To include every record, it calculates the claim as of the latest date that the program
  * supports. */
-enum gz_err loan_claim_classify_records(const struct loan_facts *f, struct loan_claim *out);
-const struct voucher_record *loan_claim_record_of_entry(const struct loan_claim *c,
-                                                        const struct loan_entry *e);
+enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
+                                                     struct loan_claim       *out);
+const struct voucher_record *loan_claim_source_record_of_entry(const struct loan_claim *c,
+                                                               const struct loan_entry *e);
 /* Appends the lender's interest settings that were used because the contract's record has no value
  * for them, as space-separated pairs such as "grace_days=3". */
-enum gz_err loan_claim_describe_settings_used(const struct loan_claim *c, struct buf *out);
+enum gz_err                  loan_claim_list_default_interest_terms_used(const struct loan_claim *c,
+                                                                         struct buf              *out);
 
-/* Returns the snapshot of the claim that a suit stores: the output of `guzheng calc loan`, plus
- * "day". The result is a new reference, or NULL if memory runs out. */
+/* Returns a JSON snapshot of the calculated claim and its date ("day"), to be stored with a draft
+ * suit. The result is a new reference, or NULL if memory runs out. */
 json_t     *loan_claim_encode_snapshot(const struct loan_claim *c);
 /* Finds what has changed in the claim since a draft suit stored `snapshot`. Unless NULL, `is_new`
  * gets one flag for each problem that the pre-suit checks find now: true if it is new and blocks
  * the suit. GZ_CORRUPT: the snapshot is invalid. GZ_LIMIT: the loan is too large. */
-enum gz_err loan_claim_changes_since_snapshot(const struct loan_claim         *current,
-                                              const json_t                    *snapshot,
-                                              struct loan_changes_since_draft *out, bool *is_new);
+enum gz_err loan_claim_changes_since_snapshot(const struct loan_claim              *current,
+                                              const json_t                         *snapshot,
+                                              struct loan_changes_since_suit_draft *out,
+                                              bool                                 *is_new);
 
 /* Returns whether the array `numbers` contains this loan note number. */
 bool loan_note_is_in_list(const json_t *numbers, struct bytes no);
@@ -68,6 +72,6 @@ bool suit_claims_loan_note(const json_t *suit, struct bytes no);
 /* Calculates the penalty interest that each further day adds to the claim in a suit's JSON.
  * GZ_MALFORMED: the suit lacks the figures. */
 enum gz_err claim_calculate_daily_penalty(const json_t *suit, struct money *out);
-/* Like claim_calculate_daily_penalty, but includes compound interest. GZ_MALFORMED: the suit lacks
- * the figures, as does a suit that was imported from the court. */
+/* Calculates the penalty and compound interest that each further day adds to the suit's claim.
+ * GZ_MALFORMED: the suit lacks the figures, as one rebuilt from the court's data does. */
 enum gz_err claim_calculate_daily_interest(const json_t *suit, struct money *out);

@@ -139,9 +139,10 @@ enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_cont
     return read_loan_records(bank, db, &q, out, why);
 }
 
-enum gz_err loan_facts_read_with_unpublished(const struct bank *bank, struct db *db,
-                                             bool by_contract, struct bytes contract_no_or_handle,
-                                             struct loan_facts *out, const char **why)
+enum gz_err loan_facts_read_with_unpublished_records(const struct bank *bank, struct db *db,
+                                                     bool               by_contract,
+                                                     struct bytes       contract_no_or_handle,
+                                                     struct loan_facts *out, const char **why)
 {
     const struct voucher_query q = {.by_contract = by_contract,
                                     .value = contract_no_or_handle,
@@ -202,9 +203,9 @@ enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db
 }
 
 const struct voucher_record *loan_newest_record_of_kind(const struct loan_facts *f,
-                                                        const char *kind, uint64_t note)
+                                                        const char *kind, uint64_t loan_note_id)
 {
-    if (strcmp(kind, "loan.contract") != 0) return voucher_find(&f->rows, kind, note);
+    if (strcmp(kind, "loan.contract") != 0) return voucher_find(&f->rows, kind, loan_note_id);
     for (size_t i = f->rows.records_n; i-- > 0;) {
         const struct voucher_record *r = &f->rows.records[i];
         if (record_is_current_and_of_kind(f, r, kind) && !record_names_conflicting_borrower(f, r))
@@ -241,7 +242,7 @@ static const char *const twin_fields[][2] = {{"borrower.name", "name"},
                                              {"borrower.phone", "phone"}};
 static const char *const twin_kinds[] = {"loan.contract", "loan.party"};
 
-static bool records_had_same_original_value(
+static bool did_contract_and_party_originally_agree(
     const struct voucher_record *const contract_and_party[2], const char *const *field_names)
 {
     return bytes_eq(
@@ -257,23 +258,23 @@ static bool is_party_the_contract_borrower(const struct loan_facts           *f,
 {
     return bytes_eq(voucher_value(&f->rows, contract_and_party[OF_CONTRACT], "borrower.kind").text,
                     voucher_value(&f->rows, contract_and_party[OF_PARTY], "role").text) &&
-           records_had_same_original_value(contract_and_party, twin_fields[0]) &&
-           records_had_same_original_value(contract_and_party, twin_fields[1]);
+           did_contract_and_party_originally_agree(contract_and_party, twin_fields[0]) &&
+           did_contract_and_party_originally_agree(contract_and_party, twin_fields[1]);
 }
 
-/* Given a contract record or its borrower's party record in pair[side], finds the other of the two.
- * Only a corrected record that originally had the same value in the shared field qualifies. Returns
- * false if there is none. */
-static bool find_other_record_of_borrower(const struct loan_facts *f,
-                                          const char *const *field_names, size_t known_index,
-                                          const struct voucher_record *contract_and_party[2])
+/* Given a contract record or its borrower's party record in contract_and_party[known_index], puts
+ * the other of the two into the array. That record must have been corrected, and must originally
+ * have agreed with the given one in the fields `field_names`. Returns false if there is none. */
+static bool pair_contract_with_borrower_party_record(
+    const struct loan_facts *f, const char *const *field_names, size_t known_index,
+    const struct voucher_record *contract_and_party[2])
 {
     for (size_t i = f->rows.records_n; i-- > 0;) {
         const struct voucher_record *r = contract_and_party[1 - known_index] = &f->rows.records[i];
         if (r->corrected_by.n > 0 &&
             record_is_current_and_of_kind(f, r, twin_kinds[1 - known_index]) &&
             is_party_the_contract_borrower(f, contract_and_party) &&
-            (records_had_same_original_value(contract_and_party, field_names) ||
+            (did_contract_and_party_originally_agree(contract_and_party, field_names) ||
              voucher_recorded(contract_and_party[known_index], bytes_str(field_names[known_index]))
                      .n == 0))
             return true;
@@ -284,16 +285,15 @@ static bool find_other_record_of_borrower(const struct loan_facts *f,
 /* The borrower's name, numbers and telephone appear in both the contract record and the party
  * record. Given one of these as `r`, returns the other if its corrections also apply to *field,
  * else NULL. *field then becomes the field's name in the returned record. */
-static const struct voucher_record *other_record_with_borrower_field(const struct loan_facts     *f,
-                                                                     const struct voucher_record *r,
-                                                                     const char **field)
+static const struct voucher_record *find_other_record_holding_borrower_field(
+    const struct loan_facts *f, const struct voucher_record *r, const char **field)
 {
     const size_t side = bytes_eq(r->kind, BYTES_LIT("loan.party")) ? OF_PARTY : OF_CONTRACT;
     const struct voucher_record *pair[2] = {r, r};
     if (!bytes_eq(r->kind, bytes_str(twin_kinds[side]))) return NULL;
     for (size_t i = 0; i < COUNT_OF(twin_fields); i++) {
         if (strcmp(*field, twin_fields[i][side]) != 0 ||
-            !find_other_record_of_borrower(f, twin_fields[i], side, pair))
+            !pair_contract_with_borrower_party_record(f, twin_fields[i], side, pair))
             continue;
         *field = twin_fields[i][1 - side];
         return pair[1 - side];
@@ -301,12 +301,13 @@ static const struct voucher_record *other_record_with_borrower_field(const struc
     return NULL;
 }
 
-struct voucher_text loan_field_with_correction(const struct loan_facts     *f,
-                                               const struct voucher_record *r, const char *field)
+struct voucher_text loan_field_value_and_its_correction(const struct loan_facts     *f,
+                                                        const struct voucher_record *r,
+                                                        const char                  *field)
 {
     const struct voucher_text    own = voucher_value(&f->rows, r, field);
     const struct voucher_record *twin =
-        r == NULL ? NULL : other_record_with_borrower_field(f, r, &field);
+        r == NULL ? NULL : find_other_record_holding_borrower_field(f, r, &field);
     const struct voucher_text other = voucher_value(&f->rows, twin, field);
     return other.by != NULL && (own.by == NULL || own.by->seq < other.by->seq) ? other : own;
 }
@@ -314,11 +315,12 @@ struct voucher_text loan_field_with_correction(const struct loan_facts     *f,
 struct bytes loan_field_value(const struct loan_facts *f, const struct voucher_record *r,
                               const char *field)
 {
-    return loan_field_with_correction(f, r, field).text;
+    return loan_field_value_and_its_correction(f, r, field).text;
 }
 
-static bool any_field_correction_matches(const struct loan_facts *f, const struct voucher_record *r,
-                                         const char *field, loan_value_test test, const void *ctx)
+static bool any_correction_of_field_passes_test(const struct loan_facts     *f,
+                                                const struct voucher_record *r, const char *field,
+                                                loan_value_test test, const void *ctx)
 {
     for (size_t i = 0; r != NULL && i < f->rows.records_n; i++) {
         const struct voucher_record *c = &f->rows.records[i];
@@ -330,16 +332,17 @@ static bool any_field_correction_matches(const struct loan_facts *f, const struc
     return false;
 }
 
-bool loan_corrected_field_ever_matched(const struct loan_facts *f, const struct voucher_record *r,
-                                       const char *field, loan_value_test test, const void *ctx)
+bool loan_field_any_version_matches_if_corrected(const struct loan_facts     *f,
+                                                 const struct voucher_record *r, const char *field,
+                                                 loan_value_test test, const void *ctx)
 {
-    const struct voucher_text now = loan_field_with_correction(f, r, field);
+    const struct voucher_text now = loan_field_value_and_its_correction(f, r, field);
     if (now.by == NULL) return false;
     if ((now.original.n > 0 && test(ctx, now.original)) ||
-        any_field_correction_matches(f, r, field, test, ctx))
+        any_correction_of_field_passes_test(f, r, field, test, ctx))
         return true;
-    const struct voucher_record *twin = other_record_with_borrower_field(f, r, &field);
-    return any_field_correction_matches(f, twin, field, test, ctx);
+    const struct voucher_record *twin = find_other_record_holding_borrower_field(f, r, &field);
+    return any_correction_of_field_passes_test(f, twin, field, test, ctx);
 }
 
 bool record_is_current_and_of_kind(const struct loan_facts *f, const struct voucher_record *r,

@@ -31,8 +31,9 @@ static bool read_person_from_party_record(const struct loan_facts     *f,
     return false;
 }
 
-bool loan_person_from_party_record(const struct loan_facts *f, const struct voucher_record *r,
-                                   struct person_role_in_loan *out)
+bool loan_read_person_role_from_party_record(const struct loan_facts     *f,
+                                             const struct voucher_record *r,
+                                             struct person_role_in_loan  *out)
 {
     const struct bytes number = loan_field_value(f, r, "id_number");
     return number.n > 0 && read_person_from_party_record(f, r, number, out);
@@ -40,8 +41,9 @@ bool loan_person_from_party_record(const struct loan_facts *f, const struct vouc
 
 /* Reads the firm that the party record `r` names as a party. An owner who borrows or guarantees in
  * person may also name a firm, but that firm is not a party. */
-bool loan_firm_from_party_record(const struct loan_facts *f, const struct voucher_record *r,
-                                 struct person_role_in_loan *out)
+bool loan_read_firm_role_from_party_record(const struct loan_facts     *f,
+                                           const struct voucher_record *r,
+                                           struct person_role_in_loan  *out)
 {
     return read_person_from_party_record(f, r, BYTES_LIT(""), out) &&
            (out->role == PERSON_OWNER ||
@@ -55,7 +57,7 @@ bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_fact
     for (size_t i = 0; i < f->rows.records_n; i++) {
         uint8_t                    hash[PERSON_HASH_SIZE];
         struct person_role_in_loan p;
-        if (!loan_person_from_party_record(f, &f->rows.records[i], &p)) continue;
+        if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &p)) continue;
         lookup_hash_person(bank, p.id_number, hash);
         if (memcmp(hash, id_hash, sizeof hash) != 0) continue;
         *out = p;
@@ -66,13 +68,13 @@ bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_fact
 
 /* --- indexing loans by the persons involved --------------------------------------------------- */
 
-static enum gz_err add_person_index_rows(const struct bank *bank, struct db *db,
-                                         const struct loan_facts *f, int64_t matter_id)
+static enum gz_err add_person_to_loan_index_rows(const struct bank *bank, struct db *db,
+                                                 const struct loan_facts *f, int64_t matter_id)
 {
     for (size_t i = 0; i < f->rows.records_n; i++) {
         struct person_loan         row = {.matter_id = matter_id};
         struct person_role_in_loan p;
-        if (!loan_person_from_party_record(f, &f->rows.records[i], &p)) continue;
+        if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &p)) continue;
         row.role = p.role;
         lookup_hash_person(bank, p.id_number, row.person);
         TRY(person_loan_add(db, &row));
@@ -95,13 +97,14 @@ static enum gz_err replace_person_index_rows(const struct bank *bank, struct db 
     TRY(joined_matter_loan(db, matter_id, &matter_id));
     TRY(matter_get_id(db, matter_id, &m));
     TRY(person_loan_remove(db, matter_id));
-    if (!matter_is_erased(&m)) TRY(add_person_index_rows(bank, db, f, matter_id));
-    TRY(person_index_mark_records_processed(db, record_id));
+    if (!matter_is_erased(&m)) TRY(add_person_to_loan_index_rows(bank, db, f, matter_id));
+    TRY(person_index_set_last_indexed_record_id(db, record_id));
     open = NULL;
     return db_commit(db);
 }
 
-enum gz_err person_index_update_next_loan(const struct bank *bank, struct db *db, bool *did_work)
+enum gz_err person_to_loan_index_update_next_loan(const struct bank *bank, struct db *db,
+                                                  bool *did_work)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct matter                            m;

@@ -3,26 +3,30 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "store/people/person_loan.h"
 
-/* A person and that person's role in the loan. loan_person_from_party_record reads both from a
- * party record, and returns false if the record has no identity number or an unknown role. */
+/* A person and that person's role in the loan. loan_read_person_role_from_party_record reads both
+ * from a party record, and returns false if the record has no identity number or an unknown role.
+ */
 struct person_role_in_loan {
     enum loan_participant_role   role;
     struct bytes                 id_number;
     const struct voucher_record *party;
 };
-bool loan_person_from_party_record(const struct loan_facts *f, const struct voucher_record *r,
-                                   struct person_role_in_loan *out);
+bool loan_read_person_role_from_party_record(const struct loan_facts     *f,
+                                             const struct voucher_record *r,
+                                             struct person_role_in_loan  *out);
 /* Reads a firm's role in the loan from a party record. The role applies to anyone who acts for the
  * firm, so out->id_number stays empty. Returns false if the party is not a firm. */
-bool loan_firm_from_party_record(const struct loan_facts *f, const struct voucher_record *r,
-                                 struct person_role_in_loan *out);
+bool loan_read_firm_role_from_party_record(const struct loan_facts     *f,
+                                           const struct voucher_record *r,
+                                           struct person_role_in_loan  *out);
 /* Finds the first party record of the person whose identity number has this hash. Returns false if
  * the person has no role in the loan. */
 bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_facts *f,
                                  const uint8_t               id_hash[PERSON_HASH_SIZE],
                                  struct person_role_in_loan *out);
 
-/* Updates the index from persons to loans (person_loan.h) for the next loan whose parties have
- * changed. *did_work tells whether a loan was processed. A loan with unpublished records waits, and
- * so do the loans after it. */
-enum gz_err person_index_update_next_loan(const struct bank *bank, struct db *db, bool *did_work);
+/* Updates the index from persons to their loans for the next loan whose parties have changed. Sets
+ * *did_work if a loan was processed. If that loan has records that are not yet on the chain,
+ * nothing is indexed until they are. */
+enum gz_err person_to_loan_index_update_next_loan(const struct bank *bank, struct db *db,
+                                                  bool *did_work);

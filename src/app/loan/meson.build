@@ -1,5 +1,5 @@
 app_sources += files(
-  'collected_page_data.c',
+  'data_read_from_pages_and_scans.c',
   'court_visible_fields.c',
   'record_certificate_for_court.c',
   'claim_from_disclosed_records.c',
@@ -13,7 +13,7 @@ app_sources += files(
   'loan_access_scope.c',
   'conflicting_borrowers.c',
   'loan_calculation_input.c',
-  'completeness_marker.c',
+  'prove_no_loan_record_is_missing.c',
   'customer_loan_summary.c',
   'opened_rows.c',
   'party_visible_records.c',

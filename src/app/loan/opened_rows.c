@@ -35,12 +35,12 @@ static void wipe_cached_records(void)
     *current = (struct decrypted_record_cache){0};
 }
 
-void decrypted_record_cache_begin(struct decrypted_record_cache *cache)
+void decrypted_record_cache_start_for_thread(struct decrypted_record_cache *cache)
 {
     if (current == NULL) current = cache;
 }
 
-void decrypted_record_cache_end(struct decrypted_record_cache *cache)
+void decrypted_record_cache_stop_and_wipe(struct decrypted_record_cache *cache)
 {
     if (current != cache) return;
     wipe_cached_records();

@@ -6,8 +6,8 @@
 #include "app/loan/issue_voucher.h"
 
 struct opened_row {
-    /* The record's decrypted values. The members `found`, `note`, `seq` and `is_unpublished` of
-     * `row` are not cached. */
+    /* The record's decrypted values. The members `found`, `note`, `seq` and `is_unpublished` are
+     * not stored in the cache. */
     struct issued_row row;
     bool              has_note;
     struct hash       note; /* The digest of the record's loan note number. */
@@ -19,11 +19,11 @@ struct decrypted_record_cache {
     size_t     next_search_index; /* The position in `entries` at which the next lookup starts. */
 };
 /* Starts caching decrypted records for this thread. A nested call shares the outer call's cache. */
-void decrypted_record_cache_begin(struct decrypted_record_cache *cache);
-void decrypted_record_cache_end(struct decrypted_record_cache *cache);
+void decrypted_record_cache_start_for_thread(struct decrypted_record_cache *cache);
+void decrypted_record_cache_stop_and_wipe(struct decrypted_record_cache *cache);
 #define KEEP_OPENED_ROWS                                                                           \
-    DEFER(decrypted_record_cache_end) struct decrypted_record_cache opened_ = {0};                 \
-    decrypted_record_cache_begin(&opened_)
+    DEFER(decrypted_record_cache_stop_and_wipe) struct decrypted_record_cache opened_ = {0};       \
+    decrypted_record_cache_start_for_thread(&opened_)
 
 /* Returns the cached decrypted record with this hash, or NULL. The result is valid until a record
  * of another loan is cached. */

@@ -20,8 +20,8 @@ static const struct {
 
 /* Returns whether another party has the same credit code under another name. The code then does not
  * belong to this party. */
-static bool has_credit_code_of_other_party(const struct loan_facts     *f,
-                                           const struct voucher_record *party)
+static bool does_other_party_have_same_credit_code(const struct loan_facts     *f,
+                                                   const struct voucher_record *party)
 {
     const struct bytes code = loan_field_value(f, party, "credit_code");
     for (size_t i = 0; i < f->rows.records_n; i++) {
@@ -42,7 +42,7 @@ static bool is_natural_person_record(const struct loan_facts *f, const struct vo
     if (head.n > 0) return bytes_eq(name, head);
     if (firm.n > 0) return !bytes_eq(name, firm);
     return !bytes_eq(loan_field_value(f, party, "id_type"), BYTES_LIT("营业执照")) &&
-           has_credit_code_of_other_party(f, party);
+           does_other_party_have_same_credit_code(f, party);
 }
 
 static const char *infer_person_firm_or_trader(const struct loan_facts     *f,

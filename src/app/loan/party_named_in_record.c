@@ -88,8 +88,8 @@ const char *record_party_display_name(const struct loan_facts *f, const struct v
         own.name = loan_field_value(f, party, "name");
     EACH_RECORD(party, f)
     if (record_is_current_and_of_kind(f, party, "loan.party"))
-        namesake_extend_suffix_until_distinct(&own, loan_field_value(f, party, "name"),
-                                              party_id_or_credit_code(f, party));
+        lengthen_id_suffix_to_distinguish_namesake(&own, loan_field_value(f, party, "name"),
+                                                   party_id_or_credit_code(f, party));
     return party_label_with_namesake_suffix(&own, pool);
 }
 
@@ -102,7 +102,7 @@ static bool party_has_or_had_id(const struct loan_facts *f, const struct voucher
                                 const char *field, struct bytes number)
 {
     return id_numbers_match(loan_field_value(f, party, field), number) ||
-           loan_corrected_field_ever_matched(f, party, field, equals_id_number, &number);
+           loan_field_any_version_matches_if_corrected(f, party, field, equals_id_number, &number);
 }
 
 /* Checks whether the name refers to the person `me` as a firm's representative. A representative is
@@ -122,9 +122,9 @@ static bool is_name_of_firm_representative(const struct loan_facts          *f,
     return !is_anothers;
 }
 
-enum record_person_match record_party_compare_with_person(const struct loan_facts          *f,
-                                                          const struct voucher_record      *r,
-                                                          const struct person_role_in_loan *person)
+enum record_person_match record_is_about_which_person(const struct loan_facts          *f,
+                                                      const struct voucher_record      *r,
+                                                      const struct person_role_in_loan *person)
 {
     const struct bytes number = record_party_id_number(f, r),
                        name = loan_field_value(f, r, "party.name");

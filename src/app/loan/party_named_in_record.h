@@ -28,6 +28,6 @@ enum record_person_match {
     RECORD_NAMES_PERSON_OR_NAMESAKE,
     RECORD_NAMES_ANOTHER
 };
-enum record_person_match record_party_compare_with_person(const struct loan_facts          *f,
-                                                          const struct voucher_record      *r,
-                                                          const struct person_role_in_loan *person);
+enum record_person_match record_is_about_which_person(const struct loan_facts          *f,
+                                                      const struct voucher_record      *r,
+                                                      const struct person_role_in_loan *person);

@@ -13,9 +13,9 @@ static bool is_borrower(const struct person_role_in_loan *me)
     return me->role == PERSON_BORROWER || me->role == PERSON_OWNER;
 }
 
-static bool equals_field_of_persons_record(const struct loan_facts          *f,
-                                           const struct person_role_in_loan *person,
-                                           const char *field, struct bytes value)
+static bool equals_field_in_party_record_of_person(const struct loan_facts          *f,
+                                                   const struct person_role_in_loan *person,
+                                                   const char *field, struct bytes value)
 {
     return value.n > 0 && bytes_eq(value, loan_field_value(f, person->party, field));
 }
@@ -26,15 +26,15 @@ static bool is_person_data_subject_of_record(const struct loan_facts          *f
 {
     const struct bytes number = loan_field_value(f, r, "subject.id_number");
     if (number.n > 0) return bytes_eq(number, person->id_number);
-    return equals_field_of_persons_record(f, person, "credit_code",
-                                          loan_field_value(f, r, "subject.credit_code"));
+    return equals_field_in_party_record_of_person(f, person, "credit_code",
+                                                  loan_field_value(f, r, "subject.credit_code"));
 }
 
 static bool is_notice_addressed_to_person(const struct loan_facts          *f,
                                           const struct person_role_in_loan *me,
                                           const struct voucher_record      *r)
 {
-    const enum record_person_match naming = record_party_compare_with_person(f, r, me);
+    const enum record_person_match naming = record_is_about_which_person(f, r, me);
     return naming == RECORD_NAMES_NOBODY ? is_borrower(me) : naming == RECORD_NAMES_PERSON;
 }
 
@@ -82,8 +82,8 @@ bool party_may_see_record_field(struct bytes record_kind, struct bytes field)
                            "guarantee.max");
 }
 
-enum gz_err party_issue_record_certificate(const struct bank *bank, struct db *db,
-                                           struct bytes record_id, struct buf *out)
+enum gz_err issue_record_certificate_for_party(const struct bank *bank, struct db *db,
+                                               struct bytes record_id, struct buf *out)
 {
     DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
     const struct certificate_choice choice = {.shows = party_may_see_record_field};

@@ -8,5 +8,5 @@ bool        party_may_see_record(const struct loan_facts *f, const struct person
 /* Returns whether the certificate that a party receives discloses this field. */
 bool        party_may_see_record_field(struct bytes record_kind, struct bytes field);
 /* Appends a record's certificate for a party. GZ_BUSY: the record is not published yet. */
-enum gz_err party_issue_record_certificate(const struct bank *bank, struct db *db,
-                                           struct bytes record_id, struct buf *out);
+enum gz_err issue_record_certificate_for_party(const struct bank *bank, struct db *db,
+                                               struct bytes record_id, struct buf *out);

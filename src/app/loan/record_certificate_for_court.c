@@ -25,8 +25,8 @@ enum gz_err record_affects_claim(struct db *db, const struct record *r, bool *ou
 
 /* Chooses the fields that a correction's certificate discloses. The new value is disclosed only if
  * the court may see the field that the value replaces. */
-static enum gz_err choose_disclosed_correction_fields(const struct bank *bank, struct db *db,
-                                                      int64_t id, struct certificate_choice *out)
+static enum gz_err choose_correction_fields_to_disclose(const struct bank *bank, struct db *db,
+                                                        int64_t id, struct certificate_choice *out)
 {
     DEFER(key_gate_leave) struct key_gate                 *gate = key_gate_enter(bank->gate);
     DEFER(correction_target_fini) struct correction_target t = {0};
@@ -49,7 +49,7 @@ enum gz_err record_certificate_for_court_append(const struct bank *bank, struct 
      * decrypted, issuing must fail; otherwise those fields would look deliberately withheld. */
     choice.needs_both_vaults = is_counted;
     if (record_kind_affects_claim(bytes_str(r->kind))) choice.shows = court_may_see_record_field;
-    else if (is_counted) TRY(choose_disclosed_correction_fields(bank, db, r->id, &choice));
+    else if (is_counted) TRY(choose_correction_fields_to_disclose(bank, db, r->id, &choice));
     TRY(issue_certificate(bank, db, bytes_str(r->uuid), &choice, &issued, &why));
     return buf_add(out, buf_bytes(&issued.gzcert));
 }

@@ -38,9 +38,10 @@ static struct date day_after(struct date day)
     return date_of_days(date_to_days(day) + 1);
 }
 
-enum gz_err repayment_allocate_new(const struct loan_facts *f, const json_t *interest_rules,
-                                   struct new_repayment paid, struct loan_sums *out,
-                                   struct buf *why)
+enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
+                                               const json_t            *interest_rules,
+                                               struct new_repayment paid, struct loan_sums *out,
+                                               struct buf *why)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     DEFER(wiped_buf_fini) struct buf         payments = {0}, memory = {0};
@@ -67,10 +68,10 @@ enum gz_err repayment_allocate_new(const struct loan_facts *f, const json_t *int
     return GZ_OK;
 }
 
-/* Takes one repayment's `amount` out of *remaining_sums, the split of a whole day's payments,
- * principal first. Returns the parts taken. */
-static struct loan_sums take_amount_principal_first(struct loan_sums *remaining_sums,
-                                                    int64_t           amount)
+/* Deducts one repayment's `amount` from *remaining_sums, which is the principal and interest paid
+ * on a whole day. Principal is deducted first. Returns the parts deducted. */
+static struct loan_sums deduct_repayment_principal_first(struct loan_sums *remaining_sums,
+                                                         int64_t           amount)
 {
     struct loan_sums share = {0};
     int64_t *const   from[] = {&remaining_sums->principal, &remaining_sums->compound,
@@ -84,9 +85,10 @@ static struct loan_sums take_amount_principal_first(struct loan_sums *remaining_
     return share;
 }
 
-/* Lists the day's repayments whose recorded principal differs from what the contract prescribes.
- * The claim treats all repayments of one day as a single payment. That payment's principal and
- * interest are distributed among the repayments, starting with the last. */
+/* Lists the day's repayments whose recorded share of principal differs from what the contract
+ * prescribes. The claim calculation merges all repayments of one day into a single payment. So this
+ * function shares out that payment's principal and interest among them again, starting with the
+ * last. */
 static enum gz_err list_misallocated_repayments_of_day(const struct loan_claim            *c,
                                                        const struct loan_note             *n,
                                                        const struct payment_share_of_note *paid,
@@ -97,9 +99,9 @@ static enum gz_err list_misallocated_repayments_of_day(const struct loan_claim  
         const struct loan_entry *e = n->payments[i];
         if (e->day != date_to_days(paid->date)) continue;
         const int64_t                       total = loan_sums_total(loan_sums_of_repayment(e));
-        const struct misallocated_repayment one = {loan_claim_record_of_entry(c, e), paid->date,
-                                                   loan_sums_of_repayment(e),
-                                                   take_amount_principal_first(&day, total)};
+        const struct misallocated_repayment one = {loan_claim_source_record_of_entry(c, e),
+                                                   paid->date, loan_sums_of_repayment(e),
+                                                   deduct_repayment_principal_first(&day, total)};
         /* A waiver (减免) is skipped: it states what the bank gave up, and the contract's order of
          * repayment applies only to money paid. */
         if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) continue;
@@ -258,11 +260,12 @@ static int32_t last_day_with_unallocated_repayment(const struct repayment_alloca
     return last;
 }
 
-/* A paid-off loan note has no claim today. So to split its repayments, the loan is calculated again
- * for the day on which each default ended. */
-enum gz_err repayment_allocate_all_recorded(const struct loan_calc_input  *q,
-                                            const struct loan_calc_result *a, int32_t since_day,
-                                            struct repayment_allocation *out)
+/* Repayments are split by calculating the amount overdue, but a paid-off loan note has none today.
+ * So the loan is calculated again for each past day on which a period of default ended. */
+enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
+                                                  const struct loan_calc_result *a,
+                                                  int32_t                        since_day,
+                                                  struct repayment_allocation   *out)
 {
     DEFER(wiped_buf_fini) struct buf          memory = {0};
     const struct repayment_allocation_context x = {a, since_day, out};

@@ -11,9 +11,10 @@ struct new_repayment {
 /* Splits a repayment that is not recorded yet into principal and interest. `interest_rules` has the
  * lender's interest settings, or is NULL. GZ_CONFLICT: the loan note is not overdue on that day, or
  * the repayment exceeds the debt; *why says which. */
-enum gz_err repayment_allocate_new(const struct loan_facts *f, const json_t *interest_rules,
-                                   struct new_repayment paid, struct loan_sums *out,
-                                   struct buf *why);
+enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
+                                               const json_t            *interest_rules,
+                                               struct new_repayment paid, struct loan_sums *out,
+                                               struct buf *why);
 
 struct misallocated_repayment {
     /* The repayment's record, borrowed from the loan's records. */
@@ -37,6 +38,7 @@ struct repayment_allocation {
  * `a` are the input and result of the loan's calculation. out[i], which starts zeroed, is set for
  * each entry i that is a valid repayment and not a waiver. A repayment keeps its recorded split if
  * its loan note was not in default, or has no claim. */
-enum gz_err repayment_allocate_all_recorded(const struct loan_calc_input  *q,
-                                            const struct loan_calc_result *a, int32_t since_day,
-                                            struct repayment_allocation *out);
+enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
+                                                  const struct loan_calc_result *a,
+                                                  int32_t                        since_day,
+                                                  struct repayment_allocation   *out);

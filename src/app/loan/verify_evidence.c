@@ -77,7 +77,7 @@ static bool defendant_may_see_record_field(struct bytes record_kind, struct byte
 
 /* Whether the record names somebody other than the borrower. That person's identity number can be
  * hidden, because the court needs it only to see whether the record is about the borrower. */
-static bool record_names_non_borrower(const struct loan_facts *f, struct bytes id)
+static bool is_record_about_someone_but_the_borrower(const struct loan_facts *f, struct bytes id)
 {
     for (size_t i = 0; f != NULL && i < f->rows.records_n; i++) {
         if (!bytes_eq(f->rows.records[i].id, id)) continue;
@@ -93,30 +93,31 @@ enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db 
                                              struct evidence_file file, struct bytes original,
                                              struct buf *out)
 {
-    return evidence_issue_cert_for_defendants(bank, db, NULL, file, original, out);
+    return evidence_issue_certificate_for_defendants(bank, db, NULL, file, original, out);
 }
 
-enum gz_err evidence_issue_cert_for_defendants(const struct bank *bank, struct db *db,
-                                               const struct loan_facts *f,
-                                               struct evidence_file file, struct bytes original,
-                                               struct buf *out)
+enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
+                                                      const struct loan_facts *f,
+                                                      struct evidence_file     file,
+                                                      struct bytes original, struct buf *out)
 {
     char name[sizeof "file/4294967295"];
     (void)snprintf(name, sizeof name, "file/%u", file.file_number);
     const struct verify_file        digests = {.size = original.n,
                                                .sm3 = hash_of(SUITE_GM, original),
                                                .sha256 = hash_of(SUITE_INTL, original)};
-    const struct certificate_choice choice = {.names = bytes_str(name),
-                                              .shows = record_names_non_borrower(f, file.record_id)
-                                                           ? defendant_may_see_record_field
-                                                           : court_may_see_record_field,
-                                              .files_n = 1,
-                                              .files = &digests};
+    const struct certificate_choice choice = {
+        .names = bytes_str(name),
+        .shows = is_record_about_someone_but_the_borrower(f, file.record_id)
+                     ? defendant_may_see_record_field
+                     : court_may_see_record_field,
+        .files_n = 1,
+        .files = &digests};
     return append_record_certificate(bank, db, file.record_id, &choice, out);
 }
 
-enum gz_err evidence_issue_cert_without_files(const struct bank *bank, struct db *db,
-                                              struct bytes id, struct buf *out)
+enum gz_err evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
+                                                     struct bytes id, struct buf *out)
 {
     const struct certificate_choice choice = {.shows = court_may_see_record_field};
     return append_record_certificate(bank, db, id, &choice, out);

@@ -23,18 +23,18 @@ enum gz_err evidence_read_file(const struct bank *bank, struct db *db, struct by
 enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db *db,
                                              struct evidence_file file, struct bytes original,
                                              struct buf *out);
-/* evidence_issue_cert_for_defendants makes a court certificate that every defendant may fetch. It
- * hides the identity number of a letter's addressee, who may not be among the defendants. `f` holds
- * the records of the file's loan. */
+/* The function below issues a certificate for a court that all defendants may fetch too. It hides
+ * the identity number of a letter's addressee, who may not be a defendant. `f` holds the records of
+ * the loan that the file belongs to. */
 struct loan_facts;
-enum gz_err evidence_issue_cert_for_defendants(const struct bank *bank, struct db *db,
-                                               const struct loan_facts *f,
-                                               struct evidence_file file, struct bytes original,
-                                               struct buf *out);
+enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
+                                                      const struct loan_facts *f,
+                                                      struct evidence_file     file,
+                                                      struct bytes original, struct buf *out);
 /* Appends a record's certificate for a court, without disclosing any file. It is used for records
  * on which an exhibit generated for the suit is based. */
-enum gz_err evidence_issue_cert_without_files(const struct bank *bank, struct db *db,
-                                              struct bytes id, struct buf *out);
+enum gz_err evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
+                                                     struct bytes id, struct buf *out);
 
 #define EVIDENCE_INTACT "一致" /* "Consistent". Stored in suits; never change it. */
 

@@ -95,8 +95,8 @@ struct backup_writer {
     uint8_t                     piece[PIECE_SIZE], chunk[PIECE_SIZE];
 };
 
-/* Syncs in small parts and drops them from the page cache, so that the backup does not evict the
- * database. */
+/* Syncs the part of the backup written so far and drops it from the page cache, so that the backup
+ * does not push the database out of that cache. */
 static enum gz_err sync_and_drop_page_cache(struct backup_writer *w)
 {
     TRY(file_sync(w->fd));
@@ -353,8 +353,8 @@ static enum gz_err make_parent_folders(int folder_fd, char *path)
     return GZ_OK;
 }
 
-/* Neither a backup nor the empty target folder has links, so a validated path cannot lead outside
- * the folder. */
+/* Creates a file inside the target folder. Symbolic links cannot lead the path outside, because the
+ * folder started empty and a backup contains no links. */
 static enum gz_err create_file_at(int folder_fd, char *path, int *fd)
 {
     const int flags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC;

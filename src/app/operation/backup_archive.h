@@ -24,8 +24,8 @@ struct backup_content_summary {
 };
 
 struct backup_writer;
-/* Starts writing a backup to `fd`, encrypted for the readers `to`. Borrows `fd` and the shutdown
- * flag. If a vault is among the readers, the caller must hold the lock against encryption key
+/* Starts writing a backup to `fd`, encrypted for the keys in `to`. Borrows `fd` and the shutdown
+ * flag. If a master key is among those keys, the caller must hold the lock against encryption key
  * changes (key_gate.h). Every function that writes may fail with GZ_IO, with GZ_LIMIT if the disk
  * is nearly full, or with GZ_BUSY once *is_stopping is true. */
 enum gz_err backup_writer_open(int fd, const struct envelope_recipients *to,

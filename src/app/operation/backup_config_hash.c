@@ -40,7 +40,7 @@ void backup_config_hash_compute(const struct config *c, char out[BACKUP_CONFIG_H
     hasher_init(&h, SUITE_GM);
     hasher_add(&h, source.text);
     for (const struct config_row *r = source.rows; r < source.rows + source.rows_n; r++)
-        if (r->type == CONFIG_PATH && backup_plan_setting_names_config_file(r->name))
+        if (r->type == CONFIG_PATH && backup_plan_is_config_file_setting(r->name))
             hash_file_tree_metadata(&h, config_text(c, r->name), r->name, 0);
     const struct hash stamp = hasher_end(&h);
     text_to_hex(BYTES_OF(stamp.b), out);

@@ -1,6 +1,6 @@
-/* Hashes the configuration and the files that it names. Backups preserve these, but the backup
- * journal does not. So if the hash has changed since the last backup, a restore would undo that
- * change. */
+/* Hashes the configuration and the files that it names. Only full backups preserve these; the
+ * continuous backup does not. So if the hash has changed since the last full backup, a restore
+ * would undo that change. */
 #pragma once
 #include "core/crypto/hash.h"
 #include "host/config.h"

@@ -39,8 +39,9 @@ static const struct {
      " app_key seal_key ldap_roots ldap_search_password_file"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
      " chat_url_file chat_secret_file object_store_roots database_password_file "},
-    /* These paths are not copied. The data at the path "submitted" is rebuilt from the database
-     * instead, because an old copy would lack the writes that the backup journal restores. */
+    /* The paths in these settings are not backed up. The folder in the setting "submitted" is
+     * rebuilt from the database after a restore, because a copy would lack what was written after
+     * the backup. */
     {BACKUP_NOT_COPIED, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
                         " recognition backup_folder journal_folder shared_folder "},
 };
@@ -49,9 +50,9 @@ struct always_backed_up_file {
     unsigned    process_type_mask;
     const char *name;
 };
-/* The files to back up from a process's data folder. Of the evidence log or its mirror, only files
- * that cannot be rebuilt are listed, each before the file that it depends on. For example, the
- * log's entries can be fetched from the courts, but its old checkpoints cannot. */
+/* The files to back up from a process's data folder. A file is listed before any file that it
+ * depends on. Files that can be rebuilt are left out: for example, the evidence log's entries can
+ * be fetched from the courts again, whereas its old checkpoints cannot. */
 static const struct always_backed_up_file data_parts[] = {
     {OF_BANK | OF_COURT, "database-engine"},
     {OF_BANK, "handed-in"},
@@ -109,13 +110,13 @@ static bool find_copy_method(const char *setting, enum backup_copy_method *out)
     return false;
 }
 
-bool backup_plan_knows_path_setting(const char *setting)
+bool backup_plan_has_rule_for_path_setting(const char *setting)
 {
     enum backup_copy_method method;
     return find_copy_method(setting, &method);
 }
 
-bool backup_plan_setting_names_config_file(const char *setting)
+bool backup_plan_is_config_file_setting(const char *setting)
 {
     enum backup_copy_method method;
     if (strcmp(setting, "vault_folder") == 0 || strcmp(setting, "identity_folder") == 0)
@@ -124,7 +125,7 @@ bool backup_plan_setting_names_config_file(const char *setting)
            (method == BACKUP_REQUIRED || method == BACKUP_OPTIONAL);
 }
 
-const char *backup_plan_nth_file_in_config_folder(enum backed_up_process_type role, size_t index)
+const char *backup_plan_nth_extra_config_file_name(enum backed_up_process_type role, size_t index)
 {
     for (const struct always_backed_up_file *f = home_parts; f < home_parts + COUNT_OF(home_parts);
          f++)
@@ -251,8 +252,8 @@ static int has_name_of_hex_hash_length(const struct dirent *d)
 
 /* Adds to the backup the proof, kept by a witness (a server that cosigns logs), that a log has
  * misbehaved. A witness can fetch its copies of the logs again, but nobody else has that proof. */
-static enum gz_err add_log_misbehaviour_proof_files(struct backup_plan                   *p,
-                                                    const struct source_and_restore_path *folder)
+static enum gz_err add_proofs_of_evidence_log_tampering(
+    struct backup_plan *p, const struct source_and_restore_path *folder)
 {
     static const char *const                   names[] = {"stopped", "evidence"};
     DEFER(folder_list_fini) struct folder_list logs = {0};
@@ -286,14 +287,15 @@ static enum gz_err add_data_folder_files(const struct backup_plan_builder     *p
     return add_always_backed_up_files(p, folder, data_parts, COUNT_OF(data_parts));
 }
 
-/* Adds the files that are backed up along with the path setting `setting`: the contents of the data
- * folder, or the policy history beside a genesis file. */
-static enum gz_err add_files_related_to_setting(const struct backup_plan_builder *p,
-                                                const char                       *setting,
-                                                struct source_and_restore_path   *at)
+/* Adds the extra files that are backed up together with the path in `setting`. For the data folder
+ * these are its contents. For the chain's genesis file it is the file policy-history.json next to
+ * it. */
+static enum gz_err add_companion_files_of_path_setting(const struct backup_plan_builder *p,
+                                                       const char                       *setting,
+                                                       struct source_and_restore_path   *at)
 {
     if (strcmp(setting, "folder") == 0 && p->role == BACKUP_WITNESS)
-        return add_log_misbehaviour_proof_files(p->plan, at);
+        return add_proofs_of_evidence_log_tampering(p->plan, at);
     if (strcmp(setting, "folder") == 0) return add_data_folder_files(p, at);
     if (strncmp(setting, "genesis", strlen("genesis")) != 0) return GZ_OK;
     strip_file_name(at->source);
@@ -301,8 +303,8 @@ static enum gz_err add_files_related_to_setting(const struct backup_plan_builder
     return add_subpath_to_plan(p->plan, at, "policy-history.json");
 }
 
-static enum gz_err add_to_manifest(json_t *manifest, enum backup_copy_method method,
-                                   const char *setting, const char *archive_path)
+static enum gz_err add_setting_path_to_manifest(json_t *manifest, enum backup_copy_method method,
+                                                const char *setting, const char *archive_path)
 {
     const bool is_inside =
         archive_path[0] == 0 || backup_path_is_safe_relative(bytes_str(archive_path));
@@ -337,9 +339,9 @@ static enum gz_err add_path_setting_to_backup_plan(struct backup_plan_builder *p
                                 json_string(at.restore_path[0] == 0 ? "." : at.restore_path)) != 0)
             return GZ_MALFORMED;
     }
-    TRY(add_to_manifest(p->plan->manifest, method, setting, at.restore_path));
+    TRY(add_setting_path_to_manifest(p->plan->manifest, method, setting, at.restore_path));
     TRY(add_plan_entry(p->plan, method, at.source, at.restore_path));
-    return add_files_related_to_setting(p, setting, &at);
+    return add_companion_files_of_path_setting(p, setting, &at);
 }
 
 static enum gz_err add_list_setting_paths_to_plan(struct backup_plan_builder *p, json_t *list,
@@ -416,8 +418,8 @@ static enum gz_err begin_manifest(struct backup_plan_builder *p, const char *pat
     const char *name = slash == NULL ? path : slash + 1;
     (void)snprintf(folder, sizeof folder, "%.*s.", (int)(name - path), path);
     if (realpath(folder, p->config_folder) == NULL) return GZ_IO;
-    /* A bank's configuration is always restored as config.yaml, where `restore --old-is-off` looks
-     * for it. */
+    /* A bank's configuration is always restored as config.yaml, because the command that confirms a
+     * restore (`restore --old-is-off`) looks for that name. */
     p->plan->manifest =
         json_pack("{s:s, s:s, s:s, s:{}, s:{}, s:{}}", "config",
                   p->role == BACKUP_BANK ? "config.yaml" : name, "home", p->config_folder,

@@ -11,13 +11,13 @@
  * real file name last, so that no process can start from an interrupted restore. */
 #define BACKUP_MANIFEST_FILE "backup.json"
 #define BACKUP_CONFIG_FILE   "backup.config"
-/* The file in a backup that says which backup journal files continue the backup (struct
- * backup_start_and_end_files). Its content is secret, so the restore removes the file. */
+/* The file in a backup that identifies the log files with the changes made after that backup (the
+ * backup journal). Its content is secret, so a restore deletes it. */
 #define BACKUP_MARK_FILE "backup.mark"
 
 enum backup_copy_method {
     BACKUP_NOT_COPIED,  /* not copied; the restored configuration names the same path */
-    BACKUP_SECRET,      /* like BACKUP_NOT_COPIED, and skipped even inside a copied folder */
+    BACKUP_SECRET,      /* never copied, not even from inside a folder that is backed up */
     BACKUP_DATA_FOLDER, /* the process's data folder, of which some parts are copied */
     BACKUP_DATABASE,    /* copied from a snapshot (store/db/db_snapshot.h) */
     BACKUP_REQUIRED,    /* a file or a whole folder, which must exist */
@@ -45,20 +45,20 @@ void        backup_plan_fini(struct backup_plan *p); /* Use with DEFER. */
  * is gone. GZ_LIMIT: a path is too long. */
 enum gz_err backup_plan_init(struct backup_plan *p, enum backed_up_process_type role,
                              const struct config *c);
-/* Whether the table of backup methods lists this path setting. An unlisted setting counts as
- * BACKUP_NOT_COPIED. */
-bool        backup_plan_knows_path_setting(const char *setting);
-/* Whether the path setting names configuration files, which a backup copies but the backup journal
- * does not. */
-bool        backup_plan_setting_names_config_file(const char *setting);
+/* Whether there is a rule on how to back up the path in this setting. Without one, the path is not
+ * backed up. */
+bool        backup_plan_has_rule_for_path_setting(const char *setting);
+/* Whether the setting is the path of configuration files, which only full backups copy, not the
+ * continuous backup. */
+bool        backup_plan_is_config_file_setting(const char *setting);
 /* Some files in the configuration's folder are backed up although no setting names them. Returns
  * the name of the one at `index`, or NULL past the last one. */
-const char *backup_plan_nth_file_in_config_folder(enum backed_up_process_type role, size_t index);
+const char *backup_plan_nth_extra_config_file_name(enum backed_up_process_type role, size_t index);
 
 /* Reads the manifest of an unpacked backup. GZ_MISMATCH: it is missing, or has paths that lead
  * outside the folder. */
 enum gz_err backup_manifest_read(const char *folder, json_t **out);
-/* Writes to `out` where the file that `setting` names lies in a backup unpacked into `folder`.
- * GZ_MISMATCH: the backup does not contain that file. */
+/* Writes to `out` the path of the file that `setting` names, within a backup that was unpacked into
+ * `folder`. GZ_MISMATCH: the backup does not contain that file. */
 enum gz_err backup_manifest_restored_path(const json_t *manifest, const char *folder,
                                           const char *setting, char out[BACKUP_PATH_SIZE]);

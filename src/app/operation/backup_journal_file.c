@@ -58,8 +58,8 @@ static bool entry_type_has_path(enum backup_journal_entry_type type)
 
 /* --- writing a journal file ------------------------------------------------------------------- */
 
-static void encode_journal_file_identity(const struct backup_journal_file_identity *l,
-                                         uint8_t                                    out[LINK_SIZE])
+static void encode_journal_file_identity(const struct incremental_backup_file_identity *l,
+                                         uint8_t out[LINK_SIZE])
 {
     write_be64(out, l->number);
     memcpy(out + 8, l->secret_id, JOURNAL_ID_SIZE);
@@ -119,8 +119,8 @@ enum gz_err backup_journal_file_append_entry(struct backup_journal_file        *
 
 /* --- reading a journal file ------------------------------------------------------------------- */
 
-static void decode_journal_file_identity(const uint8_t                        wire[LINK_SIZE],
-                                         struct backup_journal_file_identity *out)
+static void decode_journal_file_identity(const uint8_t                            wire[LINK_SIZE],
+                                         struct incremental_backup_file_identity *out)
 {
     out->number = read_be64(wire);
     memcpy(out->secret_id, wire + 8, JOURNAL_ID_SIZE);

@@ -38,8 +38,8 @@ struct backup_journal_entry {
     struct bytes content;
 };
 struct backup_journal_file_header {
-    struct backup_journal_file_identity identity, previous;
-    uint64_t                            previous_length;
+    struct incremental_backup_file_identity identity, previous;
+    uint64_t                                previous_length;
 };
 
 enum gz_err backup_journal_file_path(const char *folder, uint64_t number, char out[PATH_MAX]);
@@ -58,8 +58,8 @@ struct backup_journal_file {
 };
 void backup_journal_file_close(struct backup_journal_file *f); /* Use with DEFER. */
 
-/* Creates the file that f->head describes, which the caller has set. GZ_CONFLICT: the file
- * exists. */
+/* Creates a journal file with the number and header that the caller has set in f->head.
+ * GZ_CONFLICT: the file exists. */
 enum gz_err backup_journal_file_create(struct backup_journal_file *f, const char *folder,
                                        const char                       *owner,
                                        const struct envelope_recipients *readers);
@@ -68,8 +68,9 @@ enum gz_err backup_journal_file_append_entry(struct backup_journal_file        *
                                              const struct backup_journal_entry *e);
 enum gz_err backup_journal_file_sync(struct backup_journal_file *f);
 
-/* Opens the file and fills f->head. GZ_DENIED: it is not encrypted for this key. GZ_MISSING: it
- * ends before its head. GZ_MISMATCH or GZ_MALFORMED: it was altered. Also GZ_IO. */
+/* Opens a journal file and reads its header into f->head. GZ_DENIED: it is not encrypted for this
+ * key. GZ_MISSING: it is cut off. GZ_MISMATCH or GZ_MALFORMED: it was altered. GZ_IO: a read
+ * failed. */
 enum gz_err backup_journal_file_open(struct backup_journal_file *f, const char *path,
                                      const struct unwrap_key *key);
 /* Reads the next entry, which is valid until the next call. GZ_MISSING: the file ends before or

@@ -24,7 +24,7 @@ struct examined_journal_file {
     uint64_t    writes;
     /* The times of the file's first and last complete write. */
     int64_t     first_ms, end_ms;
-    /* The error that reading gave after the last complete write; GZ_OK if the file simply ends. */
+    /* The error that stopped the reading of this file, or GZ_OK if it was read to its end. */
     enum gz_err damage;
     bool        continues_backup; /* the file continues the backup without a gap */
     uint64_t    replay_length;    /* how many bytes are to be replayed */
@@ -85,7 +85,8 @@ static enum gz_err examine_journal_file(const struct backup_journal_replayer *l,
 }
 
 static struct examined_journal_file *find_journal_file_by_identity(
-    const struct backup_journal_replayer *l, const struct backup_journal_file_identity *identity)
+    const struct backup_journal_replayer          *l,
+    const struct incremental_backup_file_identity *identity)
 {
     for (size_t i = l->n; i-- > 0;)
         if (memcmp(&l->files[i].head.identity, identity, sizeof *identity) == 0)
@@ -93,8 +94,8 @@ static struct examined_journal_file *find_journal_file_by_identity(
     return NULL;
 }
 
-static bool is_file_begun_at_backup_start(const struct backup_journal_replayer *l,
-                                          const struct examined_journal_file   *f)
+static bool was_journal_file_begun_at_backup_start(const struct backup_journal_replayer *l,
+                                                   const struct examined_journal_file   *f)
 {
     return memcmp(&f->head.identity, &l->options->backup_bounds.first, sizeof f->head.identity) ==
            0;
@@ -104,7 +105,7 @@ static bool file_follows_backup_without_gap(const struct backup_journal_replayer
                                             const struct examined_journal_file   *f)
 {
     if (f->complete_length == 0) return false;
-    if (is_file_begun_at_backup_start(l, f)) return true;
+    if (was_journal_file_begun_at_backup_start(l, f)) return true;
     const struct examined_journal_file *before =
         find_journal_file_by_identity(l, &f->head.previous);
     return before != NULL && before->continues_backup &&
@@ -139,7 +140,7 @@ static void choose_journal_files_to_replay(struct backup_journal_replayer *l)
     if (l->last_gapless_file == NULL) return;
     struct examined_journal_file *f =
         find_journal_file_by_identity(l, &l->last_gapless_file->head.identity);
-    for (f->replay_length = f->complete_length; !is_file_begun_at_backup_start(l, f);) {
+    for (f->replay_length = f->complete_length; !was_journal_file_begun_at_backup_start(l, f);) {
         struct examined_journal_file *before = find_journal_file_by_identity(l, &f->head.previous);
         before->replay_length = f->head.previous_length;
         f = before;
@@ -183,23 +184,23 @@ static const struct examined_journal_file *find_journal_gap(const struct backup_
     return NULL;
 }
 
-static const char *gap_reason_text(const struct backup_journal_replayer *l,
-                                   const struct examined_journal_file   *gap)
+static const char *reason_for_gap_between_journal_files(const struct backup_journal_replayer *l,
+                                                        const struct examined_journal_file   *gap)
 {
     if (gap < l->last_gapless_file)
         return "此后仍有写入：两个副本曾同时使用该目录，请移走不再需要的副本的文件";
     return gap->damage != GZ_OK ? "已损坏或无法读取" : "与前一个文件不衔接";
 }
 
-static enum gz_err describe_gap(const struct backup_journal_replayer *l,
-                                const struct examined_journal_file   *gap)
+static enum gz_err describe_gap_between_journal_files(const struct backup_journal_replayer *l,
+                                                      const struct examined_journal_file   *gap)
 {
     char until[TIME_TEXT_SIZE];
     (void)time_encode((struct time){.s = l->last_gapless_file->end_ms / 1000}, BEIJING_MINUTES,
                       until);
-    return buf_addf(l->why,
-                    "%s: 备份流水有缺口 (journal_gap)：只到 %s 是完整的；第 %" PRIu64 " 个文件%s\n",
-                    l->options->folder, until, gap->number, gap_reason_text(l, gap));
+    return buf_addf(
+        l->why, "%s: 备份流水有缺口 (journal_gap)：只到 %s 是完整的；第 %" PRIu64 " 个文件%s\n",
+        l->options->folder, until, gap->number, reason_for_gap_between_journal_files(l, gap));
 }
 
 /* Reports the writes that a restore up to the gap leaves out. */
@@ -233,7 +234,7 @@ static enum gz_err check_journal_gaps(struct backup_journal_replayer *l)
         TRY(refuse_replay(l, GZ_OK,
                           "备份流水有缺口 (journal_gap)：与该备份衔接的部分缺失或已损坏；"
                           "如有更新的备份，请改用该备份"));
-    } else if ((gap = find_journal_gap(l)) != NULL) TRY(describe_gap(l, gap));
+    } else if ((gap = find_journal_gap(l)) != NULL) TRY(describe_gap_between_journal_files(l, gap));
     l->result.has_gap = l->last_gapless_file == NULL || gap != NULL;
     if (l->result.has_gap) TRY(describe_writes_lost_after_gap(l));
     return l->result.has_gap && l->options->gap_policy == JOURNAL_REFUSE_GAP ? GZ_CORRUPT : GZ_OK;
@@ -380,8 +381,9 @@ enum gz_err backup_journal_replay(const struct backup_journal_replay_options *op
     return GZ_OK;
 }
 
-enum gz_err backup_journal_read_owner_and_start(const char *folder, const struct unwrap_key *key,
-                                                struct backup_journal_owner_and_start *out)
+enum gz_err backup_journal_read_writer_and_start_time(
+    const char *folder, const struct unwrap_key *key,
+    struct backup_journal_writer_and_start_time *out)
 {
     DEFER(folder_list_fini) struct folder_list                  list = {0};
     DEFER(backup_journal_file_close) struct backup_journal_file f = {.fd = -1};

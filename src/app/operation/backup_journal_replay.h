@@ -12,8 +12,8 @@ enum backup_journal_gap_policy {
 struct backup_journal_replay_options {
     const char              *folder;
     const struct unwrap_key *key;
-    struct backup_start_and_end_files
-        backup_bounds; /* names the journal files begun during the backup */
+    struct journal_files_at_backup_start_and_end
+        backup_bounds; /* the journal files begun when the backup started and ended */
     const struct backup_journal_source_paths *paths; /* the unpacked databases and folders */
     enum backup_journal_gap_policy            gap_policy;
     bool is_postgres; /* PostgreSQL: the journal holds only files */
@@ -23,7 +23,7 @@ struct backup_journal_replay_result {
     int64_t  until_ms; /* the time of the last replayed write; 0: nothing was replayed */
     /* The size of a final write that a crash cut off before it was acknowledged */
     uint64_t torn_bytes;
-    /* Writes skipped because they were sent again or the database was rolled back */
+    /* The number of writes not replayed because they were repeated later or rolled back */
     uint64_t superseded_writes;
     /* The replay stopped at a gap in the journal, which only JOURNAL_UP_TO_GAP allows. */
     bool     has_gap;
@@ -44,15 +44,16 @@ enum gz_err backup_journal_replay(const struct backup_journal_replay_options *l,
 
 /* Identifies the backup that a journal continues. Every backup starts a new journal file and
  * removes the earlier ones, so the oldest file's start time identifies that backup. */
-struct backup_journal_owner_and_start {
-    /* The process that wrote the journal, such as "bank ccb.sd". */
+struct backup_journal_writer_and_start_time {
+    /* The type and organisation of the process that wrote the journal, such as "bank ccb.sd". */
     char    owner[ENVELOPE_LABEL_MAX + 1];
     int64_t began_ms;
 };
 /* Reads which process wrote the journal in `folder`, and when its oldest file began. Fails if the
  * journal is empty, damaged or not encrypted for this key. */
-enum gz_err backup_journal_read_owner_and_start(const char *folder, const struct unwrap_key *key,
-                                                struct backup_journal_owner_and_start *out);
+enum gz_err backup_journal_read_writer_and_start_time(
+    const char *folder, const struct unwrap_key *key,
+    struct backup_journal_writer_and_start_time *out);
 /* Appends a summary of the replay for the operator, in Chinese. */
 enum gz_err backup_journal_describe_replay(const struct backup_journal_replay_result *result,
                                            struct buf                                *out);

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "app/operation/backup_journal_position_cipher.h"
+#include "app/operation/encrypt_backup_journal_position.h"
 #include "app/operation/outdated_database_check.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -56,7 +56,7 @@ enum gz_err backup_journal_sender_open(struct db *db, const struct backup_journa
         return GZ_LIMIT;
     TRY(backup_journal_state_dir_open(o->paths.databases[0], &s->state_dir));
     TRY(backup_journal_state_read(&s->state_dir, &s->state, &written_s));
-    if (s->is_in_standby_pair) TRY(backup_journal_position_get(db, &s->stored_position));
+    if (s->is_in_standby_pair) TRY(incremental_backup_position_get(db, &s->stored_position));
     s->has_stored_id = s->stored_position.file.number > s->state.last_file.number &&
                        backup_journal_position_decrypt(db, &o->vault, &s->stored_position) == GZ_OK;
     return db_is_on_server(db) ? GZ_OK : wal_reader_open(db, &s->tail);
@@ -83,7 +83,7 @@ struct journal_write_in_progress {
     bool                       has_bypassed_changes;
     bool                       has_new_file;
     bool                       must_be_newest;
-    /* The number of the database file or data folder that is being sent. */
+    /* The index of the database file or data folder whose changes are being copied right now. */
     unsigned                   source_index;
 };
 static void journal_write_in_progress_fini(struct journal_write_in_progress *d)
@@ -110,8 +110,8 @@ static enum gz_err append_journal_entry(const struct journal_write_in_progress *
 
 /* --- checking and creating files in the backup journal's folder ------------------------------- */
 
-/* Checks that the last journal file is still there and complete. If the other machine's disk is not
- * mounted, the folder may still exist on the local disk. */
+/* Checks that the last journal file is still there and complete. Checking the folder is not enough:
+ * if the backup disk is not mounted, its empty mount point may still exist. */
 static enum gz_err check_last_journal_file_is_complete(const struct journal_write_in_progress *d,
                                                        const struct backup_journal_state *state)
 {
@@ -138,14 +138,14 @@ static enum gz_err check_journal_file_is_ours(const struct journal_write_in_prog
     TRY(backup_journal_file_path(d->sender->folder, file_number, path));
     if (file_open(path, O_RDONLY | O_NONBLOCK, 0, &fd) != GZ_OK ||
         envelope_read_header(fd, JOURNAL_KIND, &head) != GZ_OK)
-        return GZ_OK; /* A file that a crash cut off has no label that names its writer. */
+        return GZ_OK; /* A crash cut this file off, so its writer is unknown. */
     return set_message_on_error(d, strcmp(head.label, d->sender->owner) == 0 ? GZ_OK : GZ_DENIED,
                                 anothers);
 }
 
-/* Whether the database is older than the journal. After a snapshot of a running process is
- * restored, or only the database files are copied back, the saved state still names the newest
- * journal file. Only the database's rows then reveal its age. */
+/* Whether the database lacks rows that were already written to its backup journal. This happens
+ * when a machine snapshot is restored, or only the database files are copied back. The journal's
+ * saved position still looks current then, so the highest row IDs are compared instead. */
 static bool is_database_behind_journal(const struct journal_write_in_progress *d)
 {
     const struct backup_journal_sender *s = d->sender;
@@ -162,26 +162,26 @@ static enum gz_err write_highest_row_ids_file(const struct journal_write_in_prog
     struct backup_journal_sender *s = d->sender;
     if (s->tail == NULL) return GZ_OK;
     if (!d->has_new_file)
-        return outdated_db_check_write_highest_ids(s->progress_fd, d->highest_row_ids);
+        return write_highest_db_row_ids_to_file(s->progress_fd, d->highest_row_ids);
     file_close(&s->progress_fd);
-    TRY(outdated_db_check_open_id_file(s->folder, &s->progress_fd));
-    TRY(outdated_db_check_write_highest_ids(s->progress_fd, d->highest_row_ids));
+    TRY(open_file_of_highest_db_row_ids(s->folder, &s->progress_fd));
+    TRY(write_highest_db_row_ids_to_file(s->progress_fd, d->highest_row_ids));
     return file_sync(s->progress_fd);
 }
 
-/* On a failover setup, the backup journal's position is saved both in the machines' shared folder
- * and in the database. If the folder's copy is lost or older, this continues from the database's
- * copy, so that the last backup stays usable. All data files are sent again, because a restore
- * skips what was written after that position. */
-static enum gz_err resume_journal_at_position_in_db(struct journal_write_in_progress *d)
+/* A primary and standby pair saves how far the backup journal has been written in two places: their
+ * shared folder, and the database. If the folder's value is lost or older, this function continues
+ * from the database's value, so that the last backup stays usable. All data files are then copied
+ * again, because a restore skips whatever was written after that point. */
+static enum gz_err resume_journal_from_position_saved_in_db(struct journal_write_in_progress *d)
 {
     const struct backup_journal_sender *s = d->sender;
-    if (outdated_db_check_read_file_number(s->folder) > s->stored_position.file.number)
+    if (read_committed_journal_file_number(s->folder) > s->stored_position.file.number)
         return set_message_on_error(d, GZ_CONFLICT, journal_ahead_text);
     if (s->stored_position.file.number == 0)
         return set_message_on_error(
             d, GZ_CONFLICT, d->state_before.last_file.number == 0 ? unplaced : journal_ahead_text);
-    struct backup_journal_position from = {d->state_before.last_file, d->state_before.length};
+    struct incremental_backup_position from = {d->state_before.last_file, d->state_before.length};
     if (s->stored_position.file.number > from.file.number) {
         if (!s->has_stored_id) return set_message_on_error(d, GZ_CONFLICT, keyless);
         from = s->stored_position;
@@ -205,7 +205,7 @@ static enum gz_err check_no_other_db_wrote_journal(struct journal_write_in_progr
         newest_file_number > backup_journal_read_max_file_number(&s->state_dir);
     if (s->is_in_standby_pair &&
         (has_later_file || (own == 0 && s->stored_position.file.number > 0)))
-        return resume_journal_at_position_in_db(d);
+        return resume_journal_from_position_saved_in_db(d);
     return set_message_on_error(
         d, has_later_file || is_database_behind_journal(d) ? GZ_CONFLICT : GZ_OK,
         journal_ahead_text);
@@ -216,8 +216,8 @@ static enum gz_err check_db_may_append_to_journal(struct journal_write_in_progre
                                                   uint64_t *newest_file_number)
 {
     DEFER(folder_list_fini) struct folder_list files = {0};
-    /* On a failover setup the saved journal position may be outdated. The last file is then checked
-     * further down, after check_no_other_db_wrote_journal has corrected that position. */
+    /* On a primary and standby pair, the saved number of the last journal file may be outdated.
+     * That file is therefore checked further down, once the number has been corrected. */
     if (!d->sender->is_in_standby_pair)
         TRY(check_last_journal_file_is_complete(d, &d->state_before));
     const enum gz_err e = backup_journal_list_files(d->sender->folder, &files);
@@ -357,7 +357,7 @@ static enum gz_err send_pending_files(struct journal_write_in_progress *d)
     for (int i = 0; i < d->pending_files.n; i++) {
         enum backup_journal_data_folder root;
         char                            name[NAME_MAX + 1];
-        backup_journal_decode_pending_file(d->pending_files.entries[i], &root, name);
+        backup_journal_decode_queued_file_name(d->pending_files.entries[i], &root, name);
         d->source_index = root;
         if (name[0] == 0) d->has_bypassed_changes = true;
         else TRY(send_file_or_folder_to_journal(d, name, INT64_MIN));
@@ -370,10 +370,12 @@ static enum gz_err send_pending_files(struct journal_write_in_progress *d)
 
 /* --- collecting all changes and writing them to the journal atomically ------------------------ */
 
-/* Finds what has changed since the last write to the backup journal. The pending files are listed
- * after the database is polled, because a file is queued before its database row is committed. A
- * new journal gets no earlier data, since no backup depends on it yet. */
-static enum gz_err collect_unsent_changes(struct journal_write_in_progress *d, unsigned flags)
+/* Finds the database pages and files that have changed since they were last copied to the backup
+ * disk. The database is checked before the queue of files, because a file is queued before its
+ * database row is committed. A newly begun journal gets no earlier data, since no backup depends on
+ * it yet. */
+static enum gz_err collect_changes_not_yet_in_journal(struct journal_write_in_progress *d,
+                                                      unsigned                          flags)
 {
     struct backup_journal_sender *s = d->sender;
     TRY(backup_journal_state_read(&s->state_dir, &d->state_before, &d->state_saved_s));
@@ -382,15 +384,15 @@ static enum gz_err collect_unsent_changes(struct journal_write_in_progress *d, u
     d->state_after = d->state_before;
     if (flags & JOURNAL_SEND_BACKUP_DONE)
         d->state_after.has_backup = d->state_before.last_file.number > 0;
-    if (s->tail == NULL) return backup_journal_list_pending_files(&s->state_dir, &d->pending_files);
+    if (s->tail == NULL) return backup_journal_list_queued_files(&s->state_dir, &d->pending_files);
     TRY(wal_reader_poll_end_positions(s->tail, d->state_after.wal_positions));
     TRY(wal_reader_get_highest_row_ids(s->tail, &d->highest_row_ids));
     for (size_t i = 0; i < WAL_TAIL_FILES && d->state_before.last_file.number > 0; i++) {
-        TRY(wal_reader_classify_change(s->tail, i, &d->state_before.wal_positions[i],
-                                       &d->wal_changes[i]));
+        TRY(wal_reader_check_covers_changes_since(s->tail, i, &d->state_before.wal_positions[i],
+                                                  &d->wal_changes[i]));
         d->has_bypassed_changes |= d->wal_changes[i] == WAL_HAS_GAP;
     }
-    return backup_journal_list_pending_files(&s->state_dir, &d->pending_files);
+    return backup_journal_list_queued_files(&s->state_dir, &d->pending_files);
 }
 
 static enum gz_err write_changes_to_journal(struct journal_write_in_progress *d)
@@ -410,10 +412,10 @@ static enum gz_err write_changes_to_journal(struct journal_write_in_progress *d)
     return GZ_OK;
 }
 
-/* Whether a database file has changed on disk since the last write to the journal. The journal's
- * state must then be synced, because SQLite may restart its -wal file, which makes the old position
- * useless. */
-static bool has_database_file_changed(const struct journal_write_in_progress *d)
+/* Whether a database file has changed on disk since the last write to the backup journal. If so,
+ * the saved read position in SQLite's -wal file must be synced to disk, because SQLite may restart
+ * that file, which would make an older saved position useless. */
+static bool has_db_file_changed_since_journal_write(const struct journal_write_in_progress *d)
 {
     for (size_t i = 0; i < WAL_TAIL_FILES; i++) {
         const struct db_file_stat *stamp = &d->state_after.wal_positions[i].stamp;
@@ -432,10 +434,11 @@ static enum gz_err save_journal_state(const struct journal_write_in_progress *d,
     const struct backup_journal_state_dir *home = &d->sender->state_dir;
     if (memcmp(&d->state_before, &d->state_after, sizeof d->state_after) == 0) return GZ_OK;
     TRY(backup_journal_state_write(home, &d->state_after));
-    if (flags != 0 || d->pending_files.n > 0 || d->has_new_file || has_database_file_changed(d))
+    if (flags != 0 || d->pending_files.n > 0 || d->has_new_file ||
+        has_db_file_changed_since_journal_write(d))
         TRY(file_sync(home->fd));
     if (d->has_new_file) TRY(outdated_db_check_resume(home));
-    return backup_journal_remove_pending_files(home, &d->pending_files);
+    return backup_journal_remove_files_from_queue(home, &d->pending_files);
 }
 
 static bool can_append_to_open_file(const struct journal_write_in_progress *d, unsigned flags)
@@ -446,10 +449,11 @@ static bool can_append_to_open_file(const struct journal_write_in_progress *d, u
                   sizeof d->state_before.last_file) == 0;
 }
 
-static enum gz_err send_changes_under_lock(struct backup_journal_sender *s, unsigned flags)
+static enum gz_err send_changes_to_journal_holding_lock(struct backup_journal_sender *s,
+                                                        unsigned                      flags)
 {
     DEFER(journal_write_in_progress_fini) struct journal_write_in_progress d = {.sender = s};
-    TRY(collect_unsent_changes(&d, flags));
+    TRY(collect_changes_not_yet_in_journal(&d, flags));
     if (!can_append_to_open_file(&d, flags)) backup_journal_file_close(&s->file);
     const bool has_changes = flags != 0 || d.state_before.last_file.number == 0 ||
                              d.pending_files.n > 0 || d.wal_changes[0] != WAL_UNCHANGED ||
@@ -469,7 +473,7 @@ enum gz_err backup_journal_send_changes(struct backup_journal_sender *s, unsigne
     TRY(backup_journal_state_dir_lock(&s->state_dir));
     DEFER(backup_journal_state_dir_unlock) struct backup_journal_state_dir *locked = &s->state_dir;
     assert(locked != NULL);
-    const enum gz_err e = send_changes_under_lock(s, flags);
+    const enum gz_err e = send_changes_to_journal_holding_lock(s, flags);
     if (e == GZ_OK) s->error_text = NULL;
     /* Never reuse a journal file after an error: a second sync could succeed although the data was
      * lost. */

@@ -12,7 +12,7 @@ enum backup_journal_send_flag {
     JOURNAL_SEND_BACKUP_DONE = 4,
     JOURNAL_SEND_RENEW = 8,
     JOURNAL_SEND_REQUIRE_NEWEST =
-        16, /* fail if another copy of the database has written later files */
+        16, /* fail if another copy of the database has since written to the journal */
 };
 
 /* The error message for a database that is older than its journal. */
@@ -26,8 +26,8 @@ struct backup_journal_sender {
     bool                               is_in_standby_pair;
     /* On a failover setup: the backup journal's position as stored in the database when this sender
      * was opened. */
-    struct backup_journal_position     stored_position;
-    /* True if the journal file's ID in stored_position has been decrypted. */
+    struct incremental_backup_position stored_position;
+    /* True once the secret file ID in `stored_position` has been decrypted and can be used. */
     bool                               has_stored_id;
     /* Follows SQLite's write-ahead log. NULL on PostgreSQL, where only files are sent. */
     struct wal_reader                 *tail;

@@ -22,8 +22,8 @@ enum {
 
 /* --- encoding the journal files that mark a backup's start and end ---------------------------- */
 
-void backup_start_and_end_files_encode(const struct backup_start_and_end_files *m,
-                                       char out[JOURNAL_BACKUP_LINK_TEXT_SIZE])
+void backup_journal_file_range_encode(const struct journal_files_at_backup_start_and_end *m,
+                                      char out[JOURNAL_BACKUP_LINK_TEXT_SIZE])
 {
     uint8_t wire[2 * LINK_SIZE];
     write_be64(wire, m->first.number);
@@ -33,8 +33,8 @@ void backup_start_and_end_files_encode(const struct backup_start_and_end_files *
     text_to_hex(BYTES_OF(wire), out);
 }
 
-enum gz_err backup_start_and_end_files_decode(struct bytes                       text,
-                                              struct backup_start_and_end_files *out)
+enum gz_err backup_journal_file_range_decode(struct bytes                                  text,
+                                             struct journal_files_at_backup_start_and_end *out)
 {
     uint8_t wire[2 * LINK_SIZE];
     TRY(text_from_hex(text, wire, sizeof wire));
@@ -183,9 +183,9 @@ static void replace_character(char *text, char from, char to)
 /* Queues a file for copying by creating an empty marker file named <random>-<data folder
  * number><path, with ':' for '/'>. The random part ensures that removing a marker does not remove a
  * later one for the same file. */
-enum gz_err backup_journal_add_pending_file(const struct backup_journal_state_dir *h,
-                                            enum backup_journal_data_folder        data_folder,
-                                            const char                            *name)
+enum gz_err backup_journal_queue_file_for_copying(const struct backup_journal_state_dir *h,
+                                                  enum backup_journal_data_folder data_folder,
+                                                  const char                     *name)
 {
     DEFER(file_close) int fd = -1;
     uint8_t               random[NOTE_RANDOM];
@@ -200,30 +200,30 @@ enum gz_err backup_journal_add_pending_file(const struct backup_journal_state_di
     return file_open(path, O_WRONLY | O_CREAT, FILE_MODE, &fd) == GZ_OK ? GZ_OK : GZ_IO;
 }
 
-static int is_pending_file_marker(const struct dirent *e)
+static int is_entry_of_file_copy_queue(const struct dirent *e)
 {
     const char *name = e->d_name;
     return strlen(name) > NOTE_ROOT_AT && name[NOTE_ROOT_AT - 1] == '-' &&
            name[NOTE_ROOT_AT] >= '0' && name[NOTE_ROOT_AT] < '0' + JOURNAL_ROOTS;
 }
 
-enum gz_err backup_journal_list_pending_files(const struct backup_journal_state_dir *h,
-                                              struct folder_list                    *out)
+enum gz_err backup_journal_list_queued_files(const struct backup_journal_state_dir *h,
+                                             struct folder_list                    *out)
 {
-    return folder_list_read(h->folder, is_pending_file_marker, out);
+    return folder_list_read(h->folder, is_entry_of_file_copy_queue, out);
 }
 
-void backup_journal_decode_pending_file(const struct dirent             *marker,
-                                        enum backup_journal_data_folder *data_folder,
-                                        char                             name[NAME_MAX + 1])
+void backup_journal_decode_queued_file_name(const struct dirent             *marker,
+                                            enum backup_journal_data_folder *data_folder,
+                                            char                             name[NAME_MAX + 1])
 {
     *data_folder = (enum backup_journal_data_folder)(marker->d_name[NOTE_ROOT_AT] - '0');
     (void)snprintf(name, NAME_MAX + 1, "%s", marker->d_name + NOTE_ROOT_AT + 1);
     replace_character(name, ':', '/');
 }
 
-enum gz_err backup_journal_remove_pending_files(const struct backup_journal_state_dir *h,
-                                                const struct folder_list              *markers)
+enum gz_err backup_journal_remove_files_from_queue(const struct backup_journal_state_dir *h,
+                                                   const struct folder_list              *markers)
 {
     char path[PATH_MAX];
     for (int i = 0; i < markers->n; i++) {

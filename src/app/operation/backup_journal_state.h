@@ -7,12 +7,12 @@
 #include "app/operation/wal_folder.h"
 #include "host/folder_list.h"
 #include "store/db/sqlite_wal_reader.h"
-#include "store/operation/backup_journal_position.h"
+#include "store/operation/incremental_backup_position.h"
 
 #define JOURNAL_STATE_SUFFIX ".journal-state"
 
-/* The data folders that the journal copies, because database rows refer to their files. These
- * numbers are stored in journals. */
+/* The data folders whose files are copied to the backup disk, because database rows refer to them.
+ * The enum's values are stored in the backup, so they must not change. */
 enum backup_journal_data_folder {
     JOURNAL_VAULT = 0,
     JOURNAL_IDENTITY_VAULT = 1,
@@ -25,29 +25,28 @@ struct backup_journal_source_paths {
     char data_folders[JOURNAL_ROOTS][PATH_MAX];
 };
 
-/* The backup journal's files that enclose one backup. `first` was begun before the databases were
- * copied, and `last` afterwards. */
-struct backup_start_and_end_files {
-    struct backup_journal_file_identity first, last;
-    /* On PostgreSQL, the backup's last WAL segment. backup_start_and_end_files_encode leaves it
-     * out. */
-    char                                segment[WAL_NAME_SIZE];
+/* The two files of the backup journal (the continuous log of changes) that were begun for one full
+ * backup: `first` before the databases were copied, and `last` afterwards. */
+struct journal_files_at_backup_start_and_end {
+    struct incremental_backup_file_identity first, last;
+    /* On PostgreSQL, the name of the backup's last WAL segment. This member is never serialised. */
+    char                                    segment[WAL_NAME_SIZE];
 };
 enum { JOURNAL_BACKUP_LINK_TEXT_SIZE = 2 * 2 * (8 + JOURNAL_ID_SIZE) + 1 };
-void        backup_start_and_end_files_encode(const struct backup_start_and_end_files *m,
-                                              char out[JOURNAL_BACKUP_LINK_TEXT_SIZE]);
-/* Parses the text that backup_start_and_end_files_encode wrote. GZ_MALFORMED: the text is invalid.
+void        backup_journal_file_range_encode(const struct journal_files_at_backup_start_and_end *m,
+                                             char out[JOURNAL_BACKUP_LINK_TEXT_SIZE]);
+/* Parses the text that backup_journal_file_range_encode wrote. GZ_MALFORMED: the text is invalid.
  */
-enum gz_err backup_start_and_end_files_decode(struct bytes                       text,
-                                              struct backup_start_and_end_files *out);
+enum gz_err backup_journal_file_range_decode(struct bytes                                  text,
+                                             struct journal_files_at_backup_start_and_end *out);
 
 /* The journal's current position. This struct is written to disk byte for byte, so it must have no
  * padding. */
 struct backup_journal_state {
-    struct backup_journal_file_identity last_file; /* the journal file that was written last */
-    uint64_t                            length;    /* the synced length of the last journal file */
-    struct wal_poll_position            wal_positions[WAL_TAIL_FILES];
-    uint64_t                            has_backup;
+    struct incremental_backup_file_identity last_file; /* the journal file that was written last */
+    uint64_t                                length; /* the synced length of the last journal file */
+    struct wal_end_position_at_poll         wal_positions[WAL_TAIL_FILES];
+    uint64_t                                has_backup;
 };
 
 /* If running as root, gives the new file to the owner of the path `reference_path`, who could not
@@ -64,13 +63,14 @@ enum gz_err backup_journal_state_dir_open(const char                      *datab
 /* Releases what the argument owns. Use with DEFER. */
 void        backup_journal_state_dir_close(struct backup_journal_state_dir *h);
 bool        backup_journal_state_dir_exists(const char *database_path);
-/* Takes the lock that all writing processes share. Blocks until it is free. */
+/* Takes the lock that lets one process at a time write the backup journal. Blocks until it is
+ * free. */
 enum gz_err backup_journal_state_dir_lock(struct backup_journal_state_dir *h);
 /* Releases the lock. Use with DEFER. */
 void        backup_journal_state_dir_unlock(struct backup_journal_state_dir **h);
 
-/* Reads the state, or {0} if it is missing or damaged. *written_s is the file's modification
- * time. */
+/* Reads how far the backup journal has been written, or {0} if the state file is missing or
+ * damaged. *written_s is that file's modification time. */
 enum gz_err backup_journal_state_read(const struct backup_journal_state_dir *h,
                                       struct backup_journal_state *out, int64_t *written_s);
 /* Writes the state without syncing. After a crash, an older state only causes data to be resent. */
@@ -86,13 +86,13 @@ enum gz_err backup_journal_write_max_file_number(const struct backup_journal_sta
 
 /* Marks a file for copying into the journal. `name` is relative to `data_folder`; "" asks for a
  * scan of all data folders. Does not sync. GZ_LIMIT: the name is too long or contains ':'. */
-enum gz_err backup_journal_add_pending_file(const struct backup_journal_state_dir *h,
-                                            enum backup_journal_data_folder        data_folder,
-                                            const char                            *name);
-enum gz_err backup_journal_list_pending_files(const struct backup_journal_state_dir *h,
-                                              struct folder_list                    *out);
-void        backup_journal_decode_pending_file(const struct dirent             *marker,
-                                               enum backup_journal_data_folder *data_folder,
-                                               char                             name[NAME_MAX + 1]);
-enum gz_err backup_journal_remove_pending_files(const struct backup_journal_state_dir *h,
-                                                const struct folder_list              *markers);
+enum gz_err backup_journal_queue_file_for_copying(const struct backup_journal_state_dir *h,
+                                                  enum backup_journal_data_folder data_folder,
+                                                  const char                     *name);
+enum gz_err backup_journal_list_queued_files(const struct backup_journal_state_dir *h,
+                                             struct folder_list                    *out);
+void        backup_journal_decode_queued_file_name(const struct dirent             *marker,
+                                                   enum backup_journal_data_folder *data_folder,
+                                                   char                             name[NAME_MAX + 1]);
+enum gz_err backup_journal_remove_files_from_queue(const struct backup_journal_state_dir *h,
+                                                   const struct folder_list              *markers);

@@ -63,7 +63,7 @@ enum gz_err backup_label_read(int fd, struct backup_label *out)
     return backup_label_decode(head.label, out);
 }
 
-bool backup_labels_have_same_owner(const struct backup_label *a, const struct backup_label *b)
+bool backup_labels_are_of_same_process(const struct backup_label *a, const struct backup_label *b)
 {
     return a->role == b->role && strcmp(a->organisation, b->organisation) == 0 &&
            strcmp(a->genesis, b->genesis) == 0;
@@ -99,7 +99,7 @@ static int has_backup_extension(const struct dirent *d)
     return bytes_ends(bytes_str(d->d_name), BYTES_LIT(BACKUP_ENDING));
 }
 
-static bool is_name_of_own_backup_file(const char *name, const struct backup_label *own)
+static bool is_backup_file_name_of_this_process(const char *name, const struct backup_label *own)
 {
     char stem[STEM_SIZE];
     write_backup_name_prefix(own, stem);
@@ -117,7 +117,7 @@ enum gz_err backup_find_newest(const char *folder, const struct backup_label *ow
     DEFER(folder_list_fini) struct folder_list list = {0};
     TRY(folder_list_read(folder, has_backup_extension, &list));
     for (int i = list.n - 1; i >= 0; i--)
-        if (is_name_of_own_backup_file(list.entries[i]->d_name, own))
+        if (is_backup_file_name_of_this_process(list.entries[i]->d_name, own))
             return path_join(folder, list.entries[i]->d_name, path, BACKUP_PATH_SIZE);
     return GZ_MISSING;
 }
@@ -149,7 +149,8 @@ enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, i
     return nearest_ms < NEAR_MS ? GZ_OK : GZ_MISSING;
 }
 
-enum gz_err backup_find_newest_if_single_owner(const char *folder, char path[BACKUP_PATH_SIZE])
+enum gz_err backup_find_newest_if_all_of_one_process(const char *folder,
+                                                     char        path[BACKUP_PATH_SIZE])
 {
     DEFER(folder_list_fini) struct folder_list list = {0};
     struct backup_label                        own = {.role = BACKUP_ROLES}, l;
@@ -157,7 +158,7 @@ enum gz_err backup_find_newest_if_single_owner(const char *folder, char path[BAC
     for (int i = 0; i < list.n; i++) {
         TRY(path_join(folder, list.entries[i]->d_name, path, BACKUP_PATH_SIZE));
         if (!read_label_at(path, &l)) continue;
-        if (own.role != BACKUP_ROLES && !backup_labels_have_same_owner(&l, &own))
+        if (own.role != BACKUP_ROLES && !backup_labels_are_of_same_process(&l, &own))
             return GZ_CONFLICT;
         own = l;
     }
@@ -173,7 +174,7 @@ enum gz_err backup_rename_future_dated_files(const char *folder, const struct ba
     TRY(folder_list_read(folder, has_backup_extension, &list));
     for (int i = list.n - 1; i >= 0 && strcmp(list.entries[i]->d_name, own) > 0; i--) {
         const char *name = list.entries[i]->d_name;
-        if (!is_name_of_own_backup_file(name, made)) continue;
+        if (!is_backup_file_name_of_this_process(name, made)) continue;
         TRY(path_join(folder, name, from, sizeof from));
         if (snprintf(to, sizeof to, "%s/%s" AHEAD_MARK "%s", folder, stem, name + strlen(stem)) >=
             (int)sizeof to)
@@ -195,8 +196,8 @@ enum gz_err backup_prune(const char *folder, const struct backup_label *made, un
         const char         *name = list.entries[i]->d_name;
         struct backup_label l;
         TRY(path_join(folder, name, path, sizeof path));
-        if (!is_name_of_own_backup_file(name, made) || !read_label_at(path, &l) ||
-            !backup_labels_have_same_owner(&l, made) || l.made_ms == made->made_ms)
+        if (!is_backup_file_name_of_this_process(name, made) || !read_label_at(path, &l) ||
+            !backup_labels_are_of_same_process(&l, made) || l.made_ms == made->made_ms)
             continue;
         if (l.generation >= made->generation &&
             (kept++ < keep_count || l.made_ms == tested_backup_made_ms))

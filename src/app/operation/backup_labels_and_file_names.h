@@ -36,8 +36,8 @@ enum gz_err backup_label_decode(const char *text, struct backup_label *out);
 /* Reads a file's label without a key, so the label is not authenticated. GZ_MALFORMED: the file is
  * not a backup. */
 enum gz_err backup_label_read(int fd, struct backup_label *out);
-/* Whether both labels have the same role, organisation and chain. */
-bool backup_labels_have_same_owner(const struct backup_label *a, const struct backup_label *b);
+/* Whether both backups come from the same type of process, organisation and chain. */
+bool backup_labels_are_of_same_process(const struct backup_label *a, const struct backup_label *b);
 
 /* Writes the file name, such as "bank-ccb.sd-20261227-033000.123.gzbackup", in Beijing time. */
 void backup_file_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE]);
@@ -49,13 +49,14 @@ void backup_partial_file_name(const struct backup_label *l, char out[BACKUP_NAME
  * that are dated later than the new one, `made`, are renamed to "bank-ccb.sd-0-ahead-20280131-…",
  * which sorts before every date. */
 enum gz_err backup_rename_future_dated_files(const char *folder, const struct backup_label *made);
-/* Finds the backup of this owner ("bank ccb.sd") that was begun closest to at_ms. GZ_MISSING: none
- * is within ten minutes. */
+/* Finds the backup that was begun closest to at_ms by the process `owner`, given as its type and
+ * organisation ("bank ccb.sd"). GZ_MISSING: none is within ten minutes. */
 enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, int64_t at_ms,
                                         char path[BACKUP_PATH_SIZE]);
 /* Finds the newest backup in a folder that holds only one process's backups. GZ_MISSING: it has
  * none. GZ_CONFLICT: it has those of several processes. */
-enum gz_err backup_find_newest_if_single_owner(const char *folder, char path[BACKUP_PATH_SIZE]);
+enum gz_err backup_find_newest_if_all_of_one_process(const char *folder,
+                                                     char        path[BACKUP_PATH_SIZE]);
 /* Finds this process's newest backup in the folder by file name alone, so that a damaged one is not
  * silently skipped. GZ_MISSING: there is none. */
 enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,

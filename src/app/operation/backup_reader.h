@@ -1,4 +1,4 @@
-/* Opens and unpacks a backup, for both a restore and a test. Every refusal leaves a sentence in
+/* Opens and unpacks a backup, for both a restore and a test. Every failure puts a message in
  * *why. */
 #pragma once
 #include <jansson.h>
@@ -11,7 +11,7 @@ struct backup_reader {
     struct backup_label label;
     struct envelope    *envelope;
     struct backup_content_summary
-            content;  /* the backup's totals and signer; set by backup_reader_unpack */
+            content;  /* file count, size and signer; set by backup_reader_unpack */
     json_t *manifest; /* the backup's table of contents; set by backup_reader_unpack */
 };
 #define BACKUP_READER_NONE ((struct backup_reader){.fd = -1})

@@ -48,13 +48,13 @@ static void save_backup_state(struct backup_runner *d, const struct backup_state
 
 /* Resolves the backup folder's path on first use. That can block on a network disk, so it must not
  * happen during start-up. The caller holds task_lock. */
-static enum gz_err compute_backup_folder_id_once(struct backup_runner *d)
+static enum gz_err compute_backup_folder_path_hash_once(struct backup_runner *d)
 {
     DEFER(backup_plan_fini) struct backup_plan plan = {0};
     struct backup_state                        s = d->state;
     if (d->options.backup_folder[0] == 0 || d->backup_folder_id[0] != 0) return GZ_OK;
     TRY(backup_plan_init(&plan, d->options.source.label.role, d->options.source.config));
-    backup_folder_compute_id(plan.manifest, d->backup_folder_id);
+    backup_folder_hash_path_from_manifest(plan.manifest, d->backup_folder_id);
     if (s.folder_backup_s == 0 || s.backup_folder_id[0] != 0) return GZ_OK;
     /* Older releases did not store which backup folder they used, so the current one is assumed. */
     memcpy(s.backup_folder_id, d->backup_folder_id, sizeof s.backup_folder_id);
@@ -88,7 +88,7 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
     return GZ_OK;
 }
 
-struct process_to_back_up backup_runner_process_to_back_up(const struct backup_runner *d)
+struct process_to_back_up backup_runner_get_backup_source(const struct backup_runner *d)
 {
     return d->options.source;
 }
@@ -123,7 +123,7 @@ static bool detect_backup_folder_gone(struct backup_runner *d)
     struct backup_state s = d->state;
     s.is_backup_folder_gone =
         d->options.backup_folder[0] != 0 && strcmp(s.backup_folder_id, d->backup_folder_id) == 0 &&
-        !backup_folder_is_recognised(d->options.backup_folder, &d->options.source.label);
+        !backup_folder_has_our_marker_or_backup(d->options.backup_folder, &d->options.source.label);
     if (s.is_backup_folder_gone != d->state.is_backup_folder_gone) save_backup_state(d, &s);
     alarm_set_level(ALARM_BACKUP_OLD, "folder_gone",
                     s.is_backup_folder_gone ? ALARM_ORANGE : ALARM_NONE);
@@ -146,9 +146,9 @@ static void alarm_if_config_not_backed_up(const struct backup_runner *d)
     alarm_set_level(ALARM_BACKUP_OLD, "settings", differ ? ALARM_YELLOW : ALARM_NONE);
 }
 
-/* Whether the database may be an outdated copy, because its restore is unconfirmed or it lacks
- * entries of the evidence log. A backup of such a copy must not displace better backups, or remove
- * backup journal files that have the missing data. */
+/* Whether the database may be an outdated copy: it was restored and no operator has confirmed that
+ * yet, or it has lost commits. Backing up such a copy could delete better backups, or the logged
+ * changes that hold the missing data. */
 static bool may_database_be_outdated(const struct bank *bank)
 {
     struct comeback c = {0};
@@ -161,9 +161,9 @@ static void postpone_backup(struct backup_runner *d)
     d->next_backup_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
 }
 
-/* Removes the backup journal files from before the backup just made. This is not done for a backup
- * written outside the configured backup folder, because the backups in that folder still need the
- * files. */
+/* Removes the files of the backup journal (the continuous log of changes) that the new backup has
+ * made unnecessary. Callers skip this for a backup written outside the configured backup folder,
+ * because the backups in that folder still need the files. */
 static enum gz_err prune_backup_journal_after_backup(const struct backup_runner  *d,
                                                      const struct created_backup *made)
 {
@@ -191,12 +191,12 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
     if (may_remove && (is_shelved || d->options.backup_folder[0] == 0) &&
         prune_backup_journal_after_backup(d, out) != GZ_OK) {
         log_line(LOG_WARNING, "backup", "the older journal cannot be removed");
-        postpone_backup(d); /* else the failed clean-up could trigger backup after backup */
+        postpone_backup(d); /* otherwise each failed clean-up could trigger a new backup */
     }
     if (is_shelved || d->options.backup_folder[0] == 0)
         memcpy(s.config_hash, d->config_hash, sizeof s.config_hash);
     if (is_shelved) {
-        if (backup_folder_write_marker(folder, &out->label) != GZ_OK)
+        if (backup_folder_write_marker_file(folder, &out->label) != GZ_OK)
             log_line(LOG_WARNING, "backup", "the backup folder cannot be marked");
         memcpy(s.backup_folder_id, d->backup_folder_id, sizeof s.backup_folder_id);
         s.folder_backup_s = s.made_s;
@@ -258,7 +258,7 @@ enum gz_err backup_runner_make_backup(struct backup_runner *d, const char *folde
     if (folder == NULL && d->options.backup_folder[0] == 0)
         return report_no_backup_folder("请用 --to 给出目录", why);
     TURN_TAKE(d->task_lock);
-    TRY(compute_backup_folder_id_once(d));
+    TRY(compute_backup_folder_path_hash_once(d));
     if (folder == NULL) TRY(fail_if_backup_folder_gone(d, why));
     return make_backup_and_save_state(d, folder == NULL ? d->options.backup_folder : folder, out,
                                       why);
@@ -271,7 +271,7 @@ enum gz_err backup_runner_test_backup(struct backup_runner *d, const char *locat
     if (location == NULL && d->options.backup_folder[0] == 0)
         return report_no_backup_folder("请给出备份或其所在目录", why);
     TURN_TAKE(d->task_lock);
-    TRY(compute_backup_folder_id_once(d));
+    TRY(compute_backup_folder_path_hash_once(d));
     if (location == NULL) TRY(fail_if_backup_folder_gone(d, why));
     return test_backup_and_save_state(d, location == NULL ? d->options.backup_folder : location,
                                       file, out, why);
@@ -295,8 +295,9 @@ enum due_backup_task backup_task_due_now(const struct backup_state *s, uint64_t 
     return is_tested ? BACKUP_NOTHING_DUE : BACKUP_CHECK_DUE;
 }
 
-/* Finds out whether making or testing a backup is due. A backup is also due after the backup
- * journal has restarted, because a journal is useless without a backup to replay it on. */
+/* Finds out whether making or testing a backup is due. A backup is also due when the continuous log
+ * of changes (the backup journal) has been restarted, because that log can only be replayed on top
+ * of a backup. */
 static enum gz_err find_due_backup_task(const struct backup_runner *d, enum due_backup_task *out)
 {
     uint64_t generation = 0;
@@ -308,8 +309,9 @@ static enum gz_err find_due_backup_task(const struct backup_runner *d, enum due_
         *out = BACKUP_MAKE_DUE;
     if (journal.wal_status.state == JOURNAL_WAL_NO_BACKUP) *out = BACKUP_MAKE_DUE;
     if (strcmp(d->state.config_hash, d->config_hash) != 0) *out = BACKUP_MAKE_DUE;
-    /* No backup is attempted while the backup journal's disk is unreachable. An attempt would fail,
-     * and then delay the backup that is due when the disk returns. */
+    /* No backup is attempted while the disk for the continuous backup is unreachable. The attempt
+     * would fail, and its retry delay would hold up the backup that is due when the disk
+     * returns. */
     if (journal.is_disk_bypassed) *out = BACKUP_NOTHING_DUE;
     return GZ_OK;
 }
@@ -330,7 +332,7 @@ void backup_runner_run_due_task(struct backup_runner *d)
     struct backup_test_result  checked;
     enum due_backup_task       task = BACKUP_NOTHING_DUE;
     TURN_TAKE(d->task_lock);
-    if (compute_backup_folder_id_once(d) != GZ_OK) return;
+    if (compute_backup_folder_path_hash_once(d) != GZ_OK) return;
     if (d->options.backup_folder[0] == 0) alarm_if_config_not_backed_up(d);
     if (detect_backup_folder_gone(d) || d->options.backup_folder[0] == 0 ||
         find_due_backup_task(d, &task) != GZ_OK)

@@ -29,7 +29,7 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
 void        backup_runner_stop(struct backup_runner *d);
 void        backup_runner_close(struct backup_runner **d); /* Use with DEFER. */
 
-struct process_to_back_up backup_runner_process_to_back_up(const struct backup_runner *d);
+struct process_to_back_up backup_runner_get_backup_source(const struct backup_runner *d);
 
 /* Makes a backup in `folder` and records it in the runner's state. If `folder` is NULL, the
  * configured backup folder is used. */

@@ -37,7 +37,7 @@ void backup_state_read(const char *folder, struct backup_state *out)
     copy_json_string_member(j, "sum", out->checksum, sizeof out->checksum);
     copy_json_string_member(j, "settings", out->config_hash, sizeof out->config_hash);
     copy_json_string_member(j, "shelf", out->backup_folder_id, sizeof out->backup_folder_id);
-    out->is_backup_folder_gone = json_member_flag(j, "shelf_is_gone");
+    out->is_backup_folder_gone = json_member_bool(j, "shelf_is_gone");
 }
 
 enum gz_err backup_state_write(const char *folder, const struct backup_state *s)

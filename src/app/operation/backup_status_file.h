@@ -1,7 +1,8 @@
-/* A process's record of its backups, in the file `backup-state.json` of its data folder. The file
- * is not backed up itself, so a restored process knows only its backup folder. */
+/* When a process last made and tested its backups, as stored in the file `backup-state.json` of its
+ * data folder. That file is not backed up. After a restore it holds only the ID of the backup
+ * folder. */
 #pragma once
-#include "app/operation/backup_folder_marker.h"
+#include "app/operation/detect_missing_backup_folder.h"
 #include "app/operation/backup_config_hash.h"
 
 /* When a process last made and tested a backup. Times in _s are Unix seconds; 0 means never. */

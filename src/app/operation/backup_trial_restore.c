@@ -40,8 +40,9 @@ static void trial_restore_fini(struct trial_restore *r)
     (void)!folder_remove(r->folder);
 }
 
-static enum gz_err restored_path_of_setting(const struct trial_restore *r, const char *setting,
-                                            char out[BACKUP_PATH_SIZE])
+static enum gz_err path_in_restored_folder_for_setting(const struct trial_restore *r,
+                                                       const char                 *setting,
+                                                       char out[BACKUP_PATH_SIZE])
 {
     return backup_manifest_restored_path(r->backup.manifest, r->folder, setting, out);
 }
@@ -55,7 +56,7 @@ static enum gz_err unlock_backup(struct trial_restore *r, struct buf *why)
     const char                            *reason = NULL;
     uint64_t                               generation = 0;
     TRY(backup_read_master_key_generation(s->bank, &generation));
-    if (!backup_labels_have_same_owner(&r->backup.label, &s->label))
+    if (!backup_labels_are_of_same_process(&r->backup.label, &s->label))
         reason = "不是本机构在这条链上的备份";
     else if (r->backup.label.generation < generation)
         reason = "此后更换过主密钥（如销毁贷款），该备份已作废 (backup_void)："
@@ -81,10 +82,10 @@ static enum gz_err check_scratch_space(const struct trial_restore *r, struct buf
 static enum gz_err open_database_files(struct trial_restore *r)
 {
     char path[BACKUP_PATH_SIZE];
-    TRY(restored_path_of_setting(r, "database", path));
+    TRY(path_in_restored_folder_for_setting(r, "database", path));
     TRY((r->backup.label.role == BACKUP_COURT ? db_open_court : db_open)(path, &r->db,
                                                                          &r->error_text));
-    TRY(restored_path_of_setting(r, "identity_database", path));
+    TRY(path_in_restored_folder_for_setting(r, "identity_database", path));
     return db_join_identity(r->db, path, &r->error_text);
 }
 
@@ -111,13 +112,14 @@ static enum gz_err open_restored_vault(struct trial_restore *r, enum vault_side 
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->options->source->bank->gate);
     char                                   folder[BACKUP_PATH_SIZE];
     struct vault_state                     state;
-    TRY(restored_path_of_setting(r, side == SIDE_IDENTITY ? "identity_folder" : "vault_folder",
-                                 folder));
+    TRY(path_in_restored_folder_for_setting(
+        r, side == SIDE_IDENTITY ? "identity_folder" : "vault_folder", folder));
     TRY(vault_state_get(r->db, side, &state));
     struct vault_options o = {
         .folder = folder, .master = r->options->master_key_sources[side], .only_looks = true};
-    /* The object store is used only if the backed-up folder is marked as using it. A backup from
-     * before then must hold every evidence file itself. */
+    /* Evidence files are read from the object store only if the restored folder is marked as using
+     * one. A backup made before the move to an object store must hold every evidence file
+     * itself. */
     if (object_store_is_marked(folder)) o.objects = r->options->objects;
     TRY(object_store_check(&o.objects, folder, &r->error_text));
     return vault_open(&o, &state, out, &r->error_text);
@@ -128,8 +130,8 @@ static enum gz_err open_catalog_of_record_types(struct trial_restore *r)
     char kinds[BACKUP_PATH_SIZE], mappings[BACKUP_PATH_SIZE];
     if (r->backup.label.role == BACKUP_COURT)
         return catalog_open_built_in(&r->catalog, &r->error_text);
-    TRY(restored_path_of_setting(r, "kinds", kinds));
-    TRY(restored_path_of_setting(r, "mappings", mappings));
+    TRY(path_in_restored_folder_for_setting(r, "kinds", kinds));
+    TRY(path_in_restored_folder_for_setting(r, "mappings", mappings));
     return catalog_open(kinds, mappings, &r->catalog, &r->error_text);
 }
 
@@ -141,7 +143,7 @@ static enum gz_err open_restored_evidence_log(struct trial_restore      *r,
     char            data[BACKUP_PATH_SIZE], folder[BACKUP_PATH_SIZE];
     struct log_fsck found;
     const bool      is_mirror = log_service_is_mirror(r->options->source->bank->log);
-    TRY(restored_path_of_setting(r, "folder", data));
+    TRY(path_in_restored_folder_for_setting(r, "folder", data));
     TRY(path_join(data, r->backup.label.role == BACKUP_COURT ? "mirror" : "log", folder,
                   sizeof folder));
     const struct log_options o = {.folder = folder,

@@ -8,20 +8,20 @@
 
 enum { DAY_MS = 24 * 3600 * 1000 };
 
-static void record_publishing_delay_metric(void *ctx, const struct cosigned_record_range *run)
+static void record_chain_publishing_delay_metric(void *ctx, const struct cosigned_record_range *run)
 {
     *(uint64_t *)ctx = run->end_index;
-    metric_add_repeated(METRIC_PUBLISH_SECONDS, run->lag_ms < 0 ? 0 : (uint64_t)run->lag_ms,
-                        run->records);
+    metric_add_histogram_value_n_times(METRIC_PUBLISH_SECONDS,
+                                       run->lag_ms < 0 ? 0 : (uint64_t)run->lag_ms, run->records);
 }
 
-enum gz_err update_publishing_delay_metrics(struct db *db, struct time now,
-                                            uint64_t *next_log_index)
+enum gz_err update_chain_publishing_delay_metrics(struct db *db, struct time now,
+                                                  uint64_t *next_log_index)
 {
     int64_t oldest_ms = 0;
     if (*next_log_index == UINT64_MAX) TRY(metrics_published_log_size(db, next_log_index));
-    TRY(metrics_visit_cosigned_record_ranges(db, *next_log_index, record_publishing_delay_metric,
-                                             next_log_index));
+    TRY(metrics_visit_cosigned_record_ranges(db, *next_log_index,
+                                             record_chain_publishing_delay_metric, next_log_index));
     TRY(metrics_oldest_unpublished_record_time(db, &oldest_ms));
     const bool waits = oldest_ms != 0 && oldest_ms < time_to_ms(now);
     metric_set(METRIC_UNPUBLISHED_OLDEST, "", waits ? (time_to_ms(now) - oldest_ms) / 1000 : 0);
@@ -30,8 +30,8 @@ enum gz_err update_publishing_delay_metrics(struct db *db, struct time now,
 
 /* Updates the metric of the time since the last full reconciliation. A stored time in the future
  * came from a wrong clock and is replaced. */
-void update_reconciliation_age_metric(struct file_backed_json *state, int64_t last_reconciliation_s,
-                                      struct time now)
+void update_metric_of_time_since_reconciliation(struct file_backed_json *state,
+                                                int64_t last_reconciliation_s, struct time now)
 {
     const int64_t kept_s = json_member_int(state->object, "since_s");
     int64_t       since_s = last_reconciliation_s > kept_s && last_reconciliation_s <= now.s

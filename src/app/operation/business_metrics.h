@@ -5,15 +5,16 @@
 #include "base/time.h"
 #include "store/db/db.h"
 
-/* Adds to the metric publish_seconds the delay of each record published from the log index
- * *next_log_index on, and advances that index. UINT64_MAX starts at the log's end. Also sets the
- * metric unpublished_oldest_seconds. */
-enum gz_err update_publishing_delay_metrics(struct db *db, struct time now,
-                                            uint64_t *next_log_index);
-/* Sets the metric compared_seconds: the time since the last full reconciliation, or else since the
- * first start. *state preserves that time across restarts. `last_reconciliation_s` is 0 if this
- * process has run none. */
-void update_reconciliation_age_metric(struct file_backed_json *state, int64_t last_reconciliation_s,
-                                      struct time now);
-/* Sets the metrics robot_failures_ratio, users and suits_year. */
+/* Updates the metrics of how long records wait to be published on the chain (publish_seconds and
+ * unpublished_oldest_seconds). Measures the records from position *next_log_index in the evidence
+ * log on, and advances that position. Pass UINT64_MAX to start at the log's current end. */
+enum gz_err update_chain_publishing_delay_metrics(struct db *db, struct time now,
+                                                  uint64_t *next_log_index);
+/* Sets the metric compared_seconds: the time since the database was last fully compared with the
+ * chain, or else since the first start. *state preserves that time across restarts.
+ * `last_reconciliation_s` is 0 if this process has not compared them yet. */
+void        update_metric_of_time_since_reconciliation(struct file_backed_json *state,
+                                                       int64_t last_reconciliation_s, struct time now);
+/* Updates three metrics: the share of robot tasks that failed in the last 24 hours, the number of
+ * user accounts, and the number of suits this year. */
 enum gz_err update_usage_metrics(struct db *db, struct time now);

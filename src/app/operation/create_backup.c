@@ -103,7 +103,7 @@ static void exclude_file(struct backup_maker *m, const char *path, const char *s
 
 /* Lists the files that the backup must not open: itself, the secrets, and SQLite's files. Closing
  * one of SQLite's files would drop this process's locks on it. */
-static void list_excluded_files(struct backup_maker *m)
+static void collect_files_to_exclude_from_backup(struct backup_maker *m)
 {
     char real[PATH_MAX];
     exclude_file(m, m->partial_path, "");
@@ -272,8 +272,8 @@ static enum gz_err take_db_snapshot(const struct backup_maker *m, struct db *db,
                             &out->identity_fd);
 }
 
-static enum gz_err copy_postgres_cluster(const struct backup_maker         *m,
-                                         struct backup_start_and_end_files *link)
+static enum gz_err copy_postgres_cluster(const struct backup_maker                    *m,
+                                         struct journal_files_at_backup_start_and_end *link)
 {
     const struct postgres_backup_options b = {
         .server = {.url = config_text(m->source->config, "database_url"),
@@ -285,8 +285,8 @@ static enum gz_err copy_postgres_cluster(const struct backup_maker         *m,
     return backup_add_postgres_cluster(&b, link->segment, m->why);
 }
 
-static enum gz_err copy_databases(const struct backup_maker         *m,
-                                  struct backup_start_and_end_files *link)
+static enum gz_err copy_databases(const struct backup_maker                    *m,
+                                  struct journal_files_at_backup_start_and_end *link)
 {
     DB_SESSION(db, m->source->bank->pool);
     DEFER(database_snapshot_files_fini) struct database_snapshot_files c = {-1, -1};
@@ -295,11 +295,11 @@ static enum gz_err copy_databases(const struct backup_maker         *m,
     TRY(backup_journal_mark_backup_start(db, link, m->why));
     TRY(db_is_on_server(db) ? copy_postgres_cluster(m, link) : take_db_snapshot(m, db, &c));
     TRY(backup_journal_mark_backup_end(db, link, m->why));
-    /* The backup journal's position is stored in the database only now, after the database has been
-     * copied. So a database restored from this backup alone, without the later WAL, lacks that
-     * position. */
-    backup_journal_store_position(db, m->source->bank->vault);
-    backup_start_and_end_files_encode(link, mark_text);
+    /* The database stores how far the backup journal (the continuous log of changes) has been
+     * written. This is updated only after the database has been copied, so a database restored from
+     * this backup alone does not have the new value. */
+    backup_journal_save_write_position_in_db(db, m->source->bank->vault);
+    backup_journal_file_range_encode(link, mark_text);
     if (link->first.number != 0)
         TRY(backup_add_bytes(m->writer, BACKUP_MARK_FILE, bytes_str(mark_text)));
     if (db_is_on_server(db)) return GZ_OK;
@@ -327,7 +327,7 @@ static enum gz_err begin_backup(struct backup_maker *m, struct backup_label *lab
     *label = m->source->label;
     label->made_ms = time_to_ms(clock_now());
     if (bank != NULL) TRY(backup_read_master_key_generation(bank, &label->generation));
-    list_excluded_files(m);
+    collect_files_to_exclude_from_backup(m);
     return backup_writer_open(m->fd, &m->source->readers, label, m->source->is_stopping,
                               &m->writer);
 }

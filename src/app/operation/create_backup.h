@@ -10,7 +10,8 @@ enum { BACKUP_TRIES_MAX = 3 }; /* attempts, if the master keys change during a b
 
 /* Describes the running process that is to be backed up. All pointers are borrowed. */
 struct process_to_back_up {
-    /* The label for this process's backups, with only role, organisation and genesis set. */
+    /* The label for this process's backups. Only its process type, organisation and chain are
+     * set. */
     struct backup_label        label;
     const struct config       *config;
     /* The keys that can decrypt the backup. A master key among them is that of `bank`. */
@@ -24,8 +25,8 @@ struct created_backup {
     char                          path[BACKUP_PATH_SIZE];
     struct backup_label           label;
     struct backup_content_summary content;
-    struct backup_start_and_end_files
-        journal_bounds; /* the backup journal's files that enclose this backup; older ones can go */
+    struct journal_files_at_backup_start_and_end
+        journal_bounds; /* the change-log files begun at this backup's start and end */
 };
 /* Writes a backup of the running process into `folder`, which is created if needed. After an error
  * no partial file is left, and *why has a sentence. GZ_MISSING: there is no backup key, or a file

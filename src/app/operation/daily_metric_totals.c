@@ -94,7 +94,7 @@ static int add_counter_increase(json_t *to, const json_t *before, const json_t *
                                json_member_int(now, name) - json_member_int(before, name));
 }
 
-static int update_gauge_totals(json_t *totals, json_int_t value)
+static int update_gauge_min_max_and_last(json_t *totals, json_int_t value)
 {
     const bool is_first = json_object_get(totals, "last") == NULL;
     int        failed = json_object_set_new(totals, "last", json_integer(value));
@@ -111,7 +111,7 @@ static int add_metric_to_totals(json_t *to, const json_t *before, const json_t *
     const char *bound;
     int         failed = json_object_set(to, "decimals", json_object_get(now, "decimals"));
     if (json_object_get(now, "last") != NULL)
-        return failed | update_gauge_totals(to, json_member_int(now, "last"));
+        return failed | update_gauge_min_max_and_last(to, json_member_int(now, "last"));
     failed |= add_counter_increase(to, before, now, "growth");
     failed |= add_counter_increase(to, before, now, "count");
     failed |= add_counter_increase(to, before, now, "sum");

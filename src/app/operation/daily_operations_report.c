@@ -13,12 +13,12 @@
 #include "store/evidence/vault_state.h"
 #include "store/operation/metric_queries.h"
 
-enum gz_err daily_report_open(struct daily_report_state *d)
+enum gz_err daily_report_load_saved_metrics(struct daily_report_state *d)
 {
     return file_backed_json_open(d->bank->folder, "daily-report.json", &d->days);
 }
 
-void daily_report_close(struct daily_report_state *d)
+void daily_report_state_fini(struct daily_report_state *d)
 {
     file_backed_json_close(&d->days);
     json_decref(d->last_sample);
@@ -141,8 +141,8 @@ static void drop_daily_metrics_until(struct daily_report_state *d, const char *d
         json_object_del(d->days.object, name);
 }
 
-enum gz_err daily_report_record_next_due(struct daily_report_state *d, struct db *db,
-                                         struct time now)
+enum gz_err daily_report_record_oldest_due_on_chain(struct daily_report_state *d, struct db *db,
+                                                    struct time now)
 {
     struct date due;
     char        day[DATE_TEXT_SIZE];

@@ -6,7 +6,7 @@
 
 enum {
     REPORT_AFTER_MIDNIGHT_S = 10 * 60,
-    /* A missing daily report is made up for at most this many days back */
+    /* Missed daily reports are written later, but only for this many past days. */
     REPORT_DAYS_BACK_MAX = 366,
 };
 
@@ -17,11 +17,11 @@ struct daily_report_state {
     json_t                 *last_sample; /* the last sample of metrics and alarms; NULL: none yet */
 };
 /* Loads the days' accumulated metrics from their file. *d must start as {0}, except for `bank`. */
-enum gz_err daily_report_open(struct daily_report_state *d);
-void        daily_report_close(struct daily_report_state *d);
+enum gz_err daily_report_load_saved_metrics(struct daily_report_state *d);
+void        daily_report_state_fini(struct daily_report_state *d);
 /* Samples the metrics and alarms, and adds the changes since the last sample to today's totals. */
 enum gz_err daily_report_sample_metrics(struct daily_report_state *d, struct time now);
 /* Records the report of the oldest day that is due and has none. Reports begin with the first day
  * that has a sample. GZ_MISSING: no report is due. */
-enum gz_err daily_report_record_next_due(struct daily_report_state *d, struct db *db,
-                                         struct time now);
+enum gz_err daily_report_record_oldest_due_on_chain(struct daily_report_state *d, struct db *db,
+                                                    struct time now);

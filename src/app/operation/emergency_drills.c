@@ -24,8 +24,8 @@ static bool is_drill_name(struct bytes name)
            strspn((const char *)name.p, "abcdefghijklmnopqrstuvwxyz0123456789-") == name.n;
 }
 
-enum gz_err drill_record_report(const struct bank *bank, struct db *db, struct bytes text,
-                                struct time now, struct buf *why)
+enum gz_err drill_store_report_as_evidence(const struct bank *bank, struct db *db,
+                                           struct bytes text, struct time now, struct buf *why)
 {
     DEFER(json_unref) json_t *report = json_parse(text);
     const json_t             *passed = json_object_get(report, "passed");
@@ -74,7 +74,8 @@ static int64_t get_or_store_first_start_time(struct file_backed_json *state, str
     return kept_s == 0 || kept_s > now.s ? now.s : kept_s;
 }
 
-enum gz_err drills_update_age_metric(struct db *db, struct file_backed_json *state, struct time now)
+enum gz_err drills_update_time_since_pass_metric(struct db *db, struct file_backed_json *state,
+                                                 struct time now)
 {
     const int64_t first_s = get_or_store_first_start_time(state, now);
     for (size_t i = 0; i < COUNT_OF(shipped_drills); i++) {

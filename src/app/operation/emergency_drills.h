@@ -6,14 +6,14 @@
 
 enum { DRILL_REPORT_MAX = 256 * 1024, DRILL_REQUEST_MAX = 2 * DRILL_REPORT_MAX + 64 };
 
-/* Records a drill's report.json byte for byte; the caller then triggers publication. GZ_MALFORMED:
- * it is not a drill report, or the drill ends in the future. GZ_CONFLICT: it is already recorded.
- * Both add a message to *why. */
-enum gz_err drill_record_report(const struct bank *bank, struct db *db, struct bytes text,
-                                struct time now, struct buf *why);
+/* Stores a drill's report.json unchanged as an evidence record, which the caller then publishes on
+ * the chain. GZ_MALFORMED: it is not a drill report, or the drill ends in the future. GZ_CONFLICT:
+ * it is already recorded. Both add a message to *why. */
+enum gz_err drill_store_report_as_evidence(const struct bank *bank, struct db *db,
+                                           struct bytes text, struct time now, struct buf *why);
 /* Sets *out to a new array [{"name", "passed_at": a time or null}] of the built-in drills. */
 enum gz_err drills_last_passed_json(struct db *db, json_t **out);
 /* Sets the metric drill_age_seconds: the time since each drill was last passed, or else since the
  * server's first start. *state preserves the time of that start across restarts. */
-enum gz_err drills_update_age_metric(struct db *db, struct file_backed_json *state,
-                                     struct time now);
+enum gz_err drills_update_time_since_pass_metric(struct db *db, struct file_backed_json *state,
+                                                 struct time now);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "app/operation/backup_journal_position_cipher.h"
+#include "app/operation/encrypt_backup_journal_position.h"
 #include "app/operation/outdated_database_check.h"
 #include "app/operation/backup_journal_sender.h"
 #include "base/refusal.h"
@@ -23,21 +23,23 @@ static const char hanging[] = "journal_folder 的磁盘无响应：请检查其�
 /* The state of one database's backup journal (a continuous backup). A separate thread writes to the
  * backup disk, so that a waiting caller can give up if that disk hangs. */
 struct backup_journal {
-    /* The callbacks for the database; must be first, as they cast their pointer to this struct */
+    /* The callbacks that the database calls. This must be the first member, because they cast a
+     * pointer to it back to this struct. */
     struct db_follower           db_hooks;
     struct backup_journal_sender sender;
     struct worker               *worker;
     int64_t                      tick_ms, timeout_ms;
-    /* Evidence files go to an object store; never true on SQLite */
+    /* True if evidence files are stored in an object store, which requires PostgreSQL. */
     bool                         has_object_store;
     _Atomic bool                 has_standby;
     _Atomic bool                 has_unsynced_markers;
-    /* How many changed files have been queued for the backup journal, and how many of them have
-     * been copied into it. */
+    /* How many changed files have been queued for copying to the backup disk, and how many of them
+     * have been copied. */
     _Atomic uint64_t             files_marked, files_sent;
     /* Keeps the result of an older check of PostgreSQL's WAL archive from replacing a newer one. */
     pthread_mutex_t              wal_check_lock;
-    /* Keeps two threads from storing the backup journal's position in the database out of order. */
+    /* Keeps two threads from saving the continuous backup's progress in the database out of
+     * order. */
     pthread_mutex_t              position_lock;
 
     pthread_mutex_t             lock; /* guards all members below */
@@ -60,7 +62,7 @@ static struct backup_journal *backup_journal_of_db(const struct db *db)
     return (struct backup_journal *)db_follower(db);
 }
 
-/* --- the thread that writes the backup journal ------------------------------------------------ */
+/* --- the thread that copies changes to the backup disk ---------------------------------------- */
 
 static void log_backup_journal_error_change(const char *old_error, const char *new_error)
 {
@@ -69,7 +71,7 @@ static void log_backup_journal_error_change(const char *old_error, const char *n
     if (new_error == NULL && old_error != NULL) log_line(LOG_INFO, "journal", "written again");
 }
 
-static int64_t write_backup_journal_once(void *ctx)
+static int64_t run_one_backup_journal_write_cycle(void *ctx)
 {
     struct backup_journal *j = ctx;
     pthread_mutex_lock(&j->lock);
@@ -109,9 +111,10 @@ static bool is_disk_write_stalled_for(const struct backup_journal *j, int64_t ms
            clock_monotonic_ms() - j->sender.progress_ms >= ms;
 }
 
-/* Whether acknowledged data is safe without the backup journal's disk, because a standby database
- * and an object store have it. This is false until the backup journal has been written once,
- * because the key custodians do not have the master keys before that. The caller holds j->lock. */
+/* Whether committed data would survive without the backup disk, because a standby database and an
+ * object store have copies. Always false before the first write to the backup disk, because only
+ * then can the people who hold the recovery keys recover the master keys. The caller holds
+ * j->lock. */
 static bool is_data_safe_without_backup_disk(const struct backup_journal *j)
 {
     return j->has_standby &&
@@ -124,8 +127,8 @@ static enum backup_journal_fault classify_backup_journal_error(const char *error
                                  : backup_journal_classify_send_error(error_text);
 }
 
-/* Whether database writes may continue despite this backup journal error. The caller holds
- * j->lock. */
+/* Whether database writes may continue despite this error of the continuous backup. The caller
+ * holds j->lock. */
 static bool may_write_db_despite_backup_error(const struct backup_journal *j,
                                               const char                  *error_text)
 {
@@ -143,8 +146,8 @@ static int64_t backup_disk_wait_limit_ms(const struct backup_journal *j)
 
 /* Waits for the next write to the backup journal that begins after this call. Returns NULL if that
  * write succeeded, else the error message. The caller holds j->lock. */
-static const char *await_disk_write_holding_lock(struct backup_journal *j, unsigned flags,
-                                                 int64_t timeout_ms)
+static const char *await_next_journal_write_holding_lock(struct backup_journal *j, unsigned flags,
+                                                         int64_t timeout_ms)
 {
     const uint64_t number = j->last_begun_write + 1;
     j->is_used = true;
@@ -157,10 +160,10 @@ static const char *await_disk_write_holding_lock(struct backup_journal *j, unsig
 }
 
 static const char *await_backup_journal_write(struct backup_journal *j, unsigned flags,
-                                              struct backup_journal_file_identity *newest_file)
+                                              struct incremental_backup_file_identity *newest_file)
 {
     TURN_TAKE(j->lock);
-    const char *trouble = await_disk_write_holding_lock(j, flags, j->timeout_ms);
+    const char *trouble = await_next_journal_write_holding_lock(j, flags, j->timeout_ms);
     if (newest_file != NULL) *newest_file = j->state.last_file;
     return trouble;
 }
@@ -184,25 +187,25 @@ static enum gz_err await_files_in_backup_journal(struct db_follower *db_hooks)
     if (j->files_sent >= noted) return GZ_OK;
     TURN_TAKE(j->lock);
     return is_data_safe_without_backup_disk(j) ||
-                   await_disk_write_holding_lock(j, 0, j->timeout_ms) == NULL
+                   await_next_journal_write_holding_lock(j, 0, j->timeout_ms) == NULL
                ? GZ_OK
                : GZ_IO;
 }
 
-/* Refuses a transaction while the backup journal is failing. The first transaction tests the disk,
- * so that a command fails before it has changed anything. */
+/* Refuses a transaction while the continuous backup is failing. The first transaction tests the
+ * backup disk, so that a command fails before it has changed anything. */
 static enum gz_err refuse_transaction_if_backup_fails(struct db_follower *db_hooks)
 {
     struct backup_journal *j = (struct backup_journal *)db_hooks;
     TURN_TAKE(j->lock);
     const char *trouble = j->error_text;
     if (j->last_ended_write == 0)
-        trouble = await_disk_write_holding_lock(j, 0, backup_disk_wait_limit_ms(j));
+        trouble = await_next_journal_write_holding_lock(j, 0, backup_disk_wait_limit_ms(j));
     else if (trouble == NULL && is_disk_write_stalled_for(j, j->timeout_ms)) trouble = hanging;
     return trouble == NULL || may_write_db_despite_backup_error(j, trouble) ? GZ_OK : GZ_BUSY;
 }
 
-static enum gz_err sync_pending_file_markers(struct db_follower *db_hooks)
+static enum gz_err sync_queue_of_files_to_back_up(struct db_follower *db_hooks)
 {
     struct backup_journal *j = (struct backup_journal *)db_hooks;
     if (!atomic_exchange(&j->has_unsynced_markers, false)) return GZ_OK;
@@ -211,10 +214,10 @@ static enum gz_err sync_pending_file_markers(struct db_follower *db_hooks)
     return e;
 }
 
-/* Waits until an uploaded batch file is in the backup journal. Without a standby machine, the
- * upload exists only on this disk until it is processed. So it needs the journal even if a standby
- * database and an object store protect all other data. */
-static enum gz_err await_upload_in_backup_journal(struct backup_journal *j, const char *path)
+/* Waits until an uploaded batch file has been copied to the backup disk. Without a standby machine,
+ * the upload exists only on this disk until it is processed. So it needs that copy even if a
+ * standby database and an object store protect all other data. */
+static enum gz_err await_backup_of_uploaded_batch_file(struct backup_journal *j, const char *path)
 {
     if (!j->has_object_store || j->sender.is_in_standby_pair || access(path, F_OK) != 0)
         return GZ_OK;
@@ -228,12 +231,12 @@ static enum gz_err queue_file_for_backup_journal(struct db_follower *db_hooks, c
     for (size_t i = 0; i < JOURNAL_ROOTS; i++) {
         TRY(path_join(j->sender.paths.data_folders[i], "", folder_prefix, sizeof folder_prefix));
         if (!bytes_starts(bytes_str(path), bytes_str(folder_prefix))) continue;
-        TRY(backup_journal_add_pending_file(&j->sender.state_dir,
-                                            (enum backup_journal_data_folder)i,
-                                            path + strlen(folder_prefix)));
+        TRY(backup_journal_queue_file_for_copying(&j->sender.state_dir,
+                                                  (enum backup_journal_data_folder)i,
+                                                  path + strlen(folder_prefix)));
         j->has_unsynced_markers = true;
         j->files_marked++;
-        return i == JOURNAL_UPLOADS ? await_upload_in_backup_journal(j, path) : GZ_OK;
+        return i == JOURNAL_UPLOADS ? await_backup_of_uploaded_batch_file(j, path) : GZ_OK;
     }
     log_line(LOG_ERROR, "journal", "a file in no folder that is copied: %s", path);
     return GZ_IO;
@@ -248,8 +251,8 @@ static bool is_backup_journal_in_use(struct db_follower *db_hooks)
     return is_used;
 }
 
-/* Closes the backup journal. If the writer thread hangs on the disk, the journal's memory is
- * deliberately not freed. */
+/* Stops the continuous backup. If its thread hangs on the backup disk, the memory that the thread
+ * uses is deliberately not freed. */
 static void close_backup_journal(struct db_follower *db_hooks)
 {
     struct backup_journal *j = (struct backup_journal *)db_hooks;
@@ -273,12 +276,12 @@ static void close_backup_journal(struct db_follower *db_hooks)
 enum gz_err backup_journal_attach_to_db(struct db *db, const struct backup_journal_options *o,
                                         struct buf *why)
 {
-    /* Another connection of this process may have attached the backup journal already. */
+    /* Another connection of this process may have set up the continuous backup already. */
     if (db_follower(db) != NULL) return GZ_OK;
     struct backup_journal *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->db_hooks =
-        (struct db_follower){refuse_transaction_if_backup_fails, sync_pending_file_markers,
+        (struct db_follower){refuse_transaction_if_backup_fails, sync_queue_of_files_to_back_up,
                              await_commit_in_backup_journal,     queue_file_for_backup_journal,
                              is_backup_journal_in_use,           close_backup_journal};
     if (db_is_on_server(db))
@@ -292,10 +295,10 @@ enum gz_err backup_journal_attach_to_db(struct db *db, const struct backup_journ
     cond_init(&j->write_ended);
     enum gz_err e = backup_journal_sender_open(db, o, &j->sender);
     j->state = j->sender.state;
-    if (e == GZ_OK) e = worker_start(write_backup_journal_once, j, &j->worker);
+    if (e == GZ_OK) e = worker_start(run_one_backup_journal_write_cycle, j, &j->worker);
     if (e == GZ_OK) {
-        db_set_backup_follower(db, &j->db_hooks);
-        backup_journal_poll_standby_db(db);
+        db_set_backup_copier(db, &j->db_hooks);
+        backup_journal_check_db_has_sync_standby(db);
         return GZ_OK;
     }
     close_backup_journal(&j->db_hooks);
@@ -304,12 +307,12 @@ enum gz_err backup_journal_attach_to_db(struct db *db, const struct backup_journ
     return e;
 }
 
-enum gz_err backup_journal_request_full_scan(const char *database_path)
+enum gz_err backup_journal_request_data_folder_scan(const char *database_path)
 {
     DEFER(backup_journal_state_dir_close) struct backup_journal_state_dir home = {.fd = -1};
     if (!backup_journal_state_dir_exists(database_path)) return GZ_OK;
     TRY(backup_journal_state_dir_open(database_path, &home));
-    TRY(backup_journal_add_pending_file(&home, JOURNAL_VAULT, ""));
+    TRY(backup_journal_queue_file_for_copying(&home, JOURNAL_VAULT, ""));
     return folder_sync(home.folder);
 }
 
@@ -322,9 +325,9 @@ enum gz_err backup_journal_reset_state(const char *database_path)
     return file_sync(home.fd);
 }
 
-/* --- checking and controlling the backup journal ---------------------------------------------- */
+/* --- checking and controlling the continuous backup ------------------------------------------- */
 
-void backup_journal_require_newest_db(struct db *db)
+void backup_journal_refuse_outdated_db_copy(struct db *db)
 {
     struct backup_journal *j = backup_journal_of_db(db);
     if (j == NULL) return;
@@ -367,7 +370,7 @@ struct wal_archive_status backup_journal_check_wal_archive(struct db *db)
     return rows;
 }
 
-void backup_journal_poll_standby_db(struct db *db)
+void backup_journal_check_db_has_sync_standby(struct db *db)
 {
     struct backup_journal       *j = backup_journal_of_db(db);
     struct pg_replication_status copies;
@@ -375,32 +378,32 @@ void backup_journal_poll_standby_db(struct db *db)
         j->has_standby = copies.can_read_statistics && copies.waits_for_standby;
 }
 
-/* Stores how far the backup journal has been written: first in the database, then in the journal's
- * folder, so that the folder never names a later position than the database. */
-static enum gz_err store_backup_journal_position(struct backup_journal *j, struct db *db,
-                                                 const struct vault *v)
+/* Saves how far the continuous backup has been written: first in the database, then on the backup
+ * disk, so that the disk never names a later position than the database. */
+static enum gz_err save_journal_write_position_in_db(struct backup_journal *j, struct db *db,
+                                                     const struct vault *v)
 {
     TURN_TAKE(j->position_lock);
     pthread_mutex_lock(&j->lock);
-    struct backup_journal_position position = {j->state.last_file, j->state.length};
+    struct incremental_backup_position position = {j->state.last_file, j->state.length};
     pthread_mutex_unlock(&j->lock);
     backup_journal_position_encrypt(v, &position);
     DB_BEGIN(db);
-    TRY(backup_journal_position_put(db, &position));
+    TRY(incremental_backup_position_put(db, &position));
     TRY(db_commit(db));
-    return outdated_db_check_write_file_number(j->sender.folder, position.file.number);
+    return write_committed_journal_file_number(j->sender.folder, position.file.number);
 }
 
-void backup_journal_store_position(struct db *db, const struct vault *v)
+void backup_journal_save_write_position_in_db(struct db *db, const struct vault *v)
 {
     struct backup_journal *j = backup_journal_of_db(db);
-    if (j != NULL && db_is_on_server(db) && store_backup_journal_position(j, db, v) != GZ_OK)
+    if (j != NULL && db_is_on_server(db) && save_journal_write_position_in_db(j, db, v) != GZ_OK)
         log_line(LOG_WARNING, "journal", "the position cannot be stored");
 }
 
-static enum gz_err request_backup_journal_write(struct db *db, unsigned flags,
-                                                struct backup_journal_file_identity *newest_file,
-                                                struct buf                          *why)
+static enum gz_err request_backup_journal_write(
+    struct db *db, unsigned flags, struct incremental_backup_file_identity *newest_file,
+    struct buf *why)
 {
     struct backup_journal *j = backup_journal_of_db(db);
     const char *trouble = j == NULL ? NULL : await_backup_journal_write(j, flags, newest_file);
@@ -408,17 +411,18 @@ static enum gz_err request_backup_journal_write(struct db *db, unsigned flags,
     return refusef(why, GZ_IO, "%s: %s\n", j->sender.folder, trouble);
 }
 
-/* Detects that the database shared by a primary and a standby machine was replaced by an older
- * copy. It compares the backup journal's position as stored in the database with the one stored in
- * the journal's folder. The writer thread cannot notice this, because it keeps its own state in the
- * machines' shared folder. The journal's folder is read first, because it is written last. */
+/* Detects that the database of a primary and standby pair was replaced by an older copy. The number
+ * of the newest backup journal file is stored both in the database and on the backup disk, so the
+ * database is outdated if its number is lower. The disk's number is read first, because it is
+ * written last. The thread that writes the journal cannot detect this, because it keeps its state
+ * outside the database. */
 static enum gz_err check_database_not_outdated(const struct backup_journal *j, struct db *db,
                                                struct buf *why)
 {
-    struct backup_journal_position stored;
+    struct incremental_backup_position stored;
     if (j == NULL || !j->sender.is_in_standby_pair) return GZ_OK;
-    const uint64_t noted = outdated_db_check_read_file_number(j->sender.folder);
-    TRY(backup_journal_position_get(db, &stored));
+    const uint64_t noted = read_committed_journal_file_number(j->sender.folder);
+    TRY(incremental_backup_position_get(db, &stored));
     if (noted <= stored.file.number) return GZ_OK;
     return refusef(why, GZ_CONFLICT, "%s: %s\n", j->sender.folder, journal_ahead_text);
 }
@@ -429,14 +433,14 @@ enum gz_err journal_try(struct db *db, struct buf *why)
     return check_database_not_outdated(backup_journal_of_db(db), db, why);
 }
 
-enum gz_err backup_journal_test_disk_if_required(struct db *db, bool *is_skipped, struct buf *why)
+enum gz_err backup_journal_test_write_to_disk(struct db *db, bool *is_skipped, struct buf *why)
 {
     struct backup_journal *j = backup_journal_of_db(db);
     *is_skipped = false;
     if (j == NULL) return GZ_OK;
     pthread_mutex_lock(&j->lock);
-    const char *trouble =
-        await_disk_write_holding_lock(j, JOURNAL_SEND_FORCE_WRITE, backup_disk_wait_limit_ms(j));
+    const char *trouble = await_next_journal_write_holding_lock(j, JOURNAL_SEND_FORCE_WRITE,
+                                                                backup_disk_wait_limit_ms(j));
     *is_skipped = may_write_db_despite_backup_error(j, trouble);
     pthread_mutex_unlock(&j->lock);
     if (trouble == NULL) return check_database_not_outdated(j, db, why);
@@ -448,17 +452,15 @@ enum gz_err backup_journal_start_over(struct db *db, struct buf *why)
     return request_backup_journal_write(db, JOURNAL_SEND_RENEW | JOURNAL_SEND_NEW_FILE, NULL, why);
 }
 
-enum gz_err backup_journal_mark_backup_start(struct db                         *db,
-                                             struct backup_start_and_end_files *backup_bounds,
-                                             struct buf                        *why)
+enum gz_err backup_journal_mark_backup_start(
+    struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why)
 {
-    *backup_bounds = (struct backup_start_and_end_files){0};
+    *backup_bounds = (struct journal_files_at_backup_start_and_end){0};
     return request_backup_journal_write(db, JOURNAL_SEND_NEW_FILE, &backup_bounds->first, why);
 }
 
-enum gz_err backup_journal_mark_backup_end(struct db                         *db,
-                                           struct backup_start_and_end_files *backup_bounds,
-                                           struct buf                        *why)
+enum gz_err backup_journal_mark_backup_end(
+    struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why)
 {
     return request_backup_journal_write(db, JOURNAL_SEND_NEW_FILE, &backup_bounds->last, why);
 }
@@ -477,14 +479,16 @@ static enum gz_err remove_older_backup_journal_files(const char *folder, uint64_
     return folder_sync(folder);
 }
 
-/* Checks that the files begun at the start and end of a backup still belong to the current backup
- * journal. A restarted journal numbers its files from 1 again. */
-static enum gz_err check_journal_still_has_backup_files(
-    struct db *db, const struct backup_start_and_end_files *backup_bounds, struct buf *why)
+/* Checks that the backup journal (the continuous log of changes) was not restarted during a backup,
+ * so that it can still be replayed on that backup. A restarted journal numbers its files from 1
+ * again. */
+static enum gz_err check_journal_not_restarted_during_backup(
+    struct db *db, const struct journal_files_at_backup_start_and_end *backup_bounds,
+    struct buf *why)
 {
-    const char                         *folder = backup_journal_of_db(db)->sender.folder;
-    struct backup_journal_file_identity last = {0};
-    char                                path[PATH_MAX];
+    const char                             *folder = backup_journal_of_db(db)->sender.folder;
+    struct incremental_backup_file_identity last = {0};
+    char                                    path[PATH_MAX];
     TRY(request_backup_journal_write(db, 0, &last, why));
     TRY(backup_journal_file_path(folder, backup_bounds->first.number, path));
     if (last.number >= backup_bounds->last.number && access(path, F_OK) == 0) return GZ_OK;
@@ -493,11 +497,12 @@ static enum gz_err check_journal_still_has_backup_files(
 }
 
 enum gz_err backup_journal_drop_pre_backup_files(
-    struct db *db, const struct backup_start_and_end_files *backup_bounds, struct buf *why)
+    struct db *db, const struct journal_files_at_backup_start_and_end *backup_bounds,
+    struct buf *why)
 {
     const struct backup_journal *j = backup_journal_of_db(db);
     if (j == NULL) return GZ_OK;
-    TRY(check_journal_still_has_backup_files(db, backup_bounds, why));
+    TRY(check_journal_not_restarted_during_backup(db, backup_bounds, why));
     TRY(request_backup_journal_write(db, JOURNAL_SEND_BACKUP_DONE, NULL, why));
     enum gz_err e =
         remove_older_backup_journal_files(j->sender.folder, backup_bounds->first.number);

@@ -13,27 +13,27 @@
 
 enum {
     JOURNAL_TICK_MS = 1000, /* how often the backup journal checks its disk when idle */
-    /* The wait for the backup disk while a standby protects the data */
+    /* How long to wait for the backup disk if a standby server also has the data */
     JOURNAL_BRIEF_MS = 2 * 1000,
-    JOURNAL_HANG_MS =
-        5 * 1000, /* time without progress until backup_journal_get_health reports a hang */
-    JOURNAL_PATIENCE_MS = 20000, /* a caller gives up after a backup disk stall this long */
+    JOURNAL_HANG_MS = 5 * 1000, /* a backup disk that stalls for this long is reported as hanging */
+    /* A caller stops waiting for a stalled backup disk after this long */
+    JOURNAL_PATIENCE_MS = 20000,
 };
 
 struct backup_journal_options {
     const char                        *folder;
-    /* The process that writes the backup journal, such as "bank ccb.sd". Owners must not share a
+    /* The type and organisation of the writing process, such as "bank ccb.sd". Each needs its own
      * folder. */
     const char                        *owner;
     struct backup_journal_source_paths paths;
-    /* The keys that can decrypt the backup journal; never a master key. */
+    /* The keys that can decrypt the continuous backup; never a master key. */
     struct envelope_recipients         readers;
     int64_t                            tick_ms, timeout_ms;
     bool                               has_object_store;
     /* The process runs on a primary or standby machine. The folder that both share holds the
      * uploads and the backup journal's state. */
     bool                               is_in_standby_pair;
-    /* Used only at start-up, to decrypt the stored position of the backup journal. */
+    /* The master key settings, used at start-up to decrypt the journal's saved write position. */
     struct vault_options               vault;
 };
 /* Makes the backup journal copy every commit of `db`, which must already have the identity database
@@ -41,10 +41,10 @@ struct backup_journal_options {
  * GZ_IO, with a message in *why: the local state folder cannot be used. */
 enum gz_err backup_journal_attach_to_db(struct db *db, const struct backup_journal_options *o,
                                         struct buf *why);
-/* Call this when a database is opened without its backup journal. If it has one, the journal's next
- * write then scans all data folders for changed files. */
-enum gz_err backup_journal_request_full_scan(const char *database_path);
-/* Makes the next process that writes to this closed database begin a new backup journal. */
+/* Call this when opening a database with its continuous backup turned off. Once that runs again, it
+ * scans all data folders for the changed files that it has missed. */
+enum gz_err backup_journal_request_data_folder_scan(const char *database_path);
+/* Makes the next process that writes to this closed database start its continuous backup afresh. */
 enum gz_err backup_journal_reset_state(const char *database_path);
 
 /* In all functions below, `db` is any connection or session of the database. The functions do
@@ -52,60 +52,58 @@ enum gz_err backup_journal_reset_state(const char *database_path);
 
 enum backup_journal_fault {
     JOURNAL_FAULT_NONE,
-    JOURNAL_FAULT_DISK, /* the backup journal's disk is missing or refuses writes */
-    JOURNAL_FAULT_HANG, /* the backup journal's disk does not respond */
+    JOURNAL_FAULT_DISK, /* the backup disk is missing or refuses writes */
+    JOURNAL_FAULT_HANG, /* the backup disk does not respond */
     JOURNAL_FAULT_SHARED_FOLDER,
-    JOURNAL_FAULT_OTHER, /* the local disk fails, or the backup journal is another database's */
+    JOURNAL_FAULT_OTHER, /* the local disk fails, or the backup is another database's */
 };
 struct backup_journal_health {
-    bool        is_enabled; /* a backup journal is configured */
+    bool        is_enabled; /* continuous backup to a second disk is configured */
     bool        has_backup; /* a full backup exists on which the journal can be replayed */
     const char *error_text; /* cause and remedy as a static Chinese string; NULL: no trouble */
     enum backup_journal_fault fault;
-    /* The backup journal's disk is unreachable, but writes are accepted because a standby keeps
-     * them safe. */
+    /* The backup disk is unreachable, but writes are accepted because a standby server has them. */
     bool                      is_disk_bypassed;
-    /* On PostgreSQL: the result of backup_journal_check_wal_archive, if it is less than
-     * JOURNAL_PATIENCE_MS old. */
+    /* On PostgreSQL: whether the write-ahead log is being archived, as found by the last check if
+     * that is recent. */
     struct wal_archive_status wal_status;
 };
-/* Returns the backup journal's current health, without ever waiting for a disk. */
+/* Returns whether the continuous backup is working, without ever waiting for a disk. */
 struct backup_journal_health backup_journal_get_health(const struct db *db);
 /* On PostgreSQL, checks that the WAL is being archived, since the backup journal holds no database
  * rows there. The result is cached for backup_journal_get_health. */
 struct wal_archive_status    backup_journal_check_wal_archive(struct db *db);
 /* Asks PostgreSQL whether commits wait for a standby server, in which case writes can go on without
  * the backup disk. If the server does not answer, its previous answer is kept. */
-void                         backup_journal_poll_standby_db(struct db *db);
+void                         backup_journal_check_db_has_sync_standby(struct db *db);
 /* Call this before the first transaction. If another copy of the database has written later files
  * to the backup journal, all transactions are refused until backup_journal_start_over. Otherwise
  * the two copies would diverge, and only one could be restored. */
-void                         backup_journal_require_newest_db(struct db *db);
-/* Tests the backup journal by writing to it now. *why explains an error. GZ_IO: the write failed.
- * GZ_CONFLICT: the database of a failover setup was replaced by an older copy. */
+void                         backup_journal_refuse_outdated_db_copy(struct db *db);
+/* Tests the continuous backup by writing to it now. *why explains an error. GZ_IO: the write
+ * failed. GZ_CONFLICT: the database of a failover setup was replaced by an older copy. */
 enum gz_err                  journal_try(struct db *db, struct buf *why);
-/* Tests the backup journal by writing to it now. If the journal's disk is unreachable but a standby
- * keeps the data safe, that is no error and only sets *is_skipped. */
-enum gz_err backup_journal_test_disk_if_required(struct db *db, bool *is_skipped, struct buf *why);
-/* On PostgreSQL, stores in the database, encrypted, how far the backup journal has been written.
+/* Tests the backup disk by writing to it now. If it is unreachable but a standby server keeps the
+ * data safe, that is no error and only sets *is_skipped. */
+enum gz_err backup_journal_test_write_to_disk(struct db *db, bool *is_skipped, struct buf *why);
+/* On PostgreSQL, stores in the database, encrypted, how far the continuous backup has been written.
  * Call it at start-up and after backup_journal_start_over and backup_journal_mark_backup_end. May
  * block on the backup disk. A failure is only logged, as the older value usually works. */
-void        backup_journal_store_position(struct db *db, const struct vault *v);
-/* Abandons the current backup journal after its disk was lost, and begins a new one, which needs a
- * new backup. GZ_IO comes with a message in *why. */
+void        backup_journal_save_write_position_in_db(struct db *db, const struct vault *v);
+/* Abandons the continuous backup after its disk was lost, and begins a new one, which needs a new
+ * full backup. GZ_IO comes with a message in *why. */
 enum gz_err backup_journal_start_over(struct db *db, struct buf *why);
 
 /* Call before a backup copies the databases. Begins a new journal file and notes it in
  * *backup_bounds ({0} without a journal), so that a restore can find it. *why explains GZ_IO. */
-enum gz_err backup_journal_mark_backup_start(struct db                         *db,
-                                             struct backup_start_and_end_files *backup_bounds,
-                                             struct buf                        *why);
+enum gz_err backup_journal_mark_backup_start(
+    struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why);
 /* Call after a backup has copied the databases. Begins a new journal file and notes it in
  * backup_bounds->last. */
-enum gz_err backup_journal_mark_backup_end(struct db                         *db,
-                                           struct backup_start_and_end_files *backup_bounds,
-                                           struct buf                        *why);
-/* Removes the journal files that are older than a completed backup. Fails with GZ_IO and a message
- * in *why, also if the journal was restarted during the backup. */
+enum gz_err backup_journal_mark_backup_end(
+    struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why);
+/* Removes the continuous backup's files that are older than a completed full backup. Fails with
+ * GZ_IO and a message in *why, also if the continuous backup was restarted meanwhile. */
 enum gz_err backup_journal_drop_pre_backup_files(
-    struct db *db, const struct backup_start_and_end_files *backup_bounds, struct buf *why);
+    struct db *db, const struct journal_files_at_backup_start_and_end *backup_bounds,
+    struct buf *why);

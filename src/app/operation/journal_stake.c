@@ -5,9 +5,9 @@
 #include "app/operation/journal.h"
 #include "store/db/db_server.h"
 
-/* Sets *made_s to the time of the newest backup that can be restored without the backup journal, or
- * to 0. A backup made before a loan's data was destroyed can be restored only together with its
- * journal. */
+/* Sets *made_s to the time of the newest backup that can be restored on its own, or to 0. A backup
+ * made before a loan's data was destroyed does not count: it can be restored only together with the
+ * backup journal, which logs the later changes. */
 static enum gz_err find_usable_backup_time(const struct bank         *bank,
                                            const struct backup_state *backups, int64_t *made_s)
 {
@@ -37,11 +37,12 @@ static enum gz_err estimate_data_loss_if_disk_fails(const struct bank *bank, con
     return is_on_server && e == GZ_BUSY ? GZ_OK : e;
 }
 
-/* Reports up to what time a restore would recover data. A standby server protects against the loss
- * of one disk, but adds nothing to a restore from backup. */
-static enum gz_err add_recovery_point_to_status(const struct bank                  *bank,
-                                                const struct backup_journal_health *h,
-                                                json_t                             *status)
+/* Adds to `status` the time up to which a restore from backup would recover data. A standby server
+ * does not move that time: it protects against the loss of one disk, but plays no part in a
+ * restore. */
+static enum gz_err add_restorable_until_time_to_status(const struct bank                  *bank,
+                                                       const struct backup_journal_health *h,
+                                                       json_t                             *status)
 {
     struct backup_state backups = {0};
     int64_t             made_s = 0;
@@ -75,5 +76,5 @@ enum gz_err journal_stake_encode(const struct bank *bank, json_t **out)
                      h.is_enabled && db_is_on_server(db) ? encode_wal_status(h.wal_status) : NULL);
     if (vault_objects(bank->vault) != NULL)
         json_object_set_new(*out, "needs_object_store", json_true());
-    return *out == NULL ? GZ_MEMORY : add_recovery_point_to_status(bank, &h, *out);
+    return *out == NULL ? GZ_MEMORY : add_restorable_until_time_to_status(bank, &h, *out);
 }

@@ -18,14 +18,14 @@ static enum gz_err open_file_in_folder(const char *folder, const char *name, int
     return file_open(path, flags | O_NOFOLLOW | O_NONBLOCK, FILE_MODE, fd);
 }
 
-enum gz_err outdated_db_check_open_id_file(const char *folder, int *fd)
+enum gz_err open_file_of_highest_db_row_ids(const char *folder, int *fd)
 {
     TRY(open_file_in_folder(folder, PROGRESS_FILE, O_WRONLY | O_CREAT, fd));
     copy_file_owner_if_root(*fd, folder);
     return GZ_OK;
 }
 
-enum gz_err outdated_db_check_write_highest_ids(int fd, struct db_highest_row_ids p)
+enum gz_err write_highest_db_row_ids_to_file(int fd, struct db_highest_row_ids p)
 {
     uint8_t wire[PROGRESS_SIZE];
     write_be64(wire, p.record_id);
@@ -44,7 +44,7 @@ bool database_is_older_than_backup_journal(const char               *folder,
             read_be64(wire + 8) > database_ids.audit_id);
 }
 
-enum gz_err outdated_db_check_write_file_number(const char *folder, uint64_t journal_file_number)
+enum gz_err write_committed_journal_file_number(const char *folder, uint64_t journal_file_number)
 {
     DEFER(file_close) int fd = -1;
     uint8_t               wire[sizeof journal_file_number];
@@ -55,7 +55,7 @@ enum gz_err outdated_db_check_write_file_number(const char *folder, uint64_t jou
     return file_sync(fd);
 }
 
-uint64_t outdated_db_check_read_file_number(const char *journal_folder)
+uint64_t read_committed_journal_file_number(const char *journal_folder)
 {
     DEFER(file_close) int fd = -1;
     uint8_t               wire[sizeof(uint64_t)];

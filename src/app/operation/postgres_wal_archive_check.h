@@ -1,6 +1,6 @@
 /* On PostgreSQL, database writes since the last backup are preserved by pg_receivewal, which copies
- * the WAL into a subfolder of the backup journal (docs/ops/postgres.md). This module checks that it
- * does, and removes WAL segments that no backup needs. */
+ * the WAL to the backup disk (docs/ops/postgres.md). This module checks that it does, and removes
+ * WAL segments that no backup needs. */
 #pragma once
 #include "store/db/db.h"
 

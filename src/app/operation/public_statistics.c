@@ -43,7 +43,7 @@ static struct reporting_month reporting_month_n_months_ago(struct time now, int 
 }
 
 /* Returns the value, or NULL if it concerns fewer than five persons, whom it could identify. */
-static json_t *json_unless_too_few_persons(int64_t person_count, int64_t value)
+static json_t *json_number_unless_too_few_persons(int64_t person_count, int64_t value)
 {
     bool is_hidden = false;
     (void)statistics_hide_small_groups(&person_count, 1, &is_hidden);
@@ -59,14 +59,15 @@ static enum gz_err calculate_monthly_statistics(const struct bank *bank, struct 
     TRY(stats_count_cosigned_records(db, m->from, m->to, &fixed));
     /* The compensation paid to customers is shown only for a finished month, because a running
      * total would reveal each new payment. */
-    json_t *paid = m->is_finished ? json_unless_too_few_persons(f.persons_paid, f.paid_fen) : NULL;
+    json_t *paid =
+        m->is_finished ? json_number_unless_too_few_persons(f.persons_paid, f.paid_fen) : NULL;
     *out = json_pack(
         "{ss sI sI so* so* so* so* sI sI}", "month", m->name, "records", (json_int_t)fixed.records,
         "within_minute", (json_int_t)fixed.within_minute, "grievances",
-        json_unless_too_few_persons(f.complainants, f.grievances), "answered",
-        json_unless_too_few_persons(f.persons_answered, f.answered), "answered_in_time",
-        json_unless_too_few_persons(f.persons_answered, f.answered_in_time), "paid_fen", paid,
-        "stopped_s", (json_int_t)f.business_stopped_s, "incidents", (json_int_t)f.incidents);
+        json_number_unless_too_few_persons(f.complainants, f.grievances), "answered",
+        json_number_unless_too_few_persons(f.persons_answered, f.answered), "answered_in_time",
+        json_number_unless_too_few_persons(f.persons_answered, f.answered_in_time), "paid_fen",
+        paid, "stopped_s", (json_int_t)f.business_stopped_s, "incidents", (json_int_t)f.incidents);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -109,7 +110,8 @@ static enum gz_err record_monthly_report_if_due(const struct bank *bank, struct 
     return operation_report_record_on_chain(bank, db, &r);
 }
 
-enum gz_err monthly_report_record_next_due(const struct bank *bank, struct db *db, struct time now)
+enum gz_err monthly_report_record_next_due_on_chain(const struct bank *bank, struct db *db,
+                                                    struct time now)
 {
     enum gz_err e = GZ_MISSING;
     for (int back = MONTHS_SHOWN; back > 0 && e == GZ_MISSING; back--) {
@@ -152,8 +154,8 @@ enum gz_err public_statistics_encode(const struct bank *bank, struct db *db, str
     TRY(operation_report_read_newest(bank, db, "drill:", &drill));
     const int64_t users = (int64_t)counts.accounts, suits = (int64_t)counts.suits;
     *out = json_pack("{ss so* so* ss* sO}", "at", time_encode(now, BEIJING_MINUTES, at), "users",
-                     json_unless_too_few_persons(users, users), "suits_this_year",
-                     json_unless_too_few_persons(suits, suits), "drilled_at",
+                     json_number_unless_too_few_persons(users, users), "suits_this_year",
+                     json_number_unless_too_few_persons(suits, suits), "drilled_at",
                      drill.at.s == 0 ? NULL : time_encode(drill.at, BEIJING_MINUTES, drilled),
                      "months", months);
     return *out == NULL ? GZ_MEMORY : GZ_OK;

@@ -7,13 +7,15 @@
 #include "app/bank.h"
 #include "core/entry.h"
 
-/* Sets *out to a new PublicFigures: the current month so far, and up to twelve recorded months. */
+/* Sets *out to the public statistics as new JSON (schema PublicFigures): the current month so far,
+ * and up to twelve earlier months. */
 enum gz_err public_statistics_encode(const struct bank *bank, struct db *db, struct time now,
                                      json_t **out);
 /* Records the monthly report for the oldest month that lacks one, once the daily report for that
  * month's last day exists. The caller then triggers publication of the record. GZ_MISSING: no
  * report is due. */
-enum gz_err monthly_report_record_next_due(const struct bank *bank, struct db *db, struct time now);
+enum gz_err monthly_report_record_next_due_on_chain(const struct bank *bank, struct db *db,
+                                                    struct time now);
 /* Finds the evidence number of the report for a month such as "2026-03". GZ_MISSING: there is
  * none. */
 enum gz_err monthly_report_find_evidence_number(struct db *db, struct bytes month,

@@ -126,7 +126,7 @@ static enum gz_err save_backup_folder_id_after_restore(const char *folder, const
     struct backup_state state = {0};
     char                data[BACKUP_PATH_SIZE];
     if (json_object_get(json_object_get(manifest, "stays"), "backup_folder") == NULL) return GZ_OK;
-    backup_folder_compute_id(manifest, state.backup_folder_id);
+    backup_folder_hash_path_from_manifest(manifest, state.backup_folder_id);
     TRY(backup_manifest_restored_path(manifest, folder, "folder", data));
     TRY(folder_make(data, FOLDER_MODE));
     return backup_state_write(data, &state);
@@ -157,14 +157,13 @@ static enum gz_err adapt_restored_folder_for_startup(const struct restore_target
 
 /* --- choosing which backup to restore --------------------------------------------------------- */
 
-static enum gz_err find_backup_that_journal_continues(const struct backup_restore_options *o,
-                                                      const struct unwrap_key             *key,
-                                                      const char                          *folder,
-                                                      char out[BACKUP_PATH_SIZE])
+static enum gz_err find_base_backup_for_journal(const struct backup_restore_options *o,
+                                                const struct unwrap_key *key, const char *folder,
+                                                char out[BACKUP_PATH_SIZE])
 {
-    struct backup_journal_owner_and_start origin;
+    struct backup_journal_writer_and_start_time origin;
     if (o->journal_folder == NULL) return GZ_MISSING;
-    TRY(backup_journal_read_owner_and_start(o->journal_folder, key, &origin));
+    TRY(backup_journal_read_writer_and_start_time(o->journal_folder, key, &origin));
     return backup_find_closest_in_time(folder, origin.owner, origin.began_ms, out);
 }
 
@@ -175,8 +174,8 @@ static enum gz_err choose_backup(const struct backup_restore_options *o,
     struct stat st;
     if (stat(o->backup_path, &st) != 0 || !S_ISDIR(st.st_mode))
         return path_join("", o->backup_path, out, BACKUP_PATH_SIZE);
-    if (find_backup_that_journal_continues(o, key, o->backup_path, out) == GZ_OK) return GZ_OK;
-    const enum gz_err e = backup_find_newest_if_single_owner(o->backup_path, out);
+    if (find_base_backup_for_journal(o, key, o->backup_path, out) == GZ_OK) return GZ_OK;
+    const enum gz_err e = backup_find_newest_if_all_of_one_process(o->backup_path, out);
     if (e != GZ_OK)
         TRY(buf_addf(why, "%s：%s", o->backup_path,
                      e == GZ_CONFLICT ? "其中有多个进程的备份，请给出备份文件"
@@ -184,16 +183,16 @@ static enum gz_err choose_backup(const struct backup_restore_options *o,
     return e;
 }
 
-/* Refuses a backup if the backup journal continues a different backup in the same folder. With the
- * wrong backup the journal has a gap, and restoring only up to that gap would lose data that the
- * right backup recovers. */
+/* Refuses a backup if the logged changes (the backup journal) start from a different backup in the
+ * same folder. With the wrong backup some changes would be missing, and restoring only up to that
+ * gap would lose data that the right backup recovers. */
 static enum gz_err refuse_backup_not_matching_journal(const struct backup_restore_options *o,
                                                       const struct unwrap_key             *key,
                                                       const char *file, struct buf *why)
 {
     char folder[BACKUP_PATH_SIZE], right[BACKUP_PATH_SIZE];
     (void)snprintf(folder, sizeof folder, "%s", file);
-    if (find_backup_that_journal_continues(o, key, dirname(folder), right) != GZ_OK) return GZ_OK;
+    if (find_base_backup_for_journal(o, key, dirname(folder), right) != GZ_OK) return GZ_OK;
     const char *slash = strrchr(file, '/');
     if (strcmp(strrchr(right, '/') + 1, slash == NULL ? file : slash + 1) == 0) return GZ_OK;
     why->n = 0;
@@ -201,20 +200,20 @@ static enum gz_err refuse_backup_not_matching_journal(const struct backup_restor
                    right);
 }
 
-/* --- replaying the backup journal ------------------------------------------------------------- */
+/* --- replaying the changes that were logged after the backup ---------------------------------- */
 
-/* Reads and deletes the restored file that names the backup journal's files for this backup. It is
- * secret, because anybody who has it could forge a journal that continues the backup. */
-static enum gz_err read_and_delete_backup_mark_file(const char                        *folder,
-                                                    struct backup_start_and_end_files *out)
+/* Reads and deletes the restored file that identifies the log files with the changes made after
+ * this backup. The file is secret, because anybody who has it could forge such changes. */
+static enum gz_err read_and_delete_journal_range_file(
+    const char *folder, struct journal_files_at_backup_start_and_end *out)
 {
     DEFER(buf_fini) struct buf text = {0};
     char                       path[BACKUP_PATH_SIZE];
-    *out = (struct backup_start_and_end_files){0};
+    *out = (struct journal_files_at_backup_start_and_end){0};
     TRY(path_join(folder, BACKUP_MARK_FILE, path, sizeof path));
     const enum gz_err e = file_read(path, JOURNAL_BACKUP_LINK_TEXT_SIZE, &text);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(backup_start_and_end_files_decode(buf_bytes(&text), out));
+    TRY(backup_journal_file_range_decode(buf_bytes(&text), out));
     return unlink(path) == 0 ? GZ_OK : GZ_IO;
 }
 
@@ -234,8 +233,9 @@ static enum gz_err find_restored_db_and_folder_paths(const char *folder, const j
     return path_join(data, "handed-in", out->data_folders[JOURNAL_UPLOADS], PATH_MAX);
 }
 
-/* Reads the master keys' generation from the restored database. The backup journal may have
- * replayed the destruction of a loan, which changes the generation. */
+/* Reads the version of the master keys from the restored database. It can be newer than the
+ * backup's, because the changes replayed since may include a loan's destruction, which replaces the
+ * master keys. */
 static enum gz_err read_master_key_generation(const char *database, struct restored_backup *r,
                                               struct buf *why)
 {
@@ -247,8 +247,8 @@ static enum gz_err read_master_key_generation(const char *database, struct resto
     return GZ_OK;
 }
 
-static enum gz_err reset_restored_backup_journal(const struct backup_restore_options *o,
-                                                 const struct restored_backup        *r)
+static enum gz_err reset_journal_state_in_restored_folder(const struct backup_restore_options *o,
+                                                          const struct restored_backup        *r)
 {
     char database[BACKUP_PATH_SIZE];
     TRY(backup_manifest_restored_path(r->backup.manifest, o->target_folder, "database", database));
@@ -264,11 +264,12 @@ static enum gz_err replay_backup_journal_after_unpack(const struct backup_restor
     struct backup_journal_replay_options l = {
         .folder = o->journal_folder, .key = key, .paths = &paths, .gap_policy = o->gap_rule};
     l.is_postgres = backup_manifest_postgres_info(r->backup.manifest) != NULL;
-    TRY(read_and_delete_backup_mark_file(o->target_folder, &l.backup_bounds));
+    TRY(read_and_delete_journal_range_file(o->target_folder, &l.backup_bounds));
     r->has_journal = l.backup_bounds.first.number != 0;
     r->key_generation = r->backup.label.generation;
     if (o->journal_folder == NULL)
-        return r->has_journal && o->abandons_journal ? reset_restored_backup_journal(o, r) : GZ_OK;
+        return r->has_journal && o->abandons_journal ? reset_journal_state_in_restored_folder(o, r)
+                                                     : GZ_OK;
     if (!r->has_journal) {
         TRY(refuse_backup_not_matching_journal(o, key, r->file, why));
         return refusef(why, GZ_MISSING, "%s：备份时未配置备份流水，请去掉 --journal", r->file);
@@ -277,7 +278,7 @@ static enum gz_err replay_backup_journal_after_unpack(const struct backup_restor
     const enum gz_err e = backup_journal_replay(&l, &laid, why);
     if (laid.is_unrelated_to_backup) TRY(refuse_backup_not_matching_journal(o, key, r->file, why));
     TRY(e);
-    if (laid.is_unrelated_to_backup) TRY(reset_restored_backup_journal(o, r));
+    if (laid.is_unrelated_to_backup) TRY(reset_journal_state_in_restored_folder(o, r));
     TRY(buf_add(&r->journal_report, buf_bytes(why)));
     why->n = 0;
     TRY(backup_journal_describe_replay(&laid, &r->journal_report));
@@ -297,9 +298,10 @@ static enum gz_err remove_unpacked_postgres_data(const struct backup_restore_opt
                    o->backup_path);
 }
 
-/* Refuses a backup that predates the destruction of a loan's data. Checks the key custodians' file
- * in every place where it may be, including the configured journal folder even if the operator did
- * not name it. */
+/* Refuses a backup made before a loan's data was destroyed, since restoring it would bring that
+ * data back. A destruction changes the version of the master keys, so this compares the backup's
+ * version with the one in the key escrow file. That file is looked for in every folder where it may
+ * be. */
 static enum gz_err check_no_loan_destroyed_since(const struct backup_restore_options *o,
                                                  const struct restored_backup *r, struct buf *why)
 {

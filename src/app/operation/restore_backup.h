@@ -1,5 +1,6 @@
-/* Restores a backup into an empty folder. Unless the backup journal is replayed, the database
- * schema is not migrated, so an older version of the program can run on its own restored backup. */
+/* Restores a backup into an empty folder. The database schema is migrated only if changes made
+ * since the backup are replayed, so an older version of the program can run on its own restored
+ * backup. */
 #pragma once
 #include "app/operation/backup_reader.h"
 #include "app/operation/backup_journal_replay.h"
@@ -8,34 +9,36 @@ struct backup_restore_options {
     const char *backup_path; /* a backup, or a folder from which one is chosen */
     const char *target_folder, *private_key_path;
     const char *expected_checksum; /* the expected hash of the checksum list, in hex; or NULL */
-    const char *journal_folder;    /* the backup journal's folder, or NULL */
+    const char *journal_folder;    /* the folder with the changes since the backup, or NULL */
     enum backup_journal_gap_policy gap_rule;
-    const char *custodian_folder; /* another folder with the key custodians' file, or NULL */
+    const char *custodian_folder; /* a further folder with the key escrow file, or NULL */
     /* skip the database, because the PostgreSQL server has survived */
     bool        is_files_only;
-    /* discard the backup journal, so that the restored process may start without replaying it */
+    /* Discard the changes logged since the backup, so that the restored process may start without
+     * them. */
     bool        abandons_journal;
 };
 struct restored_backup {
     char                 file[BACKUP_PATH_SIZE];
     struct backup_reader backup;
-    /* The version (generation) of the master keys that the restored database needs, after any
-     * replay of the backup journal. */
+    /* The version of the master keys that the restored database needs, after any later changes have
+     * been replayed. */
     uint64_t             key_generation;
-    bool                 has_journal;   /* the backup was made with a backup journal */
+    bool                 has_journal;   /* later changes were logged in a backup journal */
     bool       can_resume_wal_receiver; /* pg_receivewal can continue in its existing folder */
-    /* a summary for the operator, if a backup journal was replayed */
+    /* a summary for the operator, if changes made after the backup were replayed */
     struct buf journal_report;
 };
 #define RESTORED_BACKUP_NONE ((struct restored_backup){.backup = BACKUP_READER_NONE})
 /* Use with DEFER. */
 void restored_backup_fini(struct restored_backup *r);
 
-/* Restores the backup into o->folder, which is created if needed. After an error the folder is as
- * it was, and *why has a message. GZ_CONFLICT: the folder is not empty, or belongs to another user.
- * GZ_ERASED: a loan was destroyed since the backup. For other errors see backup_reader.h and
+/* Restores the backup into o->target_folder, creating it if needed. After an error the folder is
+ * unchanged, and *why has a message. GZ_CONFLICT: the folder is not empty, or belongs to another
+ * user. GZ_ERASED: a loan was destroyed since the backup. For other errors see backup_reader.h and
  * backup_journal_replay.h.
- * A restored bank waits for confirmation before it publishes (log/comeback.h). If the journal is
- * neither replayed nor abandoned, every write is refused while the journal's folder holds files. */
+ * A restored bank publishes no records until an operator confirms the restore. If the backup
+ * journal (the changes since the backup) has files, writes are refused unless it was replayed or
+ * abandoned. */
 enum gz_err restore_backup(const struct backup_restore_options *o, struct restored_backup *out,
                            struct buf *why);

@@ -12,14 +12,14 @@
 enum { MARK_NAME_SIZE = ALARM_SUBJECT_SIZE + 64, SAVE_AGAIN_MS = 10 * 1000 };
 
 struct alarm_notification_run {
-    struct alarm_messenger    *m;
-    int64_t                    now_s;
+    struct alarm_notification_sender *m;
+    int64_t                           now_s;
     /* Each recipient's staff roles, and who has been notified of each alarm. Both come from the
      * file alarm-messages.json. */
-    json_t                    *roles, *alarm_states;
-    struct alarm_list          list;
-    struct alarm_digest_entry *lines; /* room for one message entry per alarm in `list` */
-    bool                       is_mail_server_down;
+    json_t                           *roles, *alarm_states;
+    struct alarm_list                 list;
+    struct alarm_digest_entry        *lines; /* room for one message entry per alarm in `list` */
+    bool                              is_mail_server_down;
 };
 
 static void alarm_notification_run_fini(struct alarm_notification_run *x)
@@ -144,7 +144,7 @@ static size_t select_alarms_for_recipient(const struct alarm_notification_run *x
         const json_t *mark = notification_state_of_alarm(x, a);
         const json_t *notified = json_object_get(json_object_get(mark, "told"), recipient);
         const struct alarm_escalation_state w = {a->code, a->level, json_member_int(mark, "since"),
-                                                 json_member_flag(mark, "noted"),
+                                                 json_member_bool(mark, "noted"),
                                                  x->m->channels->is_at_court};
 
         const struct alarm_recipient r = {
@@ -232,7 +232,7 @@ static enum gz_err notify_alarm_recipient(struct alarm_notification_run *x, size
 
 /* --- sending all due alarm notifications ------------------------------------------------------ */
 
-static void save_notification_state(struct alarm_messenger *m)
+static void save_notification_state(struct alarm_notification_sender *m)
 {
     if (clock_monotonic_ms() < m->save_retry.next_attempt_ms) return;
     if (file_backed_json_save(&m->sent_state) == GZ_OK)
@@ -240,7 +240,7 @@ static void save_notification_state(struct alarm_messenger *m)
     else reminder_retry_postpone(&m->save_retry, SAVE_AGAIN_MS, ALARM_RETRY_MS_MAX);
 }
 
-enum gz_err alarm_messages_send(struct alarm_messenger *m, struct time now)
+enum gz_err alarm_notifications_send_due(struct alarm_notification_sender *m, struct time now)
 {
     const struct reminder_channels *w = m->channels;
     DEFER(alarm_notification_run_fini)
@@ -258,7 +258,7 @@ enum gz_err alarm_messages_send(struct alarm_messenger *m, struct time now)
     return GZ_OK;
 }
 
-enum gz_err alarm_messenger_open(struct alarm_messenger *m, const char *folder)
+enum gz_err alarm_notification_sender_open(struct alarm_notification_sender *m, const char *folder)
 {
     m->begun_ms = clock_monotonic_ms();
     m->seen_alarms = json_object();
@@ -267,7 +267,7 @@ enum gz_err alarm_messenger_open(struct alarm_messenger *m, const char *folder)
                : file_backed_json_open(folder, "alarm-messages.json", &m->sent_state);
 }
 
-void alarm_messenger_close(struct alarm_messenger *m)
+void alarm_notification_sender_close(struct alarm_notification_sender *m)
 {
     if (m->sent_state.object != NULL) (void)!file_backed_json_save(&m->sent_state);
     file_backed_json_close(&m->sent_state);

@@ -3,7 +3,7 @@
  * to a file, so that neither a damaged database nor a full disk suppresses or repeats a message. */
 #pragma once
 #include "app/operation/file_backed_json.h"
-#include "app/reminder_channels.h"
+#include "app/reminder_mail_and_chat_settings.h"
 #include "store/db/db_pool.h"
 
 enum {
@@ -13,7 +13,7 @@ enum {
     ALARM_RETRY_MS_MAX = 5 * 60 * 1000,
 };
 
-struct alarm_messenger {
+struct alarm_notification_sender {
     const struct reminder_channels *channels;
     struct db_pool                 *pool; /* for looking up the mail recipients' staff roles */
     /* The stored record of what was sent to whom: {"roles": {ACCOUNT: roles}, "alarms": {"CODE
@@ -28,9 +28,9 @@ struct alarm_messenger {
 };
 /* Loads the record of sent alarm messages from `folder`. The caller has zeroed *m and set its
  * `channels` and its database `pool`. */
-enum gz_err alarm_messenger_open(struct alarm_messenger *m, const char *folder);
-void        alarm_messenger_close(struct alarm_messenger *m);
+enum gz_err alarm_notification_sender_open(struct alarm_notification_sender *m, const char *folder);
+void        alarm_notification_sender_close(struct alarm_notification_sender *m);
 /* Sends all alarm notifications that are due. A message counts as sent once the mail or chat server
  * has accepted it. A failed message raises an alarm itself and is retried in a later call. GZ_BUSY:
  * the process is shutting down. */
-enum gz_err alarm_messages_send(struct alarm_messenger *m, struct time now);
+enum gz_err alarm_notifications_send_due(struct alarm_notification_sender *m, struct time now);

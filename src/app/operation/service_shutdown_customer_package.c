@@ -8,7 +8,7 @@
 #include "app/record/issue_certificate.h"
 #include "app/record/retention.h"
 #include "base/chinese_date.h"
-#include "document/self_checking_html_page.h"
+#include "document/self_checking_evidence_page.h"
 #include "store/evidence/matter.h"
 
 struct customer_evidence_package {
@@ -37,7 +37,7 @@ static void customer_evidence_package_fini(struct customer_evidence_package *c)
 }
 
 static enum gz_err add_original_to_package(struct customer_evidence_package *c,
-                                           struct embedded_certificate_name item, struct bytes id,
+                                           struct embedded_certificate_path item, struct bytes id,
                                            const struct certificate_file *file)
 {
     DEFER(buf_fini) struct buf content = {0};
@@ -57,7 +57,7 @@ static enum gz_err add_record_to_package(struct customer_evidence_package *c, co
     const struct certificate_choice choice = {.shows = party_may_see_record_field};
     const char                     *why;
     TRY(buf_addf(&name, "%03zu-%.*s%c", number, (int)r->kind_label.n, r->kind_label.p, 0));
-    const struct embedded_certificate_name item = {group, (const char *)name.p};
+    const struct embedded_certificate_path item = {group, (const char *)name.p};
     TRY(issue_certificate(c->inputs->bank, c->inputs->db, r->id, &choice, &issued, &why));
     TRY(self_checking_page_add_certificate(&c->page, item, buf_bytes(&issued.gzcert)));
     for (size_t i = 0; i < issued.files_n; i++)
@@ -123,12 +123,13 @@ enum gz_err service_shutdown_write_customer_package(const struct shutdown_packag
                                           ? "本服务没有保存您的贷款记录。"
                                           : "保存期限内不能删除。依照《个人信息保护法》第四十七条，"
                                             "服务终止后，本服务对这些资料只作保存，期满后销毁。"));
-    TRY(self_checking_page_add_section(&c.page, "服务终止通知", buf_bytes(&p->notice)));
-    TRY(self_checking_page_add_section(&c.page, "银行继续保存的资料", buf_bytes(&c.retained_text)));
+    TRY(self_checking_page_add_cover_section(&c.page, "服务终止通知", buf_bytes(&p->notice)));
+    TRY(self_checking_page_add_cover_section(&c.page, "银行继续保存的资料",
+                                             buf_bytes(&c.retained_text)));
     *is_partial = c.omitted_text.n > 0;
     if (*is_partial)
-        TRY(self_checking_page_add_section(&c.page, "请到支行领取的资料",
-                                           buf_bytes(&c.omitted_text)));
+        TRY(self_checking_page_add_cover_section(&c.page, "请到支行领取的资料",
+                                                 buf_bytes(&c.omitted_text)));
     return self_checking_page_write_html(&c.page, buf_bytes(&p->html_template),
                                          buf_bytes(&p->trust_policy), out);
 }

@@ -221,7 +221,7 @@ static enum gz_err export_customers_of_loan(struct shutdown_export_state *x,
         TRY(buf_addf(&x->retained_list, "  合同编号 %.*s\n", (int)number.n, number.p));
     for (size_t i = 0; i < f->rows.records_n; i++) {
         struct person_role_in_loan who;
-        if (!loan_person_from_party_record(f, &f->rows.records[i], &who)) continue;
+        if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &who)) continue;
         has_customer = true;
         TRY(export_and_list_loan_customer(x, f, &who));
     }
@@ -230,8 +230,8 @@ static enum gz_err export_customers_of_loan(struct shutdown_export_state *x,
     return buf_add_str(&x->retained_list, "  ! 没有带证件号码的当事人记录，须人工交付\n");
 }
 
-static enum gz_err export_loan_retention_and_customers(struct shutdown_export_state *x,
-                                                       const struct matter          *m)
+static enum gz_err export_retention_date_and_customer_packages(struct shutdown_export_state *x,
+                                                               const struct matter          *m)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct retention                         r;
@@ -258,7 +258,7 @@ static enum gz_err export_all_loans(struct shutdown_export_state *x)
     enum gz_err   e;
     while ((e = matter_next(x->inputs->db, m.id, &m)) == GZ_OK) {
         const struct shutdown_export_totals before = x->totals;
-        TRY(export_loan_retention_and_customers(x, &m));
+        TRY(export_retention_date_and_customer_packages(x, &m));
         if (x->totals.failed_packages > before.failed_packages)
             TRY(buf_addf(&x->problems, "事项 %s 证据包未能生成\n", m.handle));
         if (x->totals.loans_retention_unknown > before.loans_retention_unknown)
@@ -371,6 +371,6 @@ enum gz_err service_shutdown_find_export_report(const struct bank *bank, struct 
                     &out->loans_retention_known, "unlisted", &out->loans_retention_unknown,
                     "without_customer", &out->loans_without_customer) != 0)
         return GZ_CORRUPT;
-    out->is_final = json_member_flag(report, "is_final");
+    out->is_final = json_member_bool(report, "is_final");
     return time_decode(json_member_bytes(report, "at"), &out->at);
 }

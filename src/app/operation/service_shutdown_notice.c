@@ -7,5 +7,5 @@ enum gz_err service_shutdown_write_notice(const struct bank *bank, struct db *db
     DEFER(compliance_case_fini) struct compliance_case f = {0};
     TRY(procedure_row_of_exit(db, &f.row));
     TRY(compliance_case_load(bank, db, &f));
-    return compliance_draft_service_end_notice(&f, out);
+    return compliance_draft_service_shutdown_notice(&f, out);
 }

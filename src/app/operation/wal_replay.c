@@ -168,8 +168,9 @@ static bool is_wal_record_torn(const struct wal_replay_state *l, uint64_t positi
     return position >= l->end;
 }
 
-/* If the WAL ends inside a record at the end of a complete segment, the next segment is missing.
- * That counts as a gap. */
+/* Returns whether PostgreSQL failed to replay part of the received WAL. If the WAL breaks off
+ * inside a record at the end of a complete segment, the next segment is missing, which also counts
+ * as such a gap. */
 bool wal_replay_has_gap(const struct wal_replay_state *l, const struct pg_recovery_result *replayed)
 {
     const char *newest = wal_folder_newest_segment(&l->received);

@@ -1,4 +1,5 @@
-/* Runs test vectors for the state machines `account` and `totp` of `guzheng calc people`. */
+/* Runs the test vectors for the life cycle of staff accounts and for one-time codes (TOTP). It is
+ * part of the test command `guzheng calc people`. */
 #include <stdio.h>
 
 #include "app/people/test_event_json_reader.h"
@@ -86,8 +87,8 @@ static json_t *invitation_or_lock_expiry_json(const struct staff_account_status 
                         time_encode((struct time){a->locked_until_s, 0}, BEIJING_MINUTES, at));
 }
 
-static json_t *account_state_and_effects_json(const struct staff_account_status *a,
-                                              const struct account_effects      *effects)
+static json_t *account_state_and_effects_json(const struct staff_account_status       *a,
+                                              const struct account_event_side_effects *effects)
 {
     static const char *const states[] = {NULL,     "asked",  "invited", "active",
                                          "locked", "asleep", "left"};
@@ -112,10 +113,10 @@ enum gz_err account_test_vector_run(const json_t *test_vector, struct arena *are
                                           .all = all};
     if (whole.has_error) return GZ_MALFORMED;
     JSON_EACH(event, events) {
-        struct event_field_reader    r = {event, .arena = arena};
-        struct account_effects       effects = {0};
-        const struct account_event   e = read_account_event(&r, roster.name);
-        struct staff_account_status *fresh = &all[roster.n], *a = all;
+        struct event_field_reader         r = {event, .arena = arena};
+        struct account_event_side_effects effects = {0};
+        const struct account_event        e = read_account_event(&r, roster.name);
+        struct staff_account_status      *fresh = &all[roster.n], *a = all;
         *fresh = (struct staff_account_status){0};
         copy_text_field(&r, event_field_take_text(&r, "account"), fresh->name, sizeof fresh->name);
         r.has_error |= !account_is_valid_login_name(bytes_str(fresh->name));

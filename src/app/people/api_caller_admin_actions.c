@@ -38,14 +38,14 @@ static enum gz_err refuse_source_system_already_taken(void *ctx, const struct ca
     return GZ_OK;
 }
 
-static void add_access_terms_fields(struct form *f, const struct caller *c)
+static void add_rights_and_quota_fields(struct form *f, const struct caller *c)
 {
-    api_caller_form_add_terms_fields(f, &c->proposal);
+    api_caller_form_add_rights_and_quotas(f, &c->proposal);
 }
 
-static enum gz_err propose_access_terms(struct api_caller_change *x)
+static enum gz_err propose_api_caller_rights_and_quotas(struct api_caller_change *x)
 {
-    TRY(api_caller_form_read_access_terms(x->form, &x->caller.proposal, x->why));
+    TRY(api_caller_form_read_rights_and_quotas(x->form, &x->caller.proposal, x->why));
     x->caller.has_proposal = true;
     return api_caller_list(x->db, refuse_source_system_already_taken, x);
 }
@@ -53,8 +53,8 @@ static enum gz_err propose_access_terms(struct api_caller_change *x)
 /* --- proposing and revoking an API caller's keys ---------------------------------------------- */
 
 /* Removes the key with this ID, and all keys that have expired. */
-static void remove_key_and_expired_keys(struct api_caller_settings *t, const char *keyid,
-                                        struct date today)
+static void remove_given_key_and_all_expired_keys(struct api_caller_settings *t, const char *keyid,
+                                                  struct date today)
 {
     char   id[HTTP_KEYID_MAX + 1];
     size_t kept = 0;
@@ -87,8 +87,8 @@ static enum gz_err propose_signing_key(struct api_caller_change *x)
     TRY(api_caller_form_read_public_key(x->form, &key, x->why));
     if (strcmp(key.key.name, x->caller.name) != 0)
         return refuse(x->why, GZ_MALFORMED, "“公钥”中的名称与本接入方不符：请核对");
-    remove_key_and_expired_keys(t, http_signature_format_keyid(&key.key, x->detail),
-                                x->form->today);
+    remove_given_key_and_all_expired_keys(t, http_signature_format_keyid(&key.key, x->detail),
+                                          x->form->today);
     TRY(api_caller_event_list(x->db, x->caller.name, refuse_revoked_key, x));
     if (t->keys_n == CALLER_KEYS_MAX)
         return refuse(x->why, GZ_CONFLICT, "已有两把密钥：请先停用其中一把");
@@ -113,8 +113,8 @@ static void add_key_choice_field(struct form *f, const struct caller *c)
 static enum gz_err revoke_signing_key(struct api_caller_change *x)
 {
     (void)snprintf(x->detail, sizeof x->detail, "%s", json_member_str(x->form->values, "keyid"));
-    remove_key_and_expired_keys(&x->caller.terms, x->detail, x->form->today);
-    remove_key_and_expired_keys(&x->caller.proposal, x->detail, x->form->today);
+    remove_given_key_and_all_expired_keys(&x->caller.terms, x->detail, x->form->today);
+    remove_given_key_and_all_expired_keys(&x->caller.proposal, x->detail, x->form->today);
     return GZ_OK;
 }
 
@@ -123,7 +123,7 @@ static enum gz_err revoke_signing_key(struct api_caller_change *x)
 static void add_caller_registration_fields(struct form *f, const struct caller *c)
 {
     add_public_key_fields(f, c);
-    add_access_terms_fields(f, c);
+    add_rights_and_quota_fields(f, c);
 }
 
 static enum gz_err register_api_caller(struct api_caller_change *x)
@@ -138,7 +138,7 @@ static enum gz_err register_api_caller(struct api_caller_change *x)
     x->caller.state = CALLER_REQUESTED;
     audit_note_add_accessed_object(bytes_str(x->caller.name));
     TRY(propose_signing_key(x));
-    return propose_access_terms(x);
+    return propose_api_caller_rights_and_quotas(x);
 }
 
 static enum gz_err approve_proposed_caller_change(struct api_caller_change *x)
@@ -158,7 +158,7 @@ static enum gz_err reject_proposed_caller_change(struct api_caller_change *x)
     return GZ_OK;
 }
 
-static void add_security_assessment_field(struct form *f, const struct caller *c)
+static void add_security_assessment_date_field(struct form *f, const struct caller *c)
 {
     char day[DATE_TEXT_SIZE];
     form_declare_and_read_field(
@@ -234,13 +234,13 @@ const struct api_caller_action caller_actions[] = {
     {"deny", "退回申请", "现有的权限、配额和密钥保持不变。", ACT_CALLER_ALLOW,
      has_change_awaiting_approval, NULL, reject_proposed_caller_change},
     {"go_live", "批准上线", "接入方可以立即调用。", ACT_CALLER_ALLOW, may_enter_production,
-     add_security_assessment_field, put_caller_into_production},
+     add_security_assessment_date_field, put_caller_into_production},
     {"assess", "登记安全评估", "安全评估一年内有效。", ACT_CALLER_ALLOW, is_caller_in_production,
-     add_security_assessment_field, put_caller_into_production},
+     add_security_assessment_date_field, put_caller_into_production},
     {"add_key", "登记新密钥", "批准后新旧密钥同时有效，调用不中断。", ACT_CALLER_ASK,
      may_change_caller, add_public_key_fields, propose_signing_key},
     {"change", "变更权限与配额", "经运维岗或负责人批准后生效。", ACT_CALLER_ASK, may_change_caller,
-     add_access_terms_fields, propose_access_terms},
+     add_rights_and_quota_fields, propose_api_caller_rights_and_quotas},
     {"revoke_key", "停用密钥", "该密钥立即失效，不能恢复。", ACT_CALLER_ASK, has_revocable_key,
      add_key_choice_field, revoke_signing_key},
     {"stop", "暂停接入", "立即拒绝其全部请求，恢复须经他人批准。", ACT_CALLER_ASK,
@@ -272,8 +272,8 @@ static enum gz_err read_caller_revision_number(struct db *db, const char *name, 
     return api_caller_event_list(db, name, count_caller_history_event, out);
 }
 
-static enum gz_err check_approver_and_revision(const struct api_caller_change         *x,
-                                               const struct api_caller_action_request *o)
+static enum gz_err refuse_self_approval_or_stale_revision(const struct api_caller_change         *x,
+                                                          const struct api_caller_action_request *o)
 {
     int64_t revision;
     if (x->caller.asked_by == o->user->id)
@@ -298,7 +298,7 @@ enum gz_err api_caller_action_run(struct db *db, const struct api_caller_action_
     if (a == NULL) return refuse(why, GZ_MALFORMED, "不支持该操作：请刷新页面");
     if (!a->is_possible(&x.caller))
         return refuse(why, GZ_CONFLICT, "当前状态不能办理该操作：请刷新页面");
-    if (a->permission == ACT_CALLER_ALLOW) TRY(check_approver_and_revision(&x, o));
+    if (a->permission == ACT_CALLER_ALLOW) TRY(refuse_self_approval_or_stale_revision(&x, o));
     else x.caller.asked_by = o->user->id;
     if (a->add_fields != NULL) a->add_fields(&form, &x.caller);
     TRY(form_finish_and_report_errors(&form, why));

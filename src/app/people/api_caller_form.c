@@ -73,8 +73,8 @@ static void add_quota_field(struct form *f, const char *field_name, const char *
     form_declare_and_read_field(f, &field, text_of_u64(initial_value, digits));
 }
 
-void api_caller_form_add_terms_fields(struct form                      *f,
-                                      const struct api_caller_settings *initial_values)
+void api_caller_form_add_rights_and_quotas(struct form                      *f,
+                                           const struct api_caller_settings *initial_values)
 {
     static const struct form_field purpose = {"purpose", "用途", .max = CALLER_TEXT_MAX};
     static const struct form_field agreement = {"agreement", "接入协议编号",
@@ -108,8 +108,9 @@ static uint64_t read_quota_field(const struct form *f, const char *field_name)
     return (uint64_t)json_member_int(f->values, field_name);
 }
 
-enum gz_err api_caller_form_read_access_terms(const struct form          *f,
-                                              struct api_caller_settings *settings, struct buf *why)
+enum gz_err api_caller_form_read_rights_and_quotas(const struct form          *f,
+                                                   struct api_caller_settings *settings,
+                                                   struct buf                 *why)
 {
     struct api_caller_permissions *a = &settings->access;
     *a = (struct api_caller_permissions){.must_encrypt_body =

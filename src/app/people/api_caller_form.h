@@ -11,13 +11,13 @@ struct api_caller_right_label {
 };
 extern const struct api_caller_right_label caller_right_names[3];
 
-void        api_caller_form_add_terms_fields(struct form                      *f,
-                                             const struct api_caller_settings *initial_values);
+void        api_caller_form_add_rights_and_quotas(struct form                      *f,
+                                                  const struct api_caller_settings *initial_values);
 /* Reads an API caller's terms of access from the form into *settings, except for the keys.
  * GZ_MALFORMED comes with a sentence in *why. */
-enum gz_err api_caller_form_read_access_terms(const struct form          *f,
-                                              struct api_caller_settings *settings,
-                                              struct buf                 *why);
+enum gz_err api_caller_form_read_rights_and_quotas(const struct form          *f,
+                                                   struct api_caller_settings *settings,
+                                                   struct buf                 *why);
 
 void        api_caller_form_add_key_fields(struct form *f);
 /* Reads an API caller's public key from the form. GZ_MALFORMED comes with a sentence in *why. */

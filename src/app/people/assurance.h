@@ -1,7 +1,7 @@
 /* The security state of a signed-in user: whether the rules for real-name accounts (the setting
  * `people: named`) apply, the user's training, and the last one-time code. */
 #pragma once
-#include "app/real_name_accounts_mode.h"
+#include "app/individual_staff_login_setting.h"
 #include "base/date.h"
 #include "base/time.h"
 #include "store/db/db.h"

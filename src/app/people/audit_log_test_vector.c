@@ -22,7 +22,7 @@ enum gz_err audit_log_test_vector_run(const json_t *test_vector, json_t **out)
     TRY(text_to_u64(take_first_word(&text), INT64_MAX, &count));
     TRY(text_from_hex(text, head.hash.b, HASH_SIZE));
     head.lines_n = (int64_t)count;
-    enum audit_chain_verdict verdict = audit_chain_verify_head(&head, NULL);
+    enum audit_chain_verdict verdict = audit_chain_verify_against_saved_hash(&head, NULL);
     for (size_t i = 0; i < json_array_size(lines); i++) {
         if (!json_is_string(json_array_get(lines, i))) return GZ_MALFORMED;
         text = bytes_str(json_string_value(json_array_get(lines, i)));
@@ -32,7 +32,8 @@ enum gz_err audit_log_test_vector_run(const json_t *test_vector, json_t **out)
             *out = json_pack("{s{so}}", "answer", "log", json_sprintf("wrong %zu", i + 1));
             return GZ_OK;
         }
-        if (last.lines_n == head.lines_n) verdict = audit_chain_verify_head(&head, &last.hash);
+        if (last.lines_n == head.lines_n)
+            verdict = audit_chain_verify_against_saved_hash(&head, &last.hash);
     }
     *out = json_pack("{s{ss}}", "answer", "log", audit_chain_verdict_name(verdict));
     return GZ_OK;

@@ -183,7 +183,8 @@ void api_admission_close(struct api_admission_control **gate)
 
 static void reset_elapsed_quota_counters(struct cached_caller *k, int64_t now_s)
 {
-    /* This request is from the previous second, and a later one has already reset the counters. */
+    /* This request arrived in the previous second, and a later request has already started the
+     * counters of the current second. They must not be reset again. */
     if (now_s == k->second - 1) return;
     const int64_t day = date_to_days(date_in_beijing((struct time){now_s, 0}));
     if (k->day != day) k->usage = (struct api_caller_usage){0};
@@ -243,7 +244,7 @@ static enum gz_err find_caller_key(void *ctx, struct bytes keyid, struct http_si
     return GZ_MISSING;
 }
 
-static enum http_key_block_reason api_caller_block_reason(void *ctx)
+static enum signing_key_rejection_reason api_caller_block_reason(void *ctx)
 {
     const struct caller_pass *p = ctx;
     const struct caller      *c = &p->caller->row;
@@ -258,9 +259,9 @@ static enum http_key_block_reason api_caller_block_reason(void *ctx)
     }
 }
 
-static enum gz_err verify_with_precomputed_table(void *ctx, const struct key *key,
-                                                 struct bytes  message,
-                                                 const uint8_t signature[KEY_SIGNATURE_SIZE])
+static enum gz_err verify_signature_with_precomputed_table(
+    void *ctx, const struct key *key, struct bytes message,
+    const uint8_t signature[KEY_SIGNATURE_SIZE])
 {
     const struct caller_pass *p = ctx;
     /* A key that awaits approval has no precomputed verification table yet. */
@@ -304,7 +305,7 @@ enum gz_err api_admission_check_request(struct api_admission_control *g,
                                                   p,
                                                   find_caller_key,
                                                   consume_nonce_and_quota,
-                                                  verify_with_precomputed_table,
+                                                  verify_signature_with_precomputed_table,
                                                   api_caller_block_reason};
     *p = (struct caller_pass){.gate = g, .body_size = head->length, .now_s = now_s};
     pthread_rwlock_rdlock(&g->callers_lock);
@@ -317,7 +318,9 @@ void api_request_count_refusal(struct caller_pass *p)
 {
     if (p->caller == NULL) return;
     TURN_TAKE(p->gate->usage_lock);
-    if (!p->is_running) { /* An admitted request was already counted as a call. */
+    /* Count the request as a call only if it was not admitted, because admission already counts
+     * it. */
+    if (!p->is_running) {
         reset_elapsed_quota_counters(p->caller, p->now_s);
         p->caller->usage.calls++;
     }

@@ -1,4 +1,5 @@
-/* Runs test vectors for the state machine `consent` of `guzheng calc people`. */
+/* Runs the test vectors for the rules on customers' consents. It is part of the test command
+ * `guzheng calc people`. */
 #include "app/people/test_event_json_reader.h"
 #include "compliance/consent_state_machine.h"
 #include "host/json_ref.h"
@@ -74,10 +75,10 @@ struct consent_test_state {
 
 static json_t *run_consent_event(struct consent_test_state *l, struct event_field_reader *r)
 {
-    struct customer_consents  *c = &l->machine;
-    struct consent_effects     effects = {0}, stops = {0};
-    const struct consent_event e = read_consent_event(r);
-    int64_t                    number =
+    struct customer_consents         *c = &l->machine;
+    struct consent_event_side_effects effects = {0}, stops = {0};
+    const struct consent_event        e = read_consent_event(r);
+    int64_t                           number =
         e.kind == CONSENT_ANSWER_REQUEST ? event_field_take_integer_count(r, "number") : 0;
     if (!event_fields_all_valid(r)) return event_refusal_to_json(STEP_FORM);
     c->request = l->requests[number <= l->requests_n ? number : 0];
@@ -85,7 +86,7 @@ static json_t *run_consent_event(struct consent_test_state *l, struct event_fiel
     if (refusal != STEP_ACCEPTED) return event_refusal_to_json(refusal);
     const char *state = grant_state_keys[c->of[e.agreement].state];
     if (e.kind == CONSENT_PREVIEW_WITHDRAWAL)
-        consent_add_withdrawal_effects(c, e.agreement, &stops);
+        consent_list_effects_of_withdrawal(c, e.agreement, &stops);
     if (e.kind == CONSENT_OPEN_REQUEST) number = ++l->requests_n;
     if (number != 0) {
         l->requests[number] = c->request;

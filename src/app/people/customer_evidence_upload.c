@@ -13,8 +13,8 @@
 #include "host/json_type_conversions.h"
 #include "intake/masked_text.h"
 #include "store/evidence/joined_matter.h"
-#include "store/litigation/court_sync_state.h"
-#include "store/litigation/customer_evidence_send_queue.h"
+#include "store/litigation/bank_sync_state_with_court.h"
+#include "store/litigation/customer_evidence_queued_for_court.h"
 
 enum { EVENT_BYTES = 16, DEPOSIT_FIELDS = 7 };
 #define NOT_DEPOSITED "这份文件没有留存。请自己保管好原件，并联系贷款的支行。"
@@ -88,8 +88,9 @@ static enum gz_err fill_customer_evidence_fields(const struct customer_evidence_
 
 /* Checks that the customer's upload will be stored with the intended loan. The loan is chosen by
  * the contract number in the customer's party record, so a typo there would select another loan. */
-static enum gz_err check_upload_goes_to_same_loan(const struct customer_evidence_upload *k,
-                                                  const struct intake_item *item, struct buf *why)
+static enum gz_err check_upload_goes_to_intended_loan(const struct customer_evidence_upload *k,
+                                                      const struct intake_item              *item,
+                                                      struct buf                            *why)
 {
     struct matter_choice choice;
     struct matter        matter;
@@ -99,8 +100,9 @@ static enum gz_err check_upload_goes_to_same_loan(const struct customer_evidence
     return loan_id == k->facts->matter_id ? GZ_OK : refuse(why, GZ_CONFLICT, NOT_DEPOSITED);
 }
 
-static enum gz_err record_customer_evidence_item(const struct customer_evidence_upload *k,
-                                                 const char *event, size_t number, struct buf *why)
+static enum gz_err store_upload_as_evidence_record(const struct customer_evidence_upload *k,
+                                                   const char *event, size_t number,
+                                                   struct buf *why)
 {
     DEFER(customer_evidence_fields_fini) struct customer_evidence_record_fields kept = {0};
     DEFER(staged_files_fini) struct staged_files                                staged = {0};
@@ -113,7 +115,7 @@ static enum gz_err record_customer_evidence_item(const struct customer_evidence_
                                                    .values_n = kept.n,
                                                    .values = kept.values};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(k->bank->gate);
-    TRY(check_upload_goes_to_same_loan(k, &item, why));
+    TRY(check_upload_goes_to_intended_loan(k, &item, why));
     TRY(staged_files_add_original(&staged, k->bank, k->db, &item, &kept.values[kept.n - 1]));
     DB_BEGIN(k->db);
     TRY(record_make(k->bank, k->db, &item, 0, clock_now(), &answer));
@@ -145,5 +147,5 @@ enum gz_err customer_evidence_record_upload(const struct customer_evidence_uploa
     }
     if (count >= DEPOSITS_PER_PERSON_MAX)
         return refuse(why, GZ_CONFLICT, "一笔贷款最多留存 50 份。其余的请自己保管好原件。");
-    return record_customer_evidence_item(k, event, count + 1, why);
+    return store_upload_as_evidence_record(k, event, count + 1, why);
 }

@@ -4,7 +4,7 @@
 #include "app/kept_holder.h"
 #include "app/loan/loan_party_roles.h"
 
-enum { DEPOSITS_PER_PERSON_MAX = 50 }; /* Files per person in one loan. */
+enum { DEPOSITS_PER_PERSON_MAX = 50 }; /* The most files that one person may upload for one loan. */
 
 /* Returns the court's public encryption key, from the filing rules that the bank last fetched from
  * the court. GZ_MISSING: those rules contain no such key. */

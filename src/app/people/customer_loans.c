@@ -60,7 +60,7 @@ enum gz_err customer_find_role_in_loan(const struct bank *bank, struct db *db,
     if (loan_find_person_by_id_hash(bank, f, person, out)) return GZ_OK;
     TRY(customer_last_sign_in_get(db, person, &visit));
     for (size_t i = 0; i < f->rows.records_n; i++) {
-        if (!loan_firm_from_party_record(f, &f->rows.records[i], out)) continue;
+        if (!loan_read_firm_role_from_party_record(f, &f->rows.records[i], out)) continue;
         const int64_t firm =
             lookup_hash_sought(bank, loan_field_value(f, out->party, "credit_code"));
         if (contains_loan_id(visit.firm_hashes, visit.firms_n, firm)) return GZ_OK;

@@ -1,5 +1,5 @@
-/* Runs test vectors for the state machine `party` (a defendant's steps) of `guzheng calc
- * people`. */
+/* Runs the test vectors for the steps that a defendant can take in a lawsuit. It is part of the
+ * test command `guzheng calc people`. */
 #include "app/people/test_event_json_reader.h"
 #include "base/text.h"
 #include "compliance/defendant_state_machine.h"
@@ -8,8 +8,8 @@
 static const char *const effect_codes[] = {PARTY_EFFECTS(EFFECT_CODE)};
 static const char *const steps_online[] = {"service", "mediation", "exchange",
                                            "inquiry", "hearing",   NULL};
-/* The test vectors' names for a defendant's choice about online proceedings, in enum order from
- * ONLINE_ON. */
+/* The names that test vectors use for whether a defendant takes part in the proceedings online.
+ * They are in the order of the enum constants, starting at ONLINE_ON. */
 static const char *const online_choice_names[] = {"on", "off", "asked"};
 
 static void read_evidence_objection(struct event_field_reader *r, struct defendant_event *e)
@@ -25,7 +25,7 @@ static void read_evidence_objection(struct event_field_reader *r, struct defenda
     e->evidence_items_n = event_field_take_integer_count(r, "items");
 }
 
-static void read_party_document_event(struct event_field_reader *r, struct defendant_event *e)
+static void read_defendant_submission_event(struct event_field_reader *r, struct defendant_event *e)
 {
     static const char *const requests[] = {"appraisal", "postponement", "witness", "order", NULL};
     r->has_error |= text_from_hex(event_field_take_text(r, "sm3"), e->sm3.b, HASH_SIZE) != GZ_OK;
@@ -64,12 +64,12 @@ static struct defendant_event read_party_event(struct event_field_reader *r)
     case PARTY_WITHDRAW_DOCUMENT:
     case PARTY_FORWARD: e.document_number = event_field_take_integer_count(r, "paper"); break;
     case PARTY_CLOSE: break;
-    default: read_party_document_event(r, &e);
+    default: read_defendant_submission_event(r, &e);
     }
     return e;
 }
 
-static json_t *party_document_summary_json(const struct defendant_document *p)
+static json_t *summarise_defendant_submission_as_json(const struct defendant_document *p)
 {
     static const char *const kinds[] = {"answer", "challenge", "dispute", "evidence",
                                         "offer",  "request",   "address", "settlement_reply",
@@ -80,8 +80,8 @@ static json_t *party_document_summary_json(const struct defendant_document *p)
                         p->is_sent ? " sent" : "", rulings[p->ruling]);
 }
 
-static json_t *defendant_state_to_json(const struct defendant         *d,
-                                       const struct defendant_effects *effects)
+static json_t *defendant_state_to_json(const struct defendant_litigation_status  *d,
+                                       const struct defendant_event_side_effects *effects)
 {
     static const char *const states[] = {NULL, "served", "answered", "closed"};
     json_t                  *chosen = json_array(), *papers = json_array();
@@ -91,25 +91,25 @@ static json_t *defendant_state_to_json(const struct defendant         *d,
                 chosen, json_sprintf("%s %s", steps_online[i],
                                      online_choice_names[d->online_consents[i] - ONLINE_ON]));
     for (size_t i = 0; i < d->documents_n; i++)
-        json_array_append_new(papers, party_document_summary_json(&d->documents[i]));
+        json_array_append_new(papers, summarise_defendant_submission_as_json(&d->documents[i]));
     return json_pack("{ss? so so so so so so}", "state", states[d->state], "answer_by",
                      json_of_date_or_null(d->answer_by), "proof_by",
                      json_of_date_or_null(d->evidence_by), "ways", chosen, "papers", papers,
-                     "forward_by", json_of_date_or_null(defendant_forwarding_deadline(d)), "acts",
-                     event_effects_to_json(effect_codes, effects->of, effects->n));
+                     "forward_by", json_of_date_or_null(deadline_to_forward_defendant_documents(d)),
+                     "acts", event_effects_to_json(effect_codes, effects->of, effects->n));
 }
 
 enum gz_err defendant_test_vector_run(const json_t *test_vector, struct arena *arena,
                                       json_t *step_results)
 {
-    const json_t     *events = json_object_get(test_vector, "events");
-    struct defendant *d = arena_alloc(arena, sizeof *d);
+    const json_t                       *events = json_object_get(test_vector, "events");
+    struct defendant_litigation_status *d = arena_alloc(arena, sizeof *d);
     if (d == NULL) return GZ_MEMORY;
     JSON_EACH(event, events) {
-        struct event_field_reader    r = {event, .arena = arena};
-        struct defendant_effects     effects = {0};
-        const struct defendant_event e = read_party_event(&r);
-        const enum event_refusal     no =
+        struct event_field_reader           r = {event, .arena = arena};
+        struct defendant_event_side_effects effects = {0};
+        const struct defendant_event        e = read_party_event(&r);
+        const enum event_refusal            no =
             event_fields_all_valid(&r) ? defendant_handle_event(d, &e, &effects) : STEP_FORM;
         json_t *answer =
             no == STEP_ACCEPTED ? defendant_state_to_json(d, &effects) : event_refusal_to_json(no);

@@ -1,7 +1,7 @@
 #include "app/people/field_unmasking_limit.h"
 
 #include "app/audit_note.h"
-#include "compliance/sensitive_action_checks.h"
+#include "compliance/sensitive_action_prerequisites.h"
 #include "host/json_type_conversions.h"
 #include "store/people/user_account.h"
 #include "store/people/sensitive_action_log.h"
@@ -33,7 +33,7 @@ enum gz_err count_unmasking_against_limit(struct db *db, int64_t account, struct
     TRY(sensitive_actions_visit_since(db, &shown, add_recent_unmask_time, &earlier));
     const bool is_over =
         action_exceeds_rate_limit(ACT_REVEAL, now, earlier.unmask_times, earlier.n);
-    if (is_over) audit_note_mark_object_refused(permission_verdict_name(VERDICT_LIMIT));
+    if (is_over) audit_note_mark_last_object_refused(permission_verdict_name(VERDICT_LIMIT));
     TRY(sensitive_action_add(db, &(struct sensitive_action){ACT_REVEAL,
                                                             is_over ? REVEAL_REFUSED : REVEAL_SHOWN,
                                                             account, now}));
@@ -41,7 +41,7 @@ enum gz_err count_unmasking_against_limit(struct db *db, int64_t account, struct
     return is_over ? GZ_LIMIT : GZ_OK;
 }
 
-struct unmasking_warning_builder {
+struct unmasking_limit_warning_list {
     struct db *db;
     json_t    *list;
     int64_t    last_account;
@@ -49,8 +49,8 @@ struct unmasking_warning_builder {
 
 static enum gz_err add_unmasking_limit_warning(void *ctx, int64_t account, struct time at)
 {
-    struct unmasking_warning_builder *notices = ctx;
-    struct account                    person;
+    struct unmasking_limit_warning_list *notices = ctx;
+    struct account                       person;
     (void)at;
     if (account == notices->last_account) return GZ_OK;
     notices->last_account = account;
@@ -65,5 +65,5 @@ enum gz_err add_unmasking_limit_warnings(struct db *db, struct time now, json_t 
     const struct sensitive_action refused = {ACT_REVEAL, REVEAL_REFUSED,
                                              .at.s = now.s - OVER_LIMIT_WARNING_S};
     return sensitive_actions_visit_since(db, &refused, add_unmasking_limit_warning,
-                                         &(struct unmasking_warning_builder){db, list, 0});
+                                         &(struct unmasking_limit_warning_list){db, list, 0});
 }

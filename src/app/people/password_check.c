@@ -39,7 +39,7 @@ enum gz_err verify_login_and_password(struct db *db, struct bytes name, struct b
     const enum gz_err found = account_get(db, name, &a);
     if (found != GZ_OK && found != GZ_MISSING) return found;
     if (found == GZ_MISSING) return password_verify(password, NULL);
-    audit_note_unverified_account(&a);
+    audit_note_set_account_before_sign_in(&a);
     *wait_s = password_retry_delay_s(&a, now);
     if (*wait_s > 0) return GZ_BUSY;
     const enum gz_err e = password_verify(password, a.is_disabled ? NULL : a.password);

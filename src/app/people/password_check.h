@@ -3,12 +3,13 @@
 #include "base/time.h"
 #include "store/people/user_account.h"
 
-/* LOG_IN_FREE wrong passwords are allowed before any delay. */
+/* LOG_IN_FREE is the number of wrong passwords allowed before sign-in is delayed. LOG_IN_WAIT_S_MAX
+ * is the longest delay in seconds. */
 enum { LOG_IN_FREE = 5, LOG_IN_WAIT_S_MAX = 900 };
 
-/* GZ_DENIED: the name is unknown, the password is wrong or the account is disabled; these cases are
- * deliberately indistinguishable. GZ_BUSY: after too many wrong passwords, none is checked for
- * *wait_s seconds. */
+/* Verifies a login name and password. GZ_DENIED: the name is unknown, the password is wrong or the
+ * account is disabled; these cases are deliberately indistinguishable. GZ_BUSY: after too many
+ * wrong passwords, none is checked for *wait_s seconds. */
 enum gz_err verify_login_and_password(struct db *db, struct bytes name, struct bytes password,
                                       struct time now, struct account *out, int64_t *wait_s);
 

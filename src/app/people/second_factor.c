@@ -18,13 +18,13 @@ static struct db_pool     *people_pool;
 static const struct vault *vault_of_secrets;
 static char                issuer[ISSUER_SIZE];
 
-void sign_in_mode_configure(bool requires_real_names, const struct vault *totp_vault)
+void real_name_login_configure(bool requires_real_names, const struct vault *totp_vault)
 {
-    real_name_accounts_mode_set(requires_real_names);
+    individual_staff_logins_set_required(requires_real_names);
     vault_of_secrets = totp_vault;
 }
 
-void sign_in_mode_set_database(struct db_pool *pool)
+void real_name_login_set_database_pool(struct db_pool *pool)
 {
     people_pool = pool;
 }
@@ -37,10 +37,10 @@ void people_refresh(void)
     if (db_session_open(people_pool, &db) != GZ_OK || staff_sign_in_mode_get(db, &stored) != GZ_OK)
         return;
     if (stored == SIGN_IN_OPEN_WITH_TOTP) has_second_factors = true;
-    if (stored == SIGN_IN_NAMED_ACCOUNTS) real_name_accounts_mode_set(true);
+    if (stored == SIGN_IN_NAMED_ACCOUNTS) individual_staff_logins_set_required(true);
 }
 
-bool sign_in_mode_uses_totp(void)
+bool some_users_sign_in_with_totp(void)
 {
     return people_are_named() || has_second_factors;
 }
@@ -125,8 +125,8 @@ bool staff_has_real_name_account(const struct staff_member *s)
     return people_are_named() && staff_has_second_factor(s);
 }
 
-enum gz_err staff_count_sign_in_attempt(struct db *db, struct staff_member *s, bool is_successful,
-                                        struct time now)
+enum gz_err staff_register_sign_in_success_or_failure(struct db *db, struct staff_member *s,
+                                                      bool is_successful, struct time now)
 {
     DEFER(staff_change_context_fini) struct staff_change_context o = {.db = db, .now = now};
     DEFER(buf_fini) struct buf                                   why = {0};
@@ -163,7 +163,7 @@ enum gz_err user_security_use_totp_code(struct db *db, struct user_security_stat
     if (verdict == TOTP_MALFORMED) return refuse(why, GZ_DENIED, "动态口令为 6 位数字");
     if (verdict == TOTP_ALREADY_USED)
         return refuse(why, GZ_DENIED, "该动态口令已使用：请等待手机显示下一个");
-    TRY(staff_count_sign_in_attempt(db, &s, verdict == TOTP_GOOD, now));
+    TRY(staff_register_sign_in_success_or_failure(db, &s, verdict == TOTP_GOOD, now));
     if (verdict == TOTP_GOOD) TRY(session_set_one_time_code_time(db, a->session, now.s));
     TRY(db_commit(db));
     if (verdict != TOTP_GOOD)

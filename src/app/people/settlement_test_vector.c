@@ -1,4 +1,5 @@
-/* Runs test vectors for the state machine `settlement` of `guzheng calc people`. */
+/* Runs the test vectors for the state machine of a loan's settlement agreement. It is part of the
+ * test command `guzheng calc people`. */
 #include "app/people/test_event_json_reader.h"
 #include "compliance/settlement_state_machine.h"
 #include "host/json_type_conversions.h"
@@ -37,8 +38,8 @@ static struct settlement_event read_settlement_event(struct event_field_reader *
     return e;
 }
 
-static json_t *settlement_state_to_json(const struct loan_settlement    *s,
-                                        const struct settlement_effects *effects)
+static json_t *settlement_state_to_json(const struct loan_settlement         *s,
+                                        const struct settlement_side_effects *effects)
 {
     static const char *const states[] = {NULL,       "offered", "refused", "agreed",
                                          "changing", "kept",    "broken"};
@@ -55,10 +56,10 @@ enum gz_err settlement_test_vector_run(const json_t *test_vector, struct arena *
     const json_t          *events = json_object_get(test_vector, "events");
     struct loan_settlement s = {0};
     JSON_EACH(event, events) {
-        struct event_field_reader     r = {event, .arena = arena};
-        struct settlement_effects     effects = {0};
-        const struct settlement_event e = read_settlement_event(&r);
-        const enum event_refusal      no =
+        struct event_field_reader      r = {event, .arena = arena};
+        struct settlement_side_effects effects = {0};
+        const struct settlement_event  e = read_settlement_event(&r);
+        const enum event_refusal       no =
             event_fields_all_valid(&r) ? settlement_handle_event(&s, &e, &effects) : STEP_FORM;
         json_t *answer = no == STEP_ACCEPTED ? settlement_state_to_json(&s, &effects)
                                              : event_refusal_to_json(no);

@@ -1,18 +1,18 @@
 #include "app/people/sign_in_lock_handling.h"
 
-static _Thread_local struct held_sign_in_lock held;
+static _Thread_local struct lock_held_during_sign_in held;
 
-void sign_in_lock_set_held(struct held_sign_in_lock lock)
+void register_lock_held_for_sign_in(struct lock_held_during_sign_in lock)
 {
     held = lock;
 }
 
-void sign_in_lock_release(void)
+void release_lock_held_for_sign_in(void)
 {
     if (held.release != NULL) held.release(held.ctx);
 }
 
-void sign_in_lock_retake(void)
+void retake_lock_held_for_sign_in(void)
 {
     if (held.retake != NULL) held.retake(held.ctx);
 }
@@ -30,11 +30,12 @@ static void retake_mutex(void *mutex)
 void sign_in_mutex_lock(pthread_mutex_t *mutex)
 {
     pthread_mutex_lock(mutex);
-    sign_in_lock_set_held((struct held_sign_in_lock){release_mutex, retake_mutex, mutex});
+    register_lock_held_for_sign_in(
+        (struct lock_held_during_sign_in){release_mutex, retake_mutex, mutex});
 }
 
 void sign_in_mutex_unlock(pthread_mutex_t **mutex)
 {
-    sign_in_lock_set_held((struct held_sign_in_lock){0});
+    register_lock_held_for_sign_in((struct lock_held_during_sign_in){0});
     pthread_mutex_unlock(*mutex);
 }

@@ -4,17 +4,17 @@
 #pragma once
 #include "host/turn.h"
 
-struct held_sign_in_lock {
+struct lock_held_during_sign_in {
     void (*release)(void *ctx);
     void (*retake)(void *ctx);
     void *ctx;
 };
 /* Notes which lock this thread holds while it checks credentials. {0} means none. */
-void sign_in_lock_set_held(struct held_sign_in_lock lock);
-/* sign_in_lock_release gives up this thread's sign-in lock, and sign_in_lock_retake takes it again.
- * Both do nothing if the thread holds no such lock. */
-void sign_in_lock_release(void);
-void sign_in_lock_retake(void);
+void register_lock_held_for_sign_in(struct lock_held_during_sign_in lock);
+/* release_lock_held_for_sign_in gives up this thread's sign-in lock, and
+ * retake_lock_held_for_sign_in takes it again. Both do nothing if the thread holds no such lock. */
+void release_lock_held_for_sign_in(void);
+void retake_lock_held_for_sign_in(void);
 
 /* Locks the mutex until the end of the scope, for authenticating a request's user. The mutex is
  * released while the thread waits for the LDAP directory. */

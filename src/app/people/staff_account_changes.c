@@ -129,16 +129,16 @@ static const char *account_refusal_text(enum event_refusal refusal)
 /* Updates the account's database row to match its lifecycle state. An account from before the
  * switch to real-name accounts stays unchanged until its invitation is approved. The row is written
  * only if it changes, because each write makes the server rebuild every to-do list. */
-static enum gz_err sync_account_row(struct db *db, struct staff_member *s,
-                                    const struct staff_account_status *before)
+static enum gz_err sync_account_row_with_lifecycle_state(struct db *db, struct staff_member *s,
+                                                         const struct staff_account_status *before)
 {
     struct account *a = &s->account;
     const bool      is_moved =
         a->role != s->lifecycle.post.role || strcmp(a->branch, s->lifecycle.post.unit) != 0;
     if (s->lifecycle.state == ACCOUNT_REQUESTED && staff_has_password(s)) return GZ_OK;
     if (s->lifecycle.state == before->state && !is_moved) return GZ_OK;
-    if (is_moved && staff_has_password(s) && staff_ldap_covers_role(a))
-        TRY(staff_password_replace_by_ldap(db, s));
+    if (is_moved && staff_has_password(s) && staff_ldap_holds_passwords_for_role(a))
+        TRY(staff_switch_from_local_password_to_ldap(db, s));
     a->role = s->lifecycle.post.role;
     memcpy(a->branch, s->lifecycle.post.unit, sizeof a->branch);
     if (s->lifecycle.state != before->state)
@@ -173,8 +173,9 @@ static enum gz_err add_event_to_account_history(const struct staff_change_contex
     return GZ_OK;
 }
 
-static enum gz_err apply_account_event_effect(struct staff_change_context *o,
-                                              struct staff_member *s, enum account_effect effect)
+static enum gz_err apply_account_event_effect(struct staff_change_context   *o,
+                                              struct staff_member           *s,
+                                              enum account_event_side_effect effect)
 {
     switch (effect) {
     case DO_HAND_CODE: return issue_activation_code(o, s);
@@ -195,7 +196,7 @@ enum gz_err staff_apply_account_event(struct staff_change_context *o, struct sta
                                       struct account_event e, struct buf *why)
 {
     const struct staff_account_status before = s->lifecycle;
-    struct account_effects            effects = {0};
+    struct account_event_side_effects effects = {0};
     e.by = o->actor == NULL
                ? (struct event_actor){o->now, BYTES_LIT(""), ROLE_TIMER}
                : (struct event_actor){o->now, bytes_str(o->actor->name), o->actor->role};
@@ -206,7 +207,7 @@ enum gz_err staff_apply_account_event(struct staff_change_context *o, struct sta
     /* A rejected invitation frees its login name, so that a corrected invitation can use it. */
     if (e.kind == ACCOUNT_DENY && before.state == ACCOUNT_REQUESTED)
         s->lifecycle.state = ACCOUNT_NONE;
-    else TRY(sync_account_row(o->db, s, &before));
+    else TRY(sync_account_row_with_lifecycle_state(o->db, s, &before));
     for (size_t i = 0; i < effects.n; i++) TRY(apply_account_event_effect(o, s, effects.of[i]));
     TRY(add_event_to_account_history(o, s, &e));
     return staff_account_put_lifecycle(o->db, s);

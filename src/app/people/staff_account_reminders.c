@@ -13,8 +13,9 @@ static enum gz_err add_emergency_reset_reminder(void *list, const struct staff_a
                                           (const char *)e->detail.p));
 }
 
-static enum gz_err add_old_account_expiry_reminder(struct db *db, const struct account *user,
-                                                   json_t *list)
+static enum gz_err remind_of_expiry_of_non_real_name_account(struct db            *db,
+                                                             const struct account *user,
+                                                             json_t               *list)
 {
     struct user_security_state         known;
     struct dormant_account_check_dates sweep;
@@ -40,5 +41,5 @@ enum gz_err staff_add_account_reminders(struct db *db, const struct account *use
     if (n.locked_accounts > 0 && account_role_allows(user, ACT_ACCOUNT_ASK))
         TRY(json_append(list,
                         json_sprintf("%d 个账号因连续输入错误被锁定。", (int)n.locked_accounts)));
-    return people_are_named() ? add_old_account_expiry_reminder(db, user, list) : GZ_OK;
+    return people_are_named() ? remind_of_expiry_of_non_real_name_account(db, user, list) : GZ_OK;
 }

@@ -46,7 +46,7 @@ bool staff_ldap_is_used(void)
     return is_used;
 }
 
-bool staff_ldap_covers_role(const struct account *a)
+bool staff_ldap_holds_passwords_for_role(const struct account *a)
 {
     const uint32_t staff = account_invitable_roles(false) | account_invitable_roles(true);
     return is_used && (staff & STEP_BIT(a->role)) != 0 && !account_role_is_administrator(a->role);
@@ -54,12 +54,13 @@ bool staff_ldap_covers_role(const struct account *a)
 
 bool staff_lacks_local_password(const struct account *a)
 {
-    return strcmp(a->password, DIRECTORY_PASSWORD_MARK) == 0 && !staff_ldap_covers_role(a);
+    return strcmp(a->password, DIRECTORY_PASSWORD_MARK) == 0 &&
+           !staff_ldap_holds_passwords_for_role(a);
 }
 
 bool staff_ldap_checks_password_of(const struct account *a)
 {
-    return staff_ldap_covers_role(a) || (is_used && staff_lacks_local_password(a));
+    return staff_ldap_holds_passwords_for_role(a) || (is_used && staff_lacks_local_password(a));
 }
 
 /* --- monitoring which LDAP servers work ------------------------------------------------------- */
@@ -161,9 +162,9 @@ enum gz_err staff_ldap_verify_password(const struct account *a, struct bytes pas
     size_t order[DIRECTORY_SERVERS_MAX] = {0};
     if (password.n == 0) return GZ_DENIED;
     TRY(acquire_password_check_slot(order, why));
-    sign_in_lock_release();
+    release_lock_held_for_sign_in();
     const enum gz_err e = try_password_on_servers(order, a->name, password, why);
     release_password_check_slot();
-    sign_in_lock_retake();
+    retake_lock_held_for_sign_in();
     return e;
 }

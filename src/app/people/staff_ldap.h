@@ -27,7 +27,7 @@ void        staff_ldap_stop_monitoring(void);
 
 bool staff_ldap_is_used(void);
 /* Returns whether the LDAP directory keeps the passwords of this account's role. */
-bool staff_ldap_covers_role(const struct account *a);
+bool staff_ldap_holds_passwords_for_role(const struct account *a);
 /* Returns whether the LDAP directory checks this account's password. It also does so for a person
  * who has become an administrator and has not yet chosen a local password. */
 bool staff_ldap_checks_password_of(const struct account *a);

@@ -313,7 +313,7 @@ static enum gz_err import_staff_rows(struct staff_import *x, struct row_reader *
     }
     if (x->errors.n > 0) {
         TRY(buf_addf(why, "名单未导入：%u 行有误，请更正后重新上传整份名单。", x->errors.n));
-        return first_error_or_refusal_code(append_row_messages(&x->errors, why), GZ_MALFORMED);
+        return append_error_else_refusal_code(append_row_messages(&x->errors, why), GZ_MALFORMED);
     }
     return x->invited + x->trained + x->unchanged + x->departed > 0
                ? GZ_OK

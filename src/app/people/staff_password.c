@@ -92,7 +92,7 @@ static enum gz_err add_to_password_history(struct db *db, const struct staff_mem
     return former_password_add(db, &s->account);
 }
 
-enum gz_err staff_password_replace_by_ldap(struct db *db, struct staff_member *s)
+enum gz_err staff_switch_from_local_password_to_ldap(struct db *db, struct staff_member *s)
 {
     if (has_ldap_password_placeholder(&s->account)) return GZ_OK;
     TRY(add_to_password_history(db, s));

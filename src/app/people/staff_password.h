@@ -15,4 +15,4 @@ enum gz_err staff_password_store(struct db *db, struct staff_member *s,
 /* Replaces the local password with the placeholder that says that the LDAP directory checks the
  * password, in the caller's transaction. A password that its owner no longer uses must not become
  * valid again when the settings or the role change. */
-enum gz_err staff_password_replace_by_ldap(struct db *db, struct staff_member *s);
+enum gz_err staff_switch_from_local_password_to_ldap(struct db *db, struct staff_member *s);

@@ -33,7 +33,7 @@ static enum gz_err begin_sign_in_attempt(struct sign_in_attempt *t)
     people_refresh();
     TRY(staff_mark_dormant_accounts(t->db, t->now));
     TRY(load_account_by_login_name(t));
-    if (t->staff.account.id != 0) audit_note_unverified_account(&t->staff.account);
+    if (t->staff.account.id != 0) audit_note_set_account_before_sign_in(&t->staff.account);
     return GZ_OK;
 }
 
@@ -41,7 +41,7 @@ static enum gz_err begin_sign_in_attempt(struct sign_in_attempt *t)
  * one. */
 static bool is_password_in_ldap(const struct sign_in_attempt *t)
 {
-    return staff_ldap_covers_role(&t->staff.account);
+    return staff_ldap_holds_passwords_for_role(&t->staff.account);
 }
 
 /* Completes an activation or a change of password, for a user whose other credentials are already
@@ -69,9 +69,9 @@ static enum gz_err set_new_password(struct sign_in_attempt *t)
     if (t->staff.lifecycle.state == ACCOUNT_INVITED)
         TRY(staff_apply_account_event(&o, &t->staff, (struct account_event){.kind = ACCOUNT_ACCEPT},
                                       t->why));
-    else TRY(staff_count_sign_in_attempt(t->db, &t->staff, true, t->now));
+    else TRY(staff_register_sign_in_success_or_failure(t->db, &t->staff, true, t->now));
     TRY(is_local ? staff_password_store(t->db, &t->staff, hash, t->now)
-                 : staff_password_replace_by_ldap(t->db, &t->staff));
+                 : staff_switch_from_local_password_to_ldap(t->db, &t->staff));
     return db_commit(t->db);
 }
 
@@ -80,7 +80,7 @@ static enum gz_err replace_local_password_by_ldap(struct sign_in_attempt *t)
     if (strcmp(t->staff.account.password, DIRECTORY_PASSWORD_MARK) == 0) return GZ_OK;
     DB_BEGIN(t->db);
     TRY(load_account_by_login_name(t));
-    if (is_password_in_ldap(t)) TRY(staff_password_replace_by_ldap(t->db, &t->staff));
+    if (is_password_in_ldap(t)) TRY(staff_switch_from_local_password_to_ldap(t->db, &t->staff));
     return db_commit(t->db);
 }
 
@@ -173,13 +173,13 @@ static enum gz_err authenticate_by_password_and_totp(struct sign_in_attempt *t)
     if (!may_account_sign_in(t)) return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     if (e != GZ_OK || strcmp(tried.password, t->staff.account.password) != 0 ||
         staff_verify_totp_code(&t->staff, t->credentials->code, t->now) != TOTP_GOOD) {
-        TRY(staff_count_sign_in_attempt(t->db, &t->staff, false, t->now));
+        TRY(staff_register_sign_in_success_or_failure(t->db, &t->staff, false, t->now));
         TRY(db_commit(t->db));
         return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (t->credentials->new_password.n > 0) return GZ_OK;
     TRY(check_password_not_expired(t));
-    TRY(staff_count_sign_in_attempt(t->db, &t->staff, true, t->now));
+    TRY(staff_register_sign_in_success_or_failure(t->db, &t->staff, true, t->now));
     return db_commit(t->db);
 }
 

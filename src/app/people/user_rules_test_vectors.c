@@ -24,7 +24,7 @@ static enum gz_err decrypt_test_vector_file(const json_t *test_vector, struct bu
     if (!json_is_string(text)) return GZ_MALFORMED;
     TRY(text_from_hex(event_field_take_text(&r, "key"), scalar, sizeof scalar));
     TRY(text_from_hex(event_field_take_text(&r, "id"), id, sizeof id));
-    TRY(private_unwrap_key_from_scalar(scalar, &key));
+    TRY(unwrap_key_from_private_scalar(scalar, &key));
     TRY(buf_reserve(&file, json_string_length(text)));
     TRY(base64_decode(BASE64_STD_PADDED, bytes_str(json_string_value(text)), file.p, file.cap,
                       &file.n));
@@ -50,7 +50,7 @@ static enum gz_err run_decryption_test_vector(const json_t *test_vector, json_t 
     return GZ_OK;
 }
 
-static const struct state_machine_runner {
+static const struct state_machine_test_runner {
     const char *name;
     enum gz_err (*run)(const json_t *line, struct arena *arena, json_t *steps);
 } machines[] = {
@@ -59,7 +59,7 @@ static const struct state_machine_runner {
     {"settlement", settlement_test_vector_run},
 };
 
-static enum gz_err run_state_machine_events(const struct state_machine_runner *m,
+static enum gz_err run_state_machine_events(const struct state_machine_test_runner *m,
                                             const json_t *test_vector, json_t **out)
 {
     DEFER(buf_fini) struct buf memory = {0};

@@ -8,7 +8,7 @@
 
 enum { AGREEMENT_BODY_MAX = 50000, PURPOSES_MAX = 95, SCOPE_MAX = 500, VERSION_MAX = 32 };
 
-void agreement_texts_fini(struct agreement_texts *t)
+void all_agreement_versions_fini(struct all_consent_agreement_versions *t)
 {
     pool_fini(&t->pool);
 }
@@ -30,8 +30,8 @@ static struct consent_items split_consent_purposes(struct bytes text, struct mem
     return items;
 }
 
-struct agreement_version agreement_build_terms(const struct consent_agreement_version *r,
-                                               struct memory_pool                     *pool)
+struct agreement_version agreement_version_from_database_row(
+    const struct consent_agreement_version *r, struct memory_pool *pool)
 {
     DEFER(buf_fini) struct buf whole = {0};
     char                       hex[2 * HASH_SIZE + 1];
@@ -50,19 +50,19 @@ struct agreement_version agreement_build_terms(const struct consent_agreement_ve
         .optional_items = split_consent_purposes(bytes_str(r->optional_purposes), pool)};
 }
 
-enum gz_err agreement_texts_read(struct db *db, struct agreement_texts *out)
+enum gz_err all_agreement_versions_read(struct db *db, struct all_consent_agreement_versions *out)
 {
     TRY(agreement_versions_read_all(db, &out->pool, &out->rows));
     POOL_EACH(r, out->rows) {
         if (r->published_by == 0) continue;
-        const struct agreement_version terms = agreement_build_terms(r, &out->pool);
+        const struct agreement_version terms = agreement_version_from_database_row(r, &out->pool);
         POOL_APPEND(&out->pool, out->published, &terms);
     }
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
-const struct consent_agreement_version *agreement_texts_find(const struct agreement_texts *t,
-                                                             enum agreement a, struct bytes version)
+const struct consent_agreement_version *find_published_agreement_version(
+    const struct all_consent_agreement_versions *t, enum agreement a, struct bytes version)
 {
     POOL_EACH(r, t->rows)
         if (r->published_by != 0 && r->agreement == a && bytes_eq(bytes_str(r->version), version))
@@ -110,9 +110,9 @@ void agreement_add_form_fields(struct form                            *form,
 
 /* Checks that this version of a consent agreement lists a purpose that records of this kind
  * require. Otherwise every such incoming record would be rejected for lack of consent. */
-static enum gz_err check_consent_purposes_cover_kind(const struct privacy_request_context *x,
-                                                     const struct agreement_version       *t,
-                                                     const struct kind                    *kind)
+static enum gz_err check_consent_purposes_allow_record_kind(const struct privacy_request_context *x,
+                                                            const struct agreement_version       *t,
+                                                            const struct kind *kind)
 {
     const size_t        at = kind_find(kind, BYTES_LIT("query_purpose"));
     const bool          is_inquiry = at < kind->fields_n;
@@ -133,7 +133,7 @@ static enum gz_err check_draft_consent_purposes(const struct privacy_request_con
                                                 const struct consent_agreement_version *r)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct agreement_version      t = agreement_build_terms(r, &pool);
+    const struct agreement_version      t = agreement_version_from_database_row(r, &pool);
     if (t.required_items.n == 0) return refuse(x->why, GZ_MALFORMED, "“必选用途”至少填写一项");
     POOL_EACH(item, t.optional_items)
         if (consent_items_contain(t.required_items, *item))
@@ -141,16 +141,16 @@ static enum gz_err check_draft_consent_purposes(const struct privacy_request_con
     for (size_t i = 0; i < catalog_count_kinds(x->bank->catalog); i++) {
         const struct kind *kind = catalog_kind_at(x->bank->catalog, i);
         if (kind->consent.agreement == r->agreement)
-            TRY(check_consent_purposes_cover_kind(x, &t, kind));
+            TRY(check_consent_purposes_allow_record_kind(x, &t, kind));
     }
-    return pool_check_allocations(&pool);
+    return pool_check_for_failed_allocation(&pool);
 }
 
 static enum gz_err read_agreement_draft(const struct privacy_request_context *x, int64_t id,
-                                        struct agreement_texts           *texts,
-                                        struct consent_agreement_version *out)
+                                        struct all_consent_agreement_versions *texts,
+                                        struct consent_agreement_version      *out)
 {
-    TRY(agreement_texts_read(x->db, texts));
+    TRY(all_agreement_versions_read(x->db, texts));
     POOL_EACH(r, texts->rows) {
         if (r->id != id || r->published_by != 0) continue;
         *out = *r;
@@ -161,8 +161,8 @@ static enum gz_err read_agreement_draft(const struct privacy_request_context *x,
 
 static enum gz_err remove_agreement_draft(const struct privacy_request_context *x, int64_t id)
 {
-    DEFER(agreement_texts_fini) struct agreement_texts texts = {0};
-    struct consent_agreement_version                   draft;
+    DEFER(all_agreement_versions_fini) struct all_consent_agreement_versions texts = {0};
+    struct consent_agreement_version                                         draft;
     TRY(read_agreement_draft(x, id, &texts, &draft));
     return agreement_version_remove_draft(x->db, id);
 }
@@ -204,9 +204,9 @@ const struct form_field agreement_return_fields[] = {
 
 /* Notifies all customers of a new version of an agreement, unless it is the first version or an old
  * one that is entered late. */
-static enum gz_err announce_agreement_version(const struct privacy_request_context *x,
-                                              struct published_agreement_versions   earlier,
-                                              const struct agreement_version       *t)
+static enum gz_err notify_customers_of_new_agreement_version(
+    const struct privacy_request_context *x, struct published_agreement_versions earlier,
+    const struct agreement_version *t)
 {
     const struct agreement_version *old =
         agreement_version_in_force(earlier, t->agreement, date_in_beijing(x->now));
@@ -219,17 +219,17 @@ static enum gz_err announce_agreement_version(const struct privacy_request_conte
         date_encode(date_in_beijing(x->now), today), x->now);
 }
 
-enum gz_err agreement_publish_or_return_draft(const struct privacy_request_context *x, int64_t id,
+enum gz_err agreement_publish_or_reject_draft(const struct privacy_request_context *x, int64_t id,
                                               bool should_publish)
 {
-    DEFER(agreement_texts_fini) struct agreement_texts texts = {0};
-    DEFER(form_fini) struct form                       form = {.body = x->body};
-    struct consent_agreement_version                   r = {0};
-    char                                               day[DATE_TEXT_SIZE];
+    DEFER(all_agreement_versions_fini) struct all_consent_agreement_versions texts = {0};
+    DEFER(form_fini) struct form     form = {.body = x->body};
+    struct consent_agreement_version r = {0};
+    char                             day[DATE_TEXT_SIZE];
     if (!should_publish) TRY(form_read(&form, agreement_return_fields, x->why));
     DB_BEGIN(x->db);
     TRY(read_agreement_draft(x, id, &texts, &r));
-    const struct agreement_version terms = agreement_build_terms(&r, &texts.pool);
+    const struct agreement_version terms = agreement_version_from_database_row(&r, &texts.pool);
     if (permission_breaks_separation_of_duties(
             x->permit, &(struct permission_target){.earlier_actor = r.written_by}))
         return refuse(x->why, GZ_DENIED, "不能审批本人起草的文本：请由另一人办理");
@@ -240,7 +240,7 @@ enum gz_err agreement_publish_or_return_draft(const struct privacy_request_conte
     if (should_publish) {
         r.published_by = x->user->id;
         r.published_s = x->now.s;
-        TRY(announce_agreement_version(x, texts.published, &terms));
+        TRY(notify_customers_of_new_agreement_version(x, texts.published, &terms));
     }
     TRY(agreement_version_set_review_result(x->db, &r));
     return db_commit(x->db);

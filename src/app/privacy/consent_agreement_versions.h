@@ -6,21 +6,20 @@
 #include "compliance/consent_state_machine.h"
 #include "store/people/consent_agreement_version.h"
 
-struct agreement_texts {
+struct all_consent_agreement_versions {
     struct memory_pool                    pool;
     struct consent_agreement_version_list rows; /* All versions, including drafts. */
     struct published_agreement_versions   published;
 };
-void        agreement_texts_fini(struct agreement_texts *t);
-enum gz_err agreement_texts_read(struct db *db, struct agreement_texts *out);
+void        all_agreement_versions_fini(struct all_consent_agreement_versions *t);
+enum gz_err all_agreement_versions_read(struct db *db, struct all_consent_agreement_versions *out);
 /* Returns the published text of this agreement with this version number, or NULL. */
-const struct consent_agreement_version *agreement_texts_find(const struct agreement_texts *t,
-                                                             enum agreement                a,
-                                                             struct bytes                  version);
+const struct consent_agreement_version *find_published_agreement_version(
+    const struct all_consent_agreement_versions *t, enum agreement a, struct bytes version);
 /* Builds the terms of one version of an agreement. Their SM3 hash covers these values, joined by
  * line feeds: title, version, scope, required purposes, optional purposes, receivers and body. */
-struct agreement_version agreement_build_terms(const struct consent_agreement_version *r,
-                                               struct memory_pool                     *pool);
+struct agreement_version agreement_version_from_database_row(
+    const struct consent_agreement_version *r, struct memory_pool *pool);
 
 /* Adds the fields of an agreement's version to the form, with initial values from
  * `existing_version`. */
@@ -34,7 +33,7 @@ enum gz_err agreement_discard_draft(const struct privacy_request_context *x, int
 extern const struct form_field agreement_return_fields[];
 /* Publishes a draft or returns it to its author. The request body must repeat the text's hash
  * (`sm3`) and start date (`from`) that the reviewer saw. */
-enum gz_err agreement_publish_or_return_draft(const struct privacy_request_context *x, int64_t id,
+enum gz_err agreement_publish_or_reject_draft(const struct privacy_request_context *x, int64_t id,
                                               bool should_publish);
 
 /* Reads the agreement's type from the field `agreement` of the request body. */

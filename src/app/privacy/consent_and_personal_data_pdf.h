@@ -5,10 +5,10 @@
 #include "base/buf.h"
 #include "base/time.h"
 
-/* Appends the PDF of an authorisation. fields: the fields of the consent.grant record. body: the
- * agreement's text. */
+/* Appends to `out` the PDF of a customer's consent form. `fields` holds the fields of the consent's
+ * record, and `body` is the agreement's text. */
 enum gz_err consent_render_pdf(struct time at, const json_t *fields, const char *body,
                                struct buf *out);
-/* Appends the PDF copy of a person's data. copy: the result of personal_data_build_copy_json, which
- * the PDF also carries as an attachment. */
+/* Appends to `out` a PDF that lists the data stored about a person. `personal_data` comes from
+ * personal_data_build_export_json, and is also attached to the PDF. */
 enum gz_err personal_data_render_pdf(struct time at, const json_t *personal_data, struct buf *out);

@@ -17,11 +17,12 @@
 struct consent_action_state {
     const struct privacy_request_context *x;
     const struct data_subject            *subject;
-    /* The agreements' texts. Their memory pool also holds the event's items and the new records. */
-    struct agreement_texts                texts;
+    /* All versions of the consent agreements. Their memory pool also holds the purposes that the
+     * customer consents to, and the new consent records. */
+    struct all_consent_agreement_versions texts;
     struct form                           form;
     struct consent_event                  event;
-    struct agreement_display_record       showing;
+    struct consent_text_shown_to_user     showing;
     /* A JSON array that owns the fields of each new consent record. */
     json_t                               *fields;
     /* The head of the linked list of new consent records. */
@@ -31,7 +32,7 @@ struct consent_action_state {
 
 static void consent_action_state_fini(struct consent_action_state *w)
 {
-    agreement_texts_fini(&w->texts);
+    all_agreement_versions_fini(&w->texts);
     form_fini(&w->form);
     json_decref(w->fields);
     wiped_buf_fini(&w->document);
@@ -64,7 +65,7 @@ static enum gz_err parse_consent_request_body(struct consent_action_state *w)
         const struct bytes item = bytes_str(text == NULL ? "" : text);
         POOL_APPEND(&w->texts.pool, e->items, &item);
     }
-    return pool_check_allocations(&w->texts.pool);
+    return pool_check_for_failed_allocation(&w->texts.pool);
 }
 
 static enum gz_err check_contract_in_force(const struct privacy_request_context *x, int64_t loan_id,
@@ -82,14 +83,14 @@ static enum gz_err load_consent_state(struct consent_action_state *w, struct cus
 {
     const enum agreement          a = w->event.agreement;
     const struct granted_consent *grant = data_subject_latest_consent(w->subject, a);
-    w->showing = (struct agreement_display_record){.loan_id = w->subject->loan->matter_id,
-                                                   .account = w->x->user->id,
-                                                   .person_hash = w->subject->person_hash,
-                                                   .agreement = a,
-                                                   .shows_withdrawal_effects =
-                                                       w->event.kind >= CONSENT_PREVIEW_WITHDRAWAL};
-    TRY(agreement_display_get_latest(w->x->db, &w->showing));
-    TRY(agreement_texts_read(w->x->db, &w->texts));
+    w->showing = (struct consent_text_shown_to_user){
+        .loan_id = w->subject->loan->matter_id,
+        .account = w->x->user->id,
+        .person_hash = w->subject->person_hash,
+        .agreement = a,
+        .shows_withdrawal_effects = w->event.kind >= CONSENT_PREVIEW_WITHDRAWAL};
+    TRY(consent_text_shown_to_user_get_latest(w->x->db, &w->showing));
+    TRY(all_agreement_versions_read(w->x->db, &w->texts));
     out->texts = w->texts.published;
     out->of[a].state = grant == NULL ? GRANT_NONE : grant->state;
     out->of[a].shown_version = bytes_str(w->showing.version);
@@ -171,7 +172,7 @@ static enum gz_err add_consent_grant_record(struct consent_action_state *w)
     const struct privacy_request_context   *x = w->x;
     const enum agreement                    a = w->event.agreement;
     const struct consent_agreement_version *text =
-        agreement_texts_find(&w->texts, a, bytes_str(w->showing.version));
+        find_published_agreement_version(&w->texts, a, bytes_str(w->showing.version));
     DEFER(buf_fini) struct buf purposes = {0};
     char                       number[ENTRY_ID_SIZE + 1];
     if (!x->is_on_phone && x->signed_document_scan.n == 0)
@@ -187,22 +188,24 @@ static enum gz_err add_consent_grant_record(struct consent_action_state *w)
                   json_sprintf("%lld", (long long)(x->now.s - w->showing.at_s)));
     TRY(add_consent_record(w, "consent.grant", fields, data_subject_latest_consent(w->subject, a)));
     json_member_set(fields, "purposes", buf_bytes(&purposes));
-    json_member_set(fields, "template_sm3", agreement_build_terms(text, &w->texts.pool).sm3);
+    json_member_set(fields, "template_sm3",
+                    agreement_version_from_database_row(text, &w->texts.pool).sm3);
     json_member_set(fields, "valid_until", json_member_bytes(w->form.values, "until"));
     set_consent_giver_fields(w->subject, a, fields);
     return x->is_on_phone ? consent_render_pdf(x->now, fields, text->body, &w->document) : GZ_OK;
 }
 
-static enum gz_err mark_shown_consent_text_used(void *action_state, const char *record_id)
+static enum gz_err mark_displayed_consent_form_as_submitted(void       *action_state,
+                                                            const char *record_id)
 {
     const struct consent_action_state *w = action_state;
-    const enum gz_err                  e = agreement_display_record_consume(w->x->db, &w->showing);
+    const enum gz_err                  e = consent_text_shown_to_user_delete(w->x->db, &w->showing);
     (void)record_id;
     return e == GZ_MISSING ? refuse(w->x->why, GZ_CONFLICT, "刚才已经办好，请返回查看。") : e;
 }
 
-static enum gz_err apply_consent_event_effect(struct consent_action_state *w,
-                                              enum consent_effect          effect)
+static enum gz_err apply_consent_event_effect(struct consent_action_state   *w,
+                                              enum consent_event_side_effect effect)
 {
     switch (effect) {
     case DO_RECORD_GRANT:
@@ -225,8 +228,8 @@ static enum gz_err apply_consent_event_effect(struct consent_action_state *w,
     return GZ_OK;
 }
 
-static enum gz_err record_consent(struct consent_action_state  *w,
-                                  const struct consent_effects *effects)
+static enum gz_err record_consent(struct consent_action_state             *w,
+                                  const struct consent_event_side_effects *effects)
 {
     const struct privacy_request_context *x = w->x;
     const struct manual_record_context    entering = {x->bank, x->db, x->user, NULL, x->now};
@@ -235,7 +238,7 @@ static enum gz_err record_consent(struct consent_action_state  *w,
     for (size_t i = 0; i < effects->n; i++) TRY(apply_consent_event_effect(w, effects->of[i]));
     assert(w->records != NULL);
     w->records->files[0] = x->is_on_phone ? buf_bytes(&w->document) : x->signed_document_scan;
-    w->records->on_record = mark_shown_consent_text_used;
+    w->records->on_record = mark_displayed_consent_form_as_submitted;
     w->records->ctx = w;
     return enter_loan_record(&entering, w->records, id, x->why);
 }
@@ -282,11 +285,11 @@ static bool is_unchanged_consent_renewal(const struct consent_action_state *w)
 
 enum gz_err consent_run_requested_action(const struct privacy_request_context *x,
                                          const struct data_subject            *s,
-                                         struct consent_effects               *withdrawal_effects)
+                                         struct consent_event_side_effects    *withdrawal_effects)
 {
     DEFER(consent_action_state_fini) struct consent_action_state w = {x, s, .form.body = x->body};
     struct customer_consents                                     machine = {0};
-    struct consent_effects                                       effects = {0};
+    struct consent_event_side_effects                            effects = {0};
     TRY(parse_consent_request_body(&w));
     TRY(load_consent_state(&w, &machine));
     const enum event_refusal refusal = consent_handle_event(&machine, &w.event, &effects);
@@ -294,12 +297,12 @@ enum gz_err consent_run_requested_action(const struct privacy_request_context *x
     if (is_unchanged_consent_renewal(&w)) return GZ_OK;
     if (effects.n > 0) return record_consent(&w, &effects);
     if (w.showing.shows_withdrawal_effects)
-        consent_add_withdrawal_effects(&machine, w.event.agreement, withdrawal_effects);
+        consent_list_effects_of_withdrawal(&machine, w.event.agreement, withdrawal_effects);
     else
         (void)snprintf(w.showing.version, sizeof w.showing.version, "%s",
                        json_member_str(x->body, "version"));
     w.showing.at_s = x->now.s;
     DB_BEGIN(x->db);
-    TRY(agreement_display_record_put(x->db, &w.showing));
+    TRY(consent_text_shown_to_user_put(x->db, &w.showing));
     return db_commit(x->db);
 }

@@ -7,4 +7,4 @@
  * caller then triggers publication of any new records. */
 enum gz_err consent_run_requested_action(const struct privacy_request_context *x,
                                          const struct data_subject            *s,
-                                         struct consent_effects               *withdrawal_effects);
+                                         struct consent_event_side_effects    *withdrawal_effects);

@@ -50,7 +50,7 @@ static enum gz_err add_granted_consent(const struct privacy_request_context *x,
         g.withdrawn_on = beijing_date_of_unix_ms(given.withdrawn_ms);
     }
     POOL_APPEND(&s->pool, s->grants, &g);
-    return pool_check_allocations(&s->pool);
+    return pool_check_for_failed_allocation(&s->pool);
 }
 
 /* Finds the person's firm in any party record. A person may be recorded twice, as a guarantor and
@@ -59,7 +59,7 @@ static void find_company_of_data_subject(struct data_subject *s)
 {
     for (size_t i = 0; i < s->loan->rows.records_n && s->credit_code.n == 0; i++) {
         struct person_role_in_loan p;
-        if (!loan_person_from_party_record(s->loan, &s->loan->rows.records[i], &p) ||
+        if (!loan_read_person_role_from_party_record(s->loan, &s->loan->rows.records[i], &p) ||
             !bytes_eq(p.id_number, s->party.id_number))
             continue;
         s->credit_code = loan_field_value(s->loan, p.party, "credit_code");
@@ -85,14 +85,14 @@ enum gz_err data_subject_read(const struct privacy_request_context *x,
     return GZ_OK;
 }
 
-enum gz_err data_subject_read_nth(const struct privacy_request_context *x,
-                                  const struct loan_facts *loan, uint64_t number,
-                                  struct data_subject *out)
+enum gz_err data_subject_read_nth_person_of_loan(const struct privacy_request_context *x,
+                                                 const struct loan_facts *loan, uint64_t number,
+                                                 struct data_subject *out)
 {
     for (size_t i = 0; i < loan->rows.records_n; i++) {
         struct person_role_in_loan p, first;
         uint8_t                    person[PERSON_HASH_SIZE];
-        if (!loan_person_from_party_record(loan, &loan->rows.records[i], &p)) continue;
+        if (!loan_read_person_role_from_party_record(loan, &loan->rows.records[i], &p)) continue;
         lookup_hash_person(x->bank, p.id_number, person);
         if (!loan_find_person_by_id_hash(x->bank, loan, person, &first) || first.party != p.party)
             continue;

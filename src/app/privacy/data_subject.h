@@ -11,7 +11,7 @@ struct granted_consent {
     const struct voucher_record *record;
     enum agreement               agreement;
     enum consent_grant_state     state;
-    struct date                  from, until, withdrawn_on; /* Year 0: not set. */
+    struct date                  from, until, withdrawn_on; /* A date with year 0 is not set. */
 };
 struct data_subject {
     const struct loan_facts   *loan; /* The person's loan. This struct does not own it. */
@@ -31,9 +31,9 @@ enum gz_err data_subject_read(const struct privacy_request_context *x,
                               const struct loan_facts *loan, const uint8_t person[PERSON_HASH_SIZE],
                               struct data_subject *out);
 /* Reads the data and consents of the loan's nth person in record order, counting from 1. */
-enum gz_err data_subject_read_nth(const struct privacy_request_context *x,
-                                  const struct loan_facts *loan, uint64_t number,
-                                  struct data_subject *out);
+enum gz_err data_subject_read_nth_person_of_loan(const struct privacy_request_context *x,
+                                                 const struct loan_facts *loan, uint64_t number,
+                                                 struct data_subject *out);
 
 /* Returns the person's newest consent to this agreement that is in force, or else the newest in any
  * state, or else NULL. */

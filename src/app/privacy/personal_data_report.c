@@ -44,7 +44,7 @@ enum gz_err loan_get_retention_end_date(const struct privacy_request_context *x,
 
 /* Returns whether the record's kind concerns a single person. All other records concern everyone in
  * the loan. */
-static bool is_single_person_record(const struct voucher_record *r)
+static bool is_record_about_single_person(const struct voucher_record *r)
 {
     return spaced_list_contains_word(
         BYTES_LIT("loan.party consent.grant consent.withdrawal identity.check "
@@ -55,7 +55,7 @@ static bool is_single_person_record(const struct voucher_record *r)
 static bool is_record_of_data_subject(const struct data_subject *s, const struct voucher_record *r)
 {
     return party_may_see_record(s->loan, &s->party, r) &&
-           (!s->has_ambiguous_borrower || is_single_person_record(r));
+           (!s->has_ambiguous_borrower || is_record_about_single_person(r));
 }
 
 static enum gz_err add_stored_data_category(const struct privacy_request_context *x,
@@ -128,17 +128,18 @@ enum gz_err personal_data_build_summary_json(const struct privacy_request_contex
 
 /* Files and the fields that name staff are left out of the copy of personal data that a customer
  * receives. */
-static bool is_field_in_customer_copy(const struct voucher_record *r, const struct kind_field *f)
+static bool is_field_in_personal_data_export(const struct voucher_record *r,
+                                             const struct kind_field     *f)
 {
     if (f->type == FIELD_FILE ||
         spaced_list_contains_word(BYTES_LIT("collected_by corrected_by operator"), f->name))
         return false;
-    return is_single_person_record(r) || party_may_see_record_field(r->kind, f->name);
+    return is_record_about_single_person(r) || party_may_see_record_field(r->kind, f->name);
 }
 
-static enum gz_err add_record_to_customer_copy(const struct privacy_request_context *x,
-                                               const struct data_subject            *s,
-                                               const struct voucher_record *r, json_t *list)
+static enum gz_err add_record_to_personal_data_export(const struct privacy_request_context *x,
+                                                      const struct data_subject            *s,
+                                                      const struct voucher_record *r, json_t *list)
 {
     DEFER(wiped_buf_fini) struct buf    certificate = {0};
     DEFER(pool_fini) struct memory_pool names = {0};
@@ -150,18 +151,18 @@ static enum gz_err add_record_to_customer_copy(const struct privacy_request_cont
         const struct kind_field *f = &kind->fields[i];
         const char              *name = pool_copy_string(&names, f->name);
         const struct bytes       value = loan_field_value(s->loan, r, name);
-        if (value.n == 0 || !is_field_in_customer_copy(r, f)) continue;
+        if (value.n == 0 || !is_field_in_personal_data_export(r, f)) continue;
         json_t *field = json_pack("{ss ss% ss%}", "name", name, "label", f->label.p, f->label.n,
                                   "value", value.p, value.n);
         TRY(json_append(json_object_get(copy, "fields"), field));
     }
-    const enum gz_err e = party_issue_record_certificate(x->bank, x->db, r->id, &certificate);
+    const enum gz_err e = issue_record_certificate_for_party(x->bank, x->db, r->id, &certificate);
     json_member_set(copy, "certificate", buf_bytes(&certificate));
-    return e == GZ_OK || e == GZ_BUSY ? pool_check_allocations(&names) : e;
+    return e == GZ_OK || e == GZ_BUSY ? pool_check_for_failed_allocation(&names) : e;
 }
 
-enum gz_err personal_data_build_copy_json(const struct privacy_request_context *x,
-                                          const struct data_subject *s, json_t **out)
+enum gz_err personal_data_build_export_json(const struct privacy_request_context *x,
+                                            const struct data_subject *s, json_t **out)
 {
     TRY(personal_data_build_summary_json(x, s, out));
     json_member_set(*out, "name", s->name);
@@ -170,7 +171,7 @@ enum gz_err personal_data_build_copy_json(const struct privacy_request_context *
     for (size_t i = 0; i < s->loan->rows.records_n; i++) {
         const struct voucher_record *r = &s->loan->rows.records[i];
         if (is_record_of_data_subject(s, r))
-            TRY(add_record_to_customer_copy(x, s, r, json_object_get(*out, "records")));
+            TRY(add_record_to_personal_data_export(x, s, r, json_object_get(*out, "records")));
     }
     return GZ_OK;
 }

@@ -115,7 +115,7 @@ static enum gz_err notify_customer_of_answer(const struct privacy_request_contex
 
 static enum gz_err apply_data_request_effect(const struct privacy_request_context *x,
                                              const struct personal_data_request   *r,
-                                             enum consent_effect                   effect)
+                                             enum consent_event_side_effect        effect)
 {
     switch (effect) {
     case DO_TELL_PROTECTION_ASKED: return add_todo_to_answer_request(x, r);
@@ -138,9 +138,9 @@ static enum gz_err apply_data_request_effect(const struct privacy_request_contex
 
 /* Encrypts and stores the request, and carries out its effects. Call it inside the key gate (the
  * lock that keeps encryption keys from being replaced) and a transaction. */
-static enum gz_err store_data_request(const struct privacy_request_context *x,
-                                      struct personal_data_request          r,
-                                      const struct consent_effects         *effects)
+static enum gz_err store_data_request(const struct privacy_request_context    *x,
+                                      struct personal_data_request             r,
+                                      const struct consent_event_side_effects *effects)
 {
     DEFER(wiped_buf_fini) struct buf text = {0}, sealed = {0};
     TRY(json_add_text(r.texts, &text));
@@ -171,10 +171,10 @@ enum gz_err personal_data_request_submit(const struct privacy_request_context *x
         .type = selected_choice_index(&form, "what", data_wish_choices),
         .requested_s = x->now.s};
     memcpy(row.person_hash, s->person_hash, PERSON_HASH_SIZE);
-    const struct consent_event ask = {CONSENT_OPEN_REQUEST, privacy_actor(x),
-                                      .request_type = row.type};
-    struct customer_consents   machine = {0};
-    struct consent_effects     effects = {0};
+    const struct consent_event        ask = {CONSENT_OPEN_REQUEST, privacy_actor(x),
+                                             .request_type = row.type};
+    struct customer_consents          machine = {0};
+    struct consent_event_side_effects effects = {0};
     if (consent_handle_event(&machine, &ask, &effects) != STEP_ACCEPTED)
         return refuse(x->why, GZ_DENIED, PERMISSION_REFUSAL);
     DEFER(json_unref)
@@ -217,7 +217,7 @@ struct data_request_answer_context {
     const struct privacy_request_context *x;
     /* The data request being answered. This struct does not own its JSON texts. */
     struct personal_data_request          request;
-    struct consent_effects                effects;
+    struct consent_event_side_effects     effects;
 };
 
 static enum gz_err store_request_answer(void *answer_context, const char *record_id)

@@ -7,8 +7,8 @@
 #include "host/json_ref.h"
 
 struct business_suspension_change {
-    /* The delta is 1 when an incident suspends the bank's new business, and -1 when that suspension
-     * ends. */
+    /* stop_count_delta is 1 if an incident suspends the bank's new business at time at_s, and -1 if
+     * that suspension ends then. */
     int64_t at_s, stop_count_delta;
 };
 struct compliance_statistics_scan {

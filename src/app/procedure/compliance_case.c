@@ -43,8 +43,8 @@ struct procedure_event compliance_case_event_at(const struct compliance_case *f,
     return compliance_event_decode(f->row.kind, &r);
 }
 
-static enum gz_err replay_case_step(const struct bank *bank, struct db *db, int64_t record_id,
-                                    struct compliance_case *f)
+static enum gz_err replay_recorded_compliance_event(const struct bank *bank, struct db *db,
+                                                    int64_t record_id, struct compliance_case *f)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(record_read_field_value(bank, db, record_id, "details", &text));
@@ -67,11 +67,11 @@ enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db
     enum gz_err                   e;
     f->state_machine = (struct procedure){.kind = f->row.kind};
     f->events = json_array();
-    while ((e = compliance_case_next_step_record(db, f->row.number, &record_id)) == GZ_OK)
-        TRY(replay_case_step(bank, db, record_id, f));
+    while ((e = compliance_case_next_evidence_record_id(db, f->row.number, &record_id)) == GZ_OK)
+        TRY(replay_recorded_compliance_event(bank, db, record_id, f));
     if (e != GZ_MISSING) return e;
     if (f->row.kind == PROCEDURE_EXIT)
-        return shutdown_notices_count_customers(db, NULL, &f->state_machine.exit.customers);
+        return count_customers_by_shutdown_notice_state(db, NULL, &f->state_machine.exit.customers);
     if (f->row.kind != PROCEDURE_COMPENSATION) return GZ_OK;
     TRY(compliance_case_totals_get(db, PROCEDURE_COMPENSATION, &totals));
     f->row.fund_fen = f->state_machine.compensation.fund_fen;
@@ -87,22 +87,22 @@ enum gz_err compliance_case_load(const struct bank *bank, struct db *db, struct 
 }
 
 enum { STEP_RECORD_FIELDS = 9 };
-struct case_step_record_fields {
+struct evidence_fields_of_case_event {
     size_t              n;
     struct buf          texts[STEP_RECORD_FIELDS];
     struct intake_value values[STEP_RECORD_FIELDS];
 };
 
-static void case_step_record_fields_fini(struct case_step_record_fields *v)
+static void evidence_fields_of_case_event_fini(struct evidence_fields_of_case_event *v)
 {
     for (size_t i = 0; i < STEP_RECORD_FIELDS; i++) wiped_buf_fini(&v->texts[i]);
 }
 
-static enum gz_err fill_case_step_record_fields(const struct kind              *kind,
-                                                const struct compliance_case   *f,
-                                                const json_t                   *event,
-                                                const struct intake_value      *attachment,
-                                                struct case_step_record_fields *v)
+static enum gz_err fill_evidence_fields_of_case_event(const struct kind            *kind,
+                                                      const struct compliance_case *f,
+                                                      const json_t                 *event,
+                                                      const struct intake_value    *attachment,
+                                                      struct evidence_fields_of_case_event *v)
 {
     DEFER(wiped_buf_fini) struct buf details = {0};
     const char                      *state = compliance_case_state_info(&f->state_machine)->code;
@@ -159,11 +159,13 @@ enum gz_err compliance_case_store_deadline(struct db *db, const struct complianc
     return work_item_deadline_put(db, &due);
 }
 
-/* Initialises the intake item that will record a case's step, with the members that select its
- * matter (group of records, usually one loan's). The item points into *matter. */
-static enum gz_err init_record_for_case_step(const struct bank *bank, struct db *db,
-                                             const struct procedure_row *row, struct matter *matter,
-                                             struct intake_item *out)
+/* Initialises the evidence record for one event of a compliance case. The record is assigned to the
+ * case's loan, or to the system's own operating records if the case has no loan. *out points into
+ * *matter. */
+static enum gz_err init_evidence_record_for_case_event(const struct bank *bank, struct db *db,
+                                                       const struct procedure_row *row,
+                                                       struct matter              *matter,
+                                                       struct intake_item         *out)
 {
     *matter = (struct matter){.handle = "operation"};
     if (row->matter_id != 0) TRY(matter_get_id(db, row->matter_id, matter));
@@ -182,7 +184,7 @@ enum gz_err compliance_case_stage_attachment(const struct bank *bank, struct db 
 {
     struct matter      matter;
     struct intake_item item;
-    TRY(init_record_for_case_step(bank, db, row, &matter, &item));
+    TRY(init_evidence_record_for_case_event(bank, db, row, &matter, &item));
     attachment->field = kind_field_named(item.kind, BYTES_LIT("file/1"));
     return staged_files_add_original(staged, bank, db, &item, attachment);
 }
@@ -191,25 +193,25 @@ enum gz_err compliance_case_append_event(const struct bank *bank, struct db *db,
                                          struct compliance_case *f, json_t *event,
                                          const struct intake_value *attachment)
 {
-    DEFER(case_step_record_fields_fini) struct case_step_record_fields v = {0};
-    DEFER(buf_fini) struct buf                                         number = {0};
-    const struct time                                                  now = clock_now();
-    struct matter                                                      matter;
-    struct intake_item                                                 item;
-    struct intake_answer                                               answer;
-    TRY(init_record_for_case_step(bank, db, &f->row, &matter, &item));
-    TRY(fill_case_step_record_fields(item.kind, f, event, attachment, &v));
+    DEFER(evidence_fields_of_case_event_fini) struct evidence_fields_of_case_event v = {0};
+    DEFER(buf_fini) struct buf                                                     number = {0};
+    const struct time    now = clock_now();
+    struct matter        matter;
+    struct intake_item   item;
+    struct intake_answer answer;
+    TRY(init_evidence_record_for_case_event(bank, db, &f->row, &matter, &item));
+    TRY(fill_evidence_fields_of_case_event(item.kind, f, event, attachment, &v));
     TRY(buf_addf(&number, "%s-%lld-%d", f->row.number, (long long)now.s, now.ns));
     item.event_number = buf_bytes(&number);
     item.values_n = v.n;
     item.values = v.values;
     TRY(record_make(bank, db, &item, 0, now, &answer));
     if (answer.result != INTAKE_ACCEPTED) return GZ_CONFLICT;
-    /* An event that names a customer says that the notice of the service's end was sent to or
-     * received by that customer. It is not added to the steps that are replayed, because
-     * exit_customer.h already stores its effect. */
+    /* An event that names a customer says that the notice of the service's shutdown was sent to or
+     * received by that customer. It is left out of the events that are replayed to rebuild the
+     * case's state, because each customer's notice dates are stored separately. */
     if (json_object_get(event, "customer") == NULL)
-        TRY(compliance_case_add_step_record(db, f->row.number, answer.record_id));
+        TRY(compliance_case_link_evidence_record(db, f->row.number, answer.record_id));
     f->row.state = f->state_machine.state;
     f->row.stopped_s = f->state_machine.suspended_s;
     f->row.ended_s = compliance_case_state_info(&f->state_machine)->next_task_label == NULL

@@ -1,6 +1,6 @@
-/* One case of a procedure (a complaint, compensation, incident or service exit). Each step is a
- * record of the kind operation.step, stored with the loan's records if the case has a loan. The
- * case's state is rebuilt by replaying its steps. */
+/* A compliance case: a customer's complaint, a compensation, an incident or the shutdown of this
+ * service. Each of its events is stored as an evidence record (operation.step), with the loan's
+ * records if the case has a loan. The case's state is rebuilt by replaying those events. */
 #pragma once
 #include "app/bank.h"
 #include "app/procedure/compliance_case_forms.h"
@@ -44,8 +44,9 @@ enum gz_err compliance_case_append_event(const struct bank *bank, struct db *db,
 /* Stores only the case's deadline. Call it in a transaction. */
 enum gz_err compliance_case_store_deadline(struct db *db, const struct compliance_case *f);
 
-/* Finds a case by its number. The compensation fund has a fixed number, which is found even before
- * any event is stored. For PROCEDURE_EXIT, an empty number finds the current case. */
+/* Finds a compliance case by its number. The compensation fund is a case with a fixed number, which
+ * is found even before it has any event. For the service's shutdown (PROCEDURE_EXIT), an empty
+ * number finds the current case. */
 enum gz_err compliance_case_find_by_number(struct db *db, enum procedure_kind kind,
                                            struct bytes number, struct procedure_row *out);
 /* Formats a time like 2026-03-05T09:30:00+08:00. */
@@ -60,7 +61,7 @@ static inline bool compliance_case_is_compensation_fund(const struct procedure_r
 {
     return strcmp(row->number, FUND_NUMBER) == 0;
 }
-static inline bool is_service_exit_notice_event(enum procedure_kind kind, unsigned event)
+static inline bool is_service_shutdown_notice_event(enum procedure_kind kind, unsigned event)
 {
     return kind == PROCEDURE_EXIT && (event == EXIT_NOTIFY || event == EXIT_RECEIPT);
 }

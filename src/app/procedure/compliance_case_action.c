@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "app/audit_note.h"
-#include "app/uploaded_file_open_check.h"
+#include "app/check_upload_can_be_opened.h"
 #include "app/record/intake_closed.h"
 #include "app/record/read_record_field.h"
 #include "app/record/seal_originals.h"
@@ -68,7 +68,7 @@ static void compliance_case_change_fini(struct compliance_case_change *t)
     json_decref(t->event_json);
 }
 
-static enum gz_err refuse_duplicate_customer_case(void *ctx, const struct procedure_row *row)
+static enum gz_err refuse_duplicate_case_from_customer(void *ctx, const struct procedure_row *row)
 {
     struct compliance_case_change                     *t = ctx;
     DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
@@ -101,7 +101,7 @@ static enum gz_err open_new_case(struct compliance_case_change *t, struct date t
         TRY(search_matter(db, json_member_bytes(t->event_json, "loan"), &row->matter_id));
     if (!compliance_user_is_customer(t->user)) return GZ_OK;
     return compliance_case_rows_visit(db, row->kind, PROCEDURE_NOT_ENDED,
-                                      refuse_duplicate_customer_case, t);
+                                      refuse_duplicate_case_from_customer, t);
 }
 
 /* Decodes a person's hash from hex. Returns NULL if the text is not such a hash. */
@@ -112,7 +112,7 @@ static const uint8_t *person_hash_from_hex(const char *hex, uint8_t out[PERSON_H
 
 /* Stores the day on which the notice that the service ends was sent or received, for one customer
  * or all. The change is rolled back if the state machine then refuses the event. */
-static enum gz_err store_service_exit_notice_date(struct compliance_case_change *t)
+static enum gz_err store_date_of_service_shutdown_notice(struct compliance_case_change *t)
 {
     struct db     *db = t->user->db;
     uint8_t        hash[PERSON_HASH_SIZE];
@@ -126,13 +126,14 @@ static enum gz_err store_service_exit_notice_date(struct compliance_case_change 
          (t->decoded_event.kind == EXIT_RECEIPT && !is_published)))
         return refuse(t->why, GZ_MALFORMED, "请填写“客户证件号码”");
     if (t->decoded_event.kind == EXIT_RECEIPT) {
-        TRY(shutdown_notices_count_customers(db, person, &customer_counts));
+        TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
         t->loaded_case.state_machine.exit.customer_notice_sent_on = customer_counts.first_sent_on;
-        return shutdown_notice_mark_arrived(db, person, today,
-                                            today - (is_published ? EXIT_PUBLIC_NOTICE_DAYS : 0));
+        return service_shutdown_notice_mark_delivered(
+            db, person, today, today - (is_published ? EXIT_PUBLIC_NOTICE_DAYS : 0));
     }
-    TRY(shutdown_notice_mark_sent(db, person, today));
-    TRY(shutdown_notices_count_customers(db, NULL, &t->loaded_case.state_machine.exit.customers));
+    TRY(service_shutdown_notice_mark_sent(db, person, today));
+    TRY(count_customers_by_shutdown_notice_state(db, NULL,
+                                                 &t->loaded_case.state_machine.exit.customers));
     if (t->decoded_event.method != NOTIFIED_BY_APP) return GZ_OK;
     if (person == NULL)
         return customer_message_add_for_all_customers(db, MESSAGE_SERVICE_ENDS, "/phone/exit", once,
@@ -185,7 +186,7 @@ static enum gz_err notify_customers_of_case_event(const struct compliance_case_c
 }
 
 static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
-                                           struct procedure_effect        effect)
+                                           struct procedure_side_effect   effect)
 {
     const char *page = procedure_tables[t->loaded_case.row.kind].list_name;
     uint8_t     person[PERSON_HASH_SIZE];
@@ -200,7 +201,7 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
      * next, and compliance_update_alarms raises an alarm if the compensation fund is short. */
     case THEN_TELL:
     /* The four effects below need no code here. Staff perform them by hand, following the
-     * instructions on the case's page (compliance_procedure_facts.c). */
+     * instructions on the case's page (compliance_case_detail_rows.c). */
     case THEN_TELL_AFFECTED:
     case THEN_REPORT:
     case THEN_CALL:
@@ -212,7 +213,8 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
     /* No code is needed here: complaint_and_incident_statistics.c computes the statistics from the
      * stored steps. */
     case THEN_COUNT:
-    /* Publishing needs no action: the step's record is published on the chain like any other. */
+    /* This effect needs no code, because the event's evidence record is published on the chain like
+     * any other record. */
     case THEN_PUBLISH_REPORT: break;
     }
     return GZ_OK;
@@ -220,8 +222,8 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
 
 /* Detects a repeat of a customer's last addition to a complaint. A phone that has lost the response
  * sends the same addition again. */
-static enum gz_err detect_resent_complaint_addition(const struct compliance_case_change *t,
-                                                    bool                                *is_repeat)
+static enum gz_err detect_duplicate_complaint_follow_up(const struct compliance_case_change *t,
+                                                        bool *is_repeat)
 {
     const json_t *last =
         json_array_get(t->loaded_case.events, json_array_size(t->loaded_case.events) - 1);
@@ -260,8 +262,8 @@ static enum gz_err load_case_and_check_event(struct compliance_case_change *t)
     if (r.has_error) return refuse(t->why, GZ_MALFORMED, compliance_refusal_message(STEP_FORM));
     if (f->row.number[0] == 0) TRY(open_new_case(t, date_in_beijing(now)));
     TRY(compliance_case_replay_events(t->user->bank, t->user->db, f));
-    if (is_service_exit_notice_event(f->row.kind, t->decoded_event.kind))
-        TRY(store_service_exit_notice_date(t));
+    if (is_service_shutdown_notice_event(f->row.kind, t->decoded_event.kind))
+        TRY(store_date_of_service_shutdown_notice(t));
     return check_case_event_allowed(t);
 }
 
@@ -270,10 +272,10 @@ static enum gz_err apply_and_store_case_event(struct compliance_case_change *t)
     struct compliance_case *f = &t->loaded_case;
     bool                    is_repeat;
     TRY(load_case_and_check_event(t));
-    TRY(detect_resent_complaint_addition(t, &is_repeat));
+    TRY(detect_duplicate_complaint_follow_up(t, &is_repeat));
     if (is_repeat) return GZ_OK;
-    const int64_t                  fund_before = f->state_machine.compensation.fund_fen;
-    const struct procedure_effects acts =
+    const int64_t                       fund_before = f->state_machine.compensation.fund_fen;
+    const struct procedure_side_effects acts =
         procedure_apply_event(&f->state_machine, &t->decoded_event);
     f->row.fund_fen += f->state_machine.compensation.fund_fen - fund_before;
     TRY(compliance_case_append_event(t->user->bank, t->user->db, f, t->event_json, t->attachment));
@@ -317,7 +319,7 @@ static enum gz_err attach_file_to_case_event(struct compliance_case_change      
         return refuse(t->why, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
     if (t->loaded_case.row.kind == PROCEDURE_GRIEVANCE ||
         t->loaded_case.row.kind == PROCEDURE_COMPENSATION)
-        TRY(uploaded_file_check_opens(file, t->why));
+        TRY(uploaded_file_check_can_be_opened(file, t->why));
     TRY(json_put(t->event_json, "file", json_sprintf("attachment.%s", slash + 1)));
     *out = (struct intake_value){.file_name = json_member_bytes(t->event_json, "file"),
                                  .media_type = content_type_of(file),

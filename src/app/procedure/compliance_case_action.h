@@ -1,6 +1,6 @@
-/* Applies one event to a case: a complaint, compensation, incident or service exit. The event's
- * record, the new state, the deadline and the messages to customers are stored in one transaction.
- * The caller then triggers publication of the record. */
+/* Applies one event to a compliance case: a complaint, a compensation, an incident or the service's
+ * shutdown. The event's evidence record, the new state, the deadline and the messages to customers
+ * are stored in one transaction. The caller then has the record published on the chain. */
 #pragma once
 #include "app/procedure/compliance_form_input.h"
 

@@ -19,7 +19,7 @@
                   .hint = "投诉成立且有损失的必填，系统据此登记补偿申请"}}
 
 /* Each form field's choices are listed in the order of their constants in
- * compliance/procedure_states_and_events.h. */
+ * compliance/complaint_and_incident_enums.h. */
 const struct form_choice yes_no_choices[] = {{"否", "false"}, {"是", "true"}, {0}};
 const struct form_choice report_rule_choices[] = {
     {"人民银行", "pbc"}, {"金融监管局", "nfra"}, {"网信部门", "cac"},

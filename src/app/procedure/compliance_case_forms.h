@@ -1,18 +1,19 @@
-/* The names, forms and permissions of the four procedures: complaint, compensation, incident and
- * service exit. Each field of an event is declared once, as a compliance_event_field, which is used
- * to show the form field, to read its answer and to decode the stored event. */
+/* The names, forms and permissions of the four types of compliance case: complaint, compensation,
+ * incident and shutdown of the service. Each field of an event is declared once, as a
+ * compliance_event_field, which is used to show the form field, to read its answer and to decode
+ * the stored event. */
 #pragma once
 #include "app/form/input_form.h"
 #include "app/people/test_event_json_reader.h"
 #include "compliance/permission_action_codes.h"
 #include "compliance/procedure.h"
 
-/* The part of struct procedure_event that a field fills. The state machine ignores the first five
- * slots, SLOT_TEXT to SLOT_REASON. */
-enum event_field_target {
+/* The type of a form field, which decides the member of struct procedure_event that it fills. The
+ * case's state machine ignores the first five types, SLOT_TEXT to SLOT_REASON. */
+enum compliance_event_field_type {
     SLOT_TEXT,
-    SLOT_LOAN,   /* typed as a contract number, and stored as the loan's internal ID */
-    SLOT_PERSON, /* typed as an identity number, and stored as its keyed hash */
+    SLOT_LOAN,   /* A loan. The user types its contract number, and its internal ID is stored. */
+    SLOT_PERSON, /* A person. The user types the identity number, and its keyed hash is stored. */
     SLOT_FILE,
     /* The reason for the event. A form without such a field gets an optional remark field. */
     SLOT_REASON,
@@ -28,12 +29,12 @@ enum event_field_target {
     SLOT_INCIDENT_FACTS,
 };
 struct compliance_event_field {
-    enum event_field_target slot;
+    enum compliance_event_field_type slot;
     /* The definition of the form field. A field without a label is not entered by the user but
      * filled in by the program. */
-    struct form_field       field;
+    struct form_field                field;
     /* If not NULL, the form for customers omits this field and uses this value as their answer. */
-    const char             *customer_default;
+    const char                      *customer_default;
 };
 enum { PROCEDURE_MEMBERS_MAX = 9 };
 struct compliance_event_form {

@@ -27,7 +27,8 @@ static void update_case_deadline_alarm(const char *list_name, int64_t deadline_d
     enum { COUNTED_DAYS_MAX = 10 };
     const int64_t today = procedure_day_of(now.s);
     int           left = 0;
-    while (left < COUNTED_DAYS_MAX && procedure_working_days_after(today, left + 1) <= deadline_day)
+    while (left < COUNTED_DAYS_MAX &&
+           day_number_after_working_days(today, left + 1) <= deadline_day)
         left++;
     if (deadline_day == 0) metric_unset(METRIC_DUE, list_name);
     else
@@ -69,8 +70,8 @@ struct compliance_monitor_run_context {
     int64_t                    today;
 };
 
-static enum gz_err run_case_action_as_system(const struct compliance_monitor_run_context *r,
-                                             struct compliance_action_request            *request)
+static enum gz_err run_compliance_action_as_system_user(
+    const struct compliance_monitor_run_context *r, struct compliance_action_request *request)
 {
     static const struct account          timer = {.name = "timer", .role = ROLE_TIMER};
     const struct compliance_user_context u = {
@@ -81,8 +82,8 @@ static enum gz_err run_case_action_as_system(const struct compliance_monitor_run
     return GZ_OK;
 }
 
-/* Recalculates the case's deadline, because a new release may know more public holidays and the
- * service's exit may now concern more customers. */
+/* Recalculates the case's deadline, because a new release may know more public holidays, and a
+ * planned shutdown of the service may now affect more customers. */
 static enum gz_err recalculate_case_deadline(const struct compliance_monitor_run_context *r,
                                              struct compliance_case                      *f)
 {
@@ -101,7 +102,7 @@ static enum gz_err update_deadline_or_close_complaint(void *ctx, const struct pr
     if (row->kind != PROCEDURE_GRIEVANCE || f.state_machine.state != GRIEVANCE_ANSWERED ||
         r->today <= procedure_next_deadline_day(&f.state_machine))
         return GZ_OK;
-    return run_case_action_as_system(
+    return run_compliance_action_as_system_user(
         r, &(struct compliance_action_request){.row = *row, .event = GRIEVANCE_LAPSE});
 }
 
@@ -138,7 +139,7 @@ static enum gz_err open_outage_incident(const struct compliance_monitor_run_cont
         .row.kind = PROCEDURE_INCIDENT, .event = INCIDENT_OPEN, .body = body};
     TRY(compliance_case_totals_get(r->db, PROCEDURE_INCIDENT, &incidents));
     if (incidents.last_ended_s < r->timer->outage_start_s)
-        TRY(run_case_action_as_system(r, &request));
+        TRY(run_compliance_action_as_system_user(r, &request));
     r->timer->outage_minutes = 0;
     return GZ_OK;
 }

@@ -1,6 +1,6 @@
-/* Background checks for complaints, compensation, incidents and the service exit. They raise alarms
- * for deadlines, a low compensation fund and a stop of new business. They also close complaints
- * that nobody has appealed, and open an incident after a long outage. */
+/* Background checks for complaints, compensation, incidents and the service's shutdown. They raise
+ * alarms for deadlines, a low compensation fund and a stop of new business. They also close
+ * complaints that nobody has appealed, and open an incident after a long outage. */
 #pragma once
 #include "app/bank.h"
 

@@ -40,7 +40,7 @@ static enum gz_err find_simulated_case(struct compliance_simulation *l, const ch
     return GZ_OK;
 }
 
-static void read_customers_of_service_exit(struct event_field_reader *r, json_t *customers)
+static void read_customers_affected_by_shutdown(struct event_field_reader *r, json_t *customers)
 {
     const json_t *list = event_field_take_json_value(r, "customers");
     JSON_EACH(item, list)
@@ -118,13 +118,13 @@ static json_t *case_state_to_json(const struct compliance_simulation *l, const s
     }
 }
 
-static json_t *case_effects_to_json(const struct procedure_effects *effects)
+static json_t *case_effects_to_json(const struct procedure_side_effects *effects)
 {
 #define AS_CODE(name, code) (code),
     static const char *const verbs[] = {PROCEDURE_VERBS(AS_CODE)};
 #undef AS_CODE
     json_t *list = json_array();
-    for (const struct procedure_effect *a = effects->of; a < effects->of + effects->n; a++)
+    for (const struct procedure_side_effect *a = effects->of; a < effects->of + effects->n; a++)
         json_array_append_new(list, a->object == NULL
                                         ? json_string(verbs[a->verb])
                                         : json_sprintf("%s %s", verbs[a->verb], a->object));
@@ -138,12 +138,12 @@ static json_t *simulate_case_event(struct compliance_simulation *l, const json_t
     struct event_field_reader    r = {.object = event};
     const struct procedure_event e = compliance_event_decode(l->kind, &r);
     const char                  *customer = json_member_str(event, "customer");
-    const bool                   is_notice = is_service_exit_notice_event(l->kind, e.kind);
+    const bool                   is_notice = is_service_shutdown_notice_event(l->kind, e.kind);
     struct procedure            *p;
     if (l->kind == PROCEDURE_COMPENSATION && e.kind < FUND_FILL)
         (void)event_field_take_text(&r, "case");
     if (l->kind == PROCEDURE_EXIT && e.kind == EXIT_PLAN)
-        read_customers_of_service_exit(&r, planned);
+        read_customers_affected_by_shutdown(&r, planned);
     if (!event_fields_all_valid(&r) || (is_notice && customer[0] == 0))
         return event_refusal_to_json(STEP_FORM);
     if (find_simulated_case(l, json_member_str(event, "case"), &p) != GZ_OK) return NULL;
@@ -155,7 +155,7 @@ static json_t *simulate_case_event(struct compliance_simulation *l, const json_t
     if (refusal != STEP_ACCEPTED) return event_refusal_to_json(refusal);
 
     l->open_cases -= compliance_case_state_info(p)->next_task_label != NULL;
-    const struct procedure_effects acts = procedure_apply_event(p, &e);
+    const struct procedure_side_effects acts = procedure_apply_event(p, &e);
     l->open_cases += compliance_case_state_info(p)->next_task_label != NULL;
     l->last_event_at = p->last_event_at;
     l->fund_fen = p->compensation.fund_fen;

@@ -1,5 +1,6 @@
-/* Implements `guzheng calc operation`, which runs the events in one line of JSON through the state
- * machine for a complaint, compensation, incident or service exit. */
+/* Implements the test command `guzheng calc operation`, which runs the events in one line of JSON
+ * through the state machine for a complaint, a compensation, an incident or the service's
+ * shutdown. */
 #pragma once
 #include "base/buf.h"
 

@@ -8,7 +8,7 @@
 #include "host/json_type_conversions.h"
 #include "store/people/user_account.h"
 
-const char *incident_grade_label(const struct incident *x)
+const char *incident_grade_label(const struct incident_facts_and_reports *x)
 {
     static const char *const labels[] = {"特别重大", "重大", "较大", "一般", "内部故障"};
     return labels[incident_severity_grade(x) - 1];
@@ -63,10 +63,10 @@ static enum gz_err append_event_field_value(struct db *db, const struct complian
     }
 }
 
-enum gz_err compliance_case_append_step_text(struct db *db, const struct compliance_case *f,
-                                             size_t                           step_index,
-                                             struct case_step_display_options shown,
-                                             struct buf                      *out)
+enum gz_err compliance_case_append_event_as_text(struct db *db, const struct compliance_case *f,
+                                                 size_t                                  step_index,
+                                                 struct compliance_event_display_options shown,
+                                                 struct buf                             *out)
 {
     const json_t                       *event = json_array_get(f->events, step_index);
     const struct procedure_event        e = compliance_case_event_at(f, step_index);
@@ -108,15 +108,16 @@ enum gz_err compliance_draft_regulator_report(struct db *db, const struct compli
         const struct procedure_event e = compliance_case_event_at(f, i);
         TRY(append_beijing_date_time(e.by.at.s, out));
         TRY(buf_add_all(out, " ", t->forms[e.kind].label, "。"));
-        TRY(compliance_case_append_step_text(db, f, i,
-                                             (struct case_step_display_options){i > 0, true}, out));
+        TRY(compliance_case_append_event_as_text(
+            db, f, i, (struct compliance_event_display_options){i > 0, true}, out));
         TRY(buf_add_byte(out, '\n'));
     }
     TRY(buf_add_str(out, "\n三、下一步措施\n【请补充】\n\n联系人和电话：【请补充】\n"));
     return buf_add(out, branch_name);
 }
 
-enum gz_err compliance_draft_service_end_notice(const struct compliance_case *f, struct buf *out)
+enum gz_err compliance_draft_service_shutdown_notice(const struct compliance_case *f,
+                                                     struct buf                   *out)
 {
     DEFER(json_unref) json_t *channels = complaint_channels_json();
     const struct date         day = date_of_days(f->state_machine.exit.last_day);

@@ -28,7 +28,7 @@ enum gz_err compliance_case_check_access(const struct compliance_user_context *u
     if (row->kind != PROCEDURE_EXIT)
         return strcmp(row->person, u->account->name) == 0 ? GZ_OK : GZ_MISSING;
     TRY(text_from_hex(bytes_str(u->account->name), person, sizeof person));
-    TRY(shutdown_notices_count_customers(u->db, person, &customer_counts));
+    TRY(count_customers_by_shutdown_notice_state(u->db, person, &customer_counts));
     return customer_counts.unsent < customer_counts.customers_n ? GZ_OK : GZ_MISSING;
 }
 
@@ -73,8 +73,8 @@ static enum gz_err list_customer_contract_numbers(const struct compliance_user_c
     return GZ_OK;
 }
 
-/* Converts a contract number to the loan's random internal ID (its handle). Customers need no
- * access check, because the form offers only their own contracts. */
+/* Converts a typed contract number to the loan's random internal ID. Customers need no access
+ * check, because the form offers only their own contracts. */
 static enum gz_err parse_contract_number_form_value(struct form_value *v)
 {
     const struct compliance_user_context *u = v->form->ctx;

@@ -1,6 +1,6 @@
-/* Checks who may access a case (a complaint, compensation, incident or service exit), and converts
- * a submitted form into an event. Call these functions outside the key gate (the lock that keeps
- * encryption keys from being replaced). */
+/* Checks who may access a compliance case (a complaint, compensation, incident or service
+ * shutdown), and converts a submitted form into an event. Do not call these functions while holding
+ * the lock that keeps encryption keys from being replaced. */
 #pragma once
 #include "app/procedure/compliance_case.h"
 #include "store/people/user_account.h"

@@ -11,7 +11,7 @@
 enum { GUARANTEE_MONTHS_MAX = 600 };
 enum party_type_bits { OF_PERSON = 1, OF_FIRM = 2, OF_TRADER = 4, OF_GUARANTOR = 8 };
 
-static const struct correctable_fact {
+static const struct correctable_party_field {
     const char *label, *json_path;
     unsigned    party_types;
     const char *choices; /* The allowed values, separated by spaces. NULL: any text is allowed. */
@@ -33,7 +33,7 @@ void collected_data_correction_fini(struct collected_data_correction *c)
     json_decref(c->value);
 }
 
-/* --- finding the corrected fact and the party that it concerns -------------------------------- */
+/* --- finding which field of which party a correction changes ---------------------------------- */
 
 static bool strip_text_suffix(struct bytes *text, struct bytes end)
 {
@@ -43,9 +43,11 @@ static bool strip_text_suffix(struct bytes *text, struct bytes end)
     return true;
 }
 
-/* Returns the correctable fact that `field` names, or NULL. A field may have the form PARTY的FACT
- * ("PARTY's FACT"). *party receives PARTY, or is empty if no party is named. */
-static const struct correctable_fact *find_correctable_fact(struct bytes field, struct bytes *party)
+/* Looks up a correctable field of a loan's party by its label, or returns NULL. The label may start
+ * with the party's name and 的 ("'s"), as in 王思远的工作单位 (Wang Siyuan's employer). *party
+ * receives that name, or is empty. */
+static const struct correctable_party_field *find_correctable_party_field(struct bytes  field,
+                                                                          struct bytes *party)
 {
     for (size_t i = 0; i < COUNT_OF(correctables); i++) {
         *party = field;
@@ -59,7 +61,7 @@ static const struct correctable_fact *find_correctable_fact(struct bytes field, 
 bool collected_field_is_correctable(struct bytes field)
 {
     struct bytes who;
-    return find_correctable_fact(field, &who) != NULL;
+    return find_correctable_party_field(field, &who) != NULL;
 }
 
 static const char *id_number_of_collected_item(const json_t *item)
@@ -96,8 +98,9 @@ static bool party_has_name_or_number(const json_t *collected_items, const char *
     return name_or_number.n == 0 || bytes_eq(name_or_number, bytes_str(id_number));
 }
 
-static void find_corrected_party(const json_t *collected_items, const struct correctable_fact *fact,
-                                 struct bytes party, struct collected_data_correction *out)
+static void find_corrected_party(const json_t                         *collected_items,
+                                 const struct correctable_party_field *fact, struct bytes party,
+                                 struct collected_data_correction *out)
 {
     JSON_EACH(card, collected_items) {
         const char *of = id_number_of_collected_item(card);
@@ -109,9 +112,10 @@ static void find_corrected_party(const json_t *collected_items, const struct cor
     }
 }
 
-/* Converts a corrected value to the JSON format that a suit uses for this fact. NULL: the value is
- * invalid for this fact. */
-static json_t *corrected_fact_to_json(const struct correctable_fact *fact, struct bytes text)
+/* Converts the corrected value of a party's field to the JSON format that a suit uses for it.
+ * Returns NULL if the value is invalid for that field. */
+static json_t *corrected_party_field_to_json(const struct correctable_party_field *fact,
+                                             struct bytes                          text)
 {
     uint64_t months;
     if (fact->choices != NULL && !spaced_list_contains_word(bytes_str(fact->choices), text))
@@ -130,8 +134,8 @@ enum gz_err collected_data_parse_correction(const json_t *collected_items, struc
                                             struct collected_data_correction *out,
                                             char hint[INTAKE_HINT_SIZE])
 {
-    struct bytes                   who;
-    const struct correctable_fact *fact = find_correctable_fact(field, &who);
+    struct bytes                          who;
+    const struct correctable_party_field *fact = find_correctable_party_field(field, &who);
     if (fact == NULL) {
         (void)snprintf(hint, INTAKE_HINT_SIZE,
                        "采集的内容可以更正：工作单位、职务、经常居住地、注册地、类型、所有制性质、"
@@ -147,7 +151,7 @@ enum gz_err collected_data_parse_correction(const json_t *collected_items, struc
                                              : "有多位当事人，无法确定所属",
                    fact->label, fact->label);
     if (c.party_id_number == NULL) return GZ_MISSING;
-    c.value = corrected_fact_to_json(fact, value);
+    c.value = corrected_party_field_to_json(fact, value);
     if (c.value == NULL) {
         (void)snprintf(hint, INTAKE_HINT_SIZE, "更正后的%s：请写%s%s", fact->label,
                        fact->choices == NULL ? "月数，如 36" : "其中之一：",

@@ -22,13 +22,13 @@ struct collected_data_correction {
 /* Releases what the argument owns. Use with DEFER. */
 void collected_data_correction_fini(struct collected_data_correction *c);
 
-/* Parses a correction of data that robots collected. GZ_MISSING: the field is not a correctable
- * fact, or no matching party has it. GZ_MALFORMED: the value is invalid. After these errors, and if
- * several parties match, `hint` explains how to write the correction. */
+/* Parses a correction of data that robots collected. GZ_MISSING: the field cannot be corrected, or
+ * no matching party has it. GZ_MALFORMED: the value is invalid. After these errors, and if several
+ * parties match, `hint` explains how to write the correction. */
 enum gz_err collected_data_parse_correction(const json_t *collected_items, struct bytes field,
                                             struct bytes                      value,
                                             struct collected_data_correction *out,
                                             char hint[INTAKE_HINT_SIZE]);
-/* Returns whether the field names a fact that robots collect and that can be corrected, for any
- * party. */
+/* Returns whether the name denotes a correctable field among those that robots collect about a
+ * loan's parties, such as the employer. */
 bool        collected_field_is_correctable(struct bytes field);

@@ -68,7 +68,8 @@ static void append_hint(char hint[INTAKE_HINT_SIZE], struct bytes text)
 }
 
 /* Writes a hint that lists the correctable fields, as many as fit. */
-static void list_correctable_fields(const struct kind *kind, char hint[INTAKE_HINT_SIZE])
+static void write_hint_listing_correctable_fields(const struct kind *kind,
+                                                  char               hint[INTAKE_HINT_SIZE])
 {
     static const char more[] = " 等";
     (void)snprintf(hint, INTAKE_HINT_SIZE, "所更正的记录无此字段，现有字段：");
@@ -140,7 +141,7 @@ enum gz_err corrected_field_check(const struct correcting *c, struct time now,
     if (t.field == NULL) {
         *out = CORRECTED_FIELD_UNKNOWN;
         if (!collected_field_is_correctable(buf_bytes(&t.called)))
-            list_correctable_fields(t.kind, hint);
+            write_hint_listing_correctable_fields(t.kind, hint);
         else
             (void)snprintf(hint, INTAKE_HINT_SIZE,
                            "所更正的记录无此字段：该字段由机器人采集，"
@@ -167,8 +168,9 @@ void corrected_item_free(struct corrected_item **c)
     *c = NULL;
 }
 
-static enum gz_err copy_correction_with_value(const struct intake_item *item, struct bytes value,
-                                              struct corrected_item **out)
+static enum gz_err copy_correction_replacing_its_value(const struct intake_item *item,
+                                                       struct bytes              value,
+                                                       struct corrected_item   **out)
 {
     DEFER(corrected_item_free) struct corrected_item *c = calloc(1, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
@@ -199,11 +201,11 @@ enum gz_err corrected_item_read(const struct correcting *c, struct corrected_ite
         return GZ_OK;
     TRY(buf_reserve(&room, 4 * value.n + CONVERSION_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_configure_conversion(t.field, &conversion);
+    typed_cell_enable_lenient_parsing(t.field, &conversion);
     TRY(conversion_apply(&conversion, buf_bytes(&value), &arena, &text, &defect));
     /* An unparsable value is left unchanged, and corrected_field_check reports it. */
     if (defect != CELL_NONE || text.n == 0 || bytes_eq(text, buf_bytes(&value))) return GZ_OK;
-    return copy_correction_with_value(c->item, text, out);
+    return copy_correction_replacing_its_value(c->item, text, out);
 }
 
 const char *corrected_field_code(enum corrected_field c)

@@ -38,6 +38,7 @@ struct corrected_item {
 /* Copies a correction, with its value normalised for the corrected field. *out stays NULL if the
  * value needs no change. */
 enum gz_err corrected_item_read(const struct correcting *c, struct corrected_item **out);
-void        corrected_item_free(struct corrected_item **c); /* Wipes and frees. Use with DEFER. */
+/* Wipes and frees *c. Use with DEFER. */
+void        corrected_item_free(struct corrected_item **c);
 /* Returns the stable error code for the result of checking a correction. */
 const char *corrected_field_code(enum corrected_field c);

@@ -24,7 +24,7 @@ static const struct kind_field *field_by_name_or_label(const struct kind *kind,
     return NULL;
 }
 
-static enum gz_err append_field_name_from_plaintext(struct bytes plain, struct buf *out)
+static enum gz_err append_decrypted_name_of_corrected_field(struct bytes plain, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct bytes                     line;
@@ -48,18 +48,18 @@ static enum gz_err append_corrected_field_name(const struct bank *bank, struct d
     TRY(record_get_id(db, correction_id, &whole));
     TRY(record_parts_open(bank, db, &whole, &parts));
     for (size_t i = 0; i < SIDES; i++)
-        TRY(append_field_name_from_plaintext(buf_bytes(&parts.plain[i]), out));
+        TRY(append_decrypted_name_of_corrected_field(buf_bytes(&parts.plain[i]), out));
     return GZ_OK;
 }
 
-/* Resolves a new correction whose target, t->record, is itself an earlier correction. If the new
- * one means to change the original data again, *earlier_record_id receives the ID of the record
- * that the earlier one corrected. That is assumed if it names the field "value", the field
- * corrected earlier, or a field that corrections do not have. If it names another field of the
- * earlier correction, such as its reason, the ID is 0. */
-static enum gz_err find_earlier_correction_target(const struct bank *bank, struct db *db,
-                                                  struct correction_target *t,
-                                                  int64_t                  *earlier_record_id)
+/* Handles a new correction whose target, t->record, is itself an earlier correction. The new one
+ * may mean to change the original data again. *earlier_record_id then receives the ID of the
+ * original record. This is assumed if the new correction names the field "value", the field
+ * corrected before, or a field that corrections do not have. If it names another field of the
+ * earlier correction, such as the reason, *earlier_record_id is 0. */
+static enum gz_err find_original_of_twice_corrected_record(const struct bank *bank, struct db *db,
+                                                           struct correction_target *t,
+                                                           int64_t *earlier_record_id)
 {
     DEFER(wiped_buf_fini) struct buf earlier = {0};
     *earlier_record_id = 0;
@@ -83,7 +83,7 @@ enum gz_err correction_target_find(const struct bank *bank, struct db *db, int64
         TRY(record_get_head(db, record_id, &t.record));
         t.kind = catalog_kind(bank->catalog, bytes_str(t.record.kind));
         t.field = field_by_name_or_label(t.kind, buf_bytes(&t.called));
-        TRY(find_earlier_correction_target(bank, db, &t, &record_id));
+        TRY(find_original_of_twice_corrected_record(bank, db, &t, &record_id));
     }
     *out = t;
     t.called = (struct buf){0};

@@ -41,9 +41,9 @@ static void normalised_incoming_record_free(struct normalised_incoming_record **
 
 /* Reads the field values of the existing record into r->recorded. Older records may contain
  * obsolete or look-alike Unicode characters, so r->renormalised gets a copy with the usual ones. */
-static enum gz_err collect_recorded_values(struct normalised_incoming_record *r,
-                                           const struct kind *kind, struct bytes lines,
-                                           struct arena *arena)
+static enum gz_err read_field_values_of_stored_record(struct normalised_incoming_record *r,
+                                                      const struct kind *kind, struct bytes lines,
+                                                      struct arena *arena)
 {
     struct bytes      line;
     struct disclosure d;
@@ -78,7 +78,7 @@ static enum gz_err renormalise_recorded_value(const struct kind_field *f, struct
     TRY(plain_text_add(json, &plain));
     TRY(buf_reserve(&room, 4 * plain.n + CONVERSION_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_configure_conversion(f, &c);
+    typed_cell_enable_lenient_parsing(f, &c);
     TRY(conversion_apply(&c, buf_bytes(&plain), &arena, &text, &defect));
     return buf_add(out, defect == CELL_NONE ? text : buf_bytes(&plain));
 }
@@ -92,7 +92,7 @@ static enum gz_err are_texts_equivalent(const struct kind_field *f, struct bytes
     TRY(renormalise_recorded_value(f, recorded, &before));
     if (incoming.n > 0) TRY(plain_text_add(incoming, &today));
     *same = bytes_eq(buf_bytes(&before), buf_bytes(&today));
-    if (*same || !typed_cell_is_identifier(f)) return GZ_OK;
+    if (*same || !typed_cell_field_holds_identifier(f)) return GZ_OK;
     TRY(folded_number_add(buf_bytes(&before), &a));
     TRY(folded_number_add(buf_bytes(&today), &b));
     *same = a.n > 0 && bytes_eq(buf_bytes(&a), buf_bytes(&b));
@@ -111,8 +111,8 @@ static enum gz_err is_same_value(const struct kind_field *f, struct bytes record
                : are_texts_equivalent(f, recorded, incoming, same);
 }
 
-static enum gz_err replace_equivalent_item_values(struct normalised_incoming_record *r,
-                                                  const struct intake_item          *item)
+static enum gz_err replace_values_differing_only_in_notation(struct normalised_incoming_record *r,
+                                                             const struct intake_item *item)
 {
     const struct kind *kind = item->kind;
     size_t             n = 0;
@@ -135,9 +135,8 @@ static enum gz_err replace_equivalent_item_values(struct normalised_incoming_rec
     return GZ_OK;
 }
 
-static enum gz_err rewrite_item_in_recorded_notation(const struct event_search          *s,
-                                                     const struct record                *old,
-                                                     struct normalised_incoming_record **out)
+static enum gz_err rewrite_input_in_notation_of_stored_record(
+    const struct event_search *s, const struct record *old, struct normalised_incoming_record **out)
 {
     DEFER(normalised_incoming_record_free)
     struct normalised_incoming_record *r = calloc(1, sizeof *r);
@@ -148,8 +147,9 @@ static enum gz_err rewrite_item_in_recorded_notation(const struct event_search  
     TRY(buf_reserve(&r->memory, room));
     struct arena arena = {.p = r->memory.p, .cap = room};
     for (size_t i = 0; i < SIDES; i++)
-        TRY(collect_recorded_values(r, s->item->kind, buf_bytes(&r->parts.plain[i]), &arena));
-    TRY(replace_equivalent_item_values(r, s->item));
+        TRY(read_field_values_of_stored_record(r, s->item->kind, buf_bytes(&r->parts.plain[i]),
+                                               &arena));
+    TRY(replace_values_differing_only_in_notation(r, s->item));
     *out = r;
     r = NULL;
     return GZ_OK;
@@ -159,10 +159,10 @@ static enum gz_err rewrite_item_in_recorded_notation(const struct event_search  
 
 /* Checks whether `item` has the same content as the record `old`. `item` is the incoming item, or a
  * copy of it whose values use the notation of `old`. */
-static enum gz_err compare_item_content_with_record(const struct event_search *s,
-                                                    const struct intake_item  *item,
-                                                    const struct record *old, struct event *event,
-                                                    enum event_answer *match)
+static enum gz_err compare_content_with_stored_record(const struct event_search *s,
+                                                      const struct intake_item  *item,
+                                                      const struct record *old, struct event *event,
+                                                      enum event_answer *match)
 {
     const struct matter_keys *keys = &s->matter->keys;
     int64_t                   same;
@@ -176,10 +176,12 @@ static enum gz_err compare_item_content_with_record(const struct event_search *s
     return event_find(s->db, event, match, &same);
 }
 
-/* Compares an incoming item with the stored record that has the same event number. If that record
- * belongs to another group of records (usually another loan), they count as different. */
-static enum gz_err compare_item_with_record(const struct event_search *s, int64_t record_id,
-                                            struct event *event, enum event_answer *match)
+/* Compares an incoming record with the stored record that has the same event number. They count as
+ * different if the stored one belongs to another loan, or to a separately encrypted part of the
+ * same loan. */
+static enum gz_err compare_incoming_item_with_stored_record(const struct event_search *s,
+                                                            int64_t record_id, struct event *event,
+                                                            enum event_answer *match)
 {
     DEFER(record_fini) struct record                                          old = {0};
     DEFER(normalised_incoming_record_free) struct normalised_incoming_record *again = NULL;
@@ -187,11 +189,11 @@ static enum gz_err compare_item_with_record(const struct event_search *s, int64_
     if (!s->matter->choice.is_stored) return GZ_OK;
     TRY(record_get_id(s->db, record_id, &old));
     if (old.matter_id != s->matter->matter.id) return GZ_OK;
-    TRY(compare_item_content_with_record(s, s->item, &old, event, match));
+    TRY(compare_content_with_stored_record(s, s->item, &old, event, match));
     if (*match != EVENT_IS_OTHER || !bytes_eq(s->item->kind->name, bytes_str(old.kind)))
         return GZ_OK;
-    TRY(rewrite_item_in_recorded_notation(s, &old, &again));
-    return compare_item_content_with_record(s, &again->item, &old, event, match);
+    TRY(rewrite_input_in_notation_of_stored_record(s, &old, &again));
+    return compare_content_with_stored_record(s, &again->item, &old, event, match);
 }
 
 enum gz_err event_recognise(const struct event_search *s, enum event_answer *known,
@@ -199,7 +201,9 @@ enum gz_err event_recognise(const struct event_search *s, enum event_answer *kno
 {
     struct event event = {.source = s->item->source, .number = s->item->event_number};
     TRY(event_find(s->db, &event, known, record_id));
-    return *known == EVENT_IS_NEW ? GZ_OK : compare_item_with_record(s, *record_id, &event, known);
+    return *known == EVENT_IS_NEW
+               ? GZ_OK
+               : compare_incoming_item_with_stored_record(s, *record_id, &event, known);
 }
 
 enum gz_err event_recognise_zeros(const struct event_search *s, int64_t *record_id)
@@ -211,7 +215,8 @@ enum gz_err event_recognise_zeros(const struct event_search *s, int64_t *record_
         TRY(event_find_zeros(s->db, &mine, skip, number));
         struct event other = {.source = s->item->source, .number = bytes_str(number)};
         TRY(event_find(s->db, &other, &known, record_id));
-        if (known != EVENT_IS_NEW) TRY(compare_item_with_record(s, *record_id, &other, &known));
+        if (known != EVENT_IS_NEW)
+            TRY(compare_incoming_item_with_stored_record(s, *record_id, &other, &known));
         if (known == EVENT_IS_REPEATED) return GZ_OK;
     }
 }

@@ -1,6 +1,6 @@
-/* A flag that says whether the bank has ended the service, after which it accepts no records from
- * other systems. The flag is derived from the stored service exit case, and is kept in memory
- * because every incoming record checks it. */
+/* A flag that says whether the bank has shut down this service, after which it accepts no records
+ * from other systems. The flag follows from the shutdown procedure's state in the database, and is
+ * kept in memory because every incoming record checks it. */
 #pragma once
 #include <stdbool.h>
 

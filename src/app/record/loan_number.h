@@ -12,9 +12,9 @@ bool        record_kind_belongs_to_loan(const struct kind *kind);
  * does not find the loan's matter_id. */
 enum gz_err contract_number_compute_hashes(const struct bank *bank, struct bytes number,
                                            struct contract_number_index_row *out);
-/* Finds a loan's group of records (matter) that an earlier version stored under this contract
- * number, but that the index of numbers lacks. Either the background job has not indexed it yet, or
- * it was destroyed and its number is unreadable. GZ_MISSING: there is none. */
+/* Finds a loan that an earlier release stored under this contract number, but that is missing from
+ * the index of contract numbers. Either the background job has not indexed it yet, or the loan was
+ * destroyed and its number is unreadable. GZ_MISSING: there is none. */
 enum gz_err loan_find_by_unindexed_contract_no(const struct bank *bank, struct db *db,
                                                struct bytes number, struct matter *out);
 /* Finds the loan with this contract number. If the system `source` created a loan under this

@@ -15,7 +15,8 @@ struct bytes matter_choice_number(const struct intake_item *item)
     return v == NULL ? (struct bytes){0} : v->json;
 }
 
-/* Appends the item's contract number, or else the sender's own reference for the loan. */
+/* Appends the incoming record's contract number or, if it has none, the sender's own reference for
+ * the loan. */
 static enum gz_err append_contract_number(const struct intake_item *item, struct buf *out)
 {
     const struct bytes json = matter_choice_number(item);
@@ -39,8 +40,8 @@ static enum gz_err find_loan_by_contract_number(const struct bank *bank, struct 
     return matter_get_id(db, known.matter_id, out);
 }
 
-/* Warns of a possible typo if the item's loan has no recorded contract and another loan has a
- * similar contract number. loan_id is 0 if the item starts a new loan. */
+/* Warns of a possible typo if an incoming record's loan has no recorded contract, and another loan
+ * has a similar contract number. loan_id is 0 if the record starts a new loan. */
 static enum gz_err warn_of_similar_contract_number(const struct bank *bank, struct db *db,
                                                    const struct intake_item *item, int64_t loan_id,
                                                    struct matter_choice *c)
@@ -58,7 +59,7 @@ static enum gz_err warn_of_similar_contract_number(const struct bank *bank, stru
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* --- choosing among several record groups (matters) of one loan ------------------------------- */
+/* --- choosing where to store a record if its loan is stored in several parts ------------------ */
 
 static enum gz_err find_record_by_event_number(struct db *db, struct bytes source,
                                                struct bytes number, int64_t *id)
@@ -69,10 +70,11 @@ static enum gz_err find_record_by_event_number(struct db *db, struct bytes sourc
     return known == EVENT_IS_NEW ? GZ_MISSING : GZ_OK;
 }
 
-/* Finds the record that the item repeats, corrects or annotates, or that it may repeat under an
- * event number without its leading zeros. GZ_MISSING: there is none. */
-static enum gz_err find_record_item_refers_to(struct db *db, const struct intake_item *item,
-                                              int64_t *id)
+/* Finds the stored record that an incoming record duplicates, corrects or annotates. A duplicate is
+ * also looked for under the event number with leading zeros added. GZ_MISSING: there is none. */
+static enum gz_err find_record_referenced_by_incoming_item(struct db                *db,
+                                                           const struct intake_item *item,
+                                                           int64_t                  *id)
 {
     const struct event own = {.source = item->source, .number = item->event_number};
     char               with_zeros[EVENT_NUMBER_MAX + 1];
@@ -84,16 +86,17 @@ static enum gz_err find_record_item_refers_to(struct db *db, const struct intake
     return find_record_by_event_number(db, item->source, bytes_str(with_zeros), id);
 }
 
-/* Chooses among the several matters (separately encrypted groups of records) of one loan. A repeat,
- * correction or annotation joins the record that it refers to, because it needs that record's keys.
- * An item about a consent stays with the earlier consents from its source system. Everything else
- * goes into the loan's main matter. */
-static enum gz_err choose_record_group_of_loan(struct db *db, const struct intake_item *item,
-                                               int64_t loan_id, struct matter *found)
+/* A loan's records may be stored in several separately encrypted parts, and this function chooses
+ * the part for an incoming record. A duplicate, correction or annotation joins the record that it
+ * refers to, because it needs that record's keys. A record about a consent stays with the earlier
+ * consents from its source system. Everything else goes into the loan's main part. */
+static enum gz_err choose_where_in_loan_to_store_record(struct db                *db,
+                                                        const struct intake_item *item,
+                                                        int64_t loan_id, struct matter *found)
 {
     struct record     related;
     int64_t           id = 0, its_loan = 0;
-    const enum gz_err e = find_record_item_refers_to(db, item, &id);
+    const enum gz_err e = find_record_referenced_by_incoming_item(db, item, &id);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK) {
         TRY(record_get_head(db, id, &related));
@@ -103,8 +106,9 @@ static enum gz_err choose_record_group_of_loan(struct db *db, const struct intak
     return consent_concerns(item) ? GZ_OK : matter_get_id(db, loan_id, found);
 }
 
-/* Finds a loan by its internal ID (handle). Only two kinds of records that this program creates
- * refer to a loan in this way: loan.tally and operation.step. */
+/* Finds a loan by its random internal ID. Only two kinds of records, both created by this program,
+ * refer to a loan in this way: counts of a loan's records (loan.tally) and events of compliance
+ * cases (operation.step). */
 static enum gz_err find_loan_by_internal_id(struct db *db, const struct intake_item *item,
                                             struct matter *out)
 {
@@ -131,6 +135,6 @@ enum gz_err matter_choose(const struct bank *bank, struct db *db, const struct i
     out->is_stored = e == GZ_OK;
     if (out->is_stored) TRY(joined_matter_get(db, matter->id, &loan));
     out->is_parted = loan.joined_size > 0;
-    if (out->is_parted) TRY(choose_record_group_of_loan(db, item, loan.id, matter));
+    if (out->is_parted) TRY(choose_where_in_loan_to_store_record(db, item, loan.id, matter));
     return is_of_loan ? warn_of_similar_contract_number(bank, db, item, loan.id, out) : GZ_OK;
 }

@@ -1,28 +1,30 @@
-/* Chooses the matter (the group of one loan's records) for an incoming item, and the warnings that
- * its sender gets about its contract number. All records with one contract number go into one
- * matter, whatever their source. */
+/* Decides under which loan (called a matter in the code) an incoming record is stored, and which
+ * warnings its sender gets about its contract number. All records with the same contract number go
+ * to the same loan, whichever system sent them. */
 #pragma once
 #include "app/record/loan_number.h"
 #include "intake/intake_item.h"
 
 struct matter_choice {
-    /* False if the incoming item starts a new matter (the group of one loan's records). */
+    /* False if the incoming record is the first one of its loan, so that the loan is not stored
+     * yet. */
     bool                             is_stored;
-    /* The loan's records are split into several groups (matters), so other items of the loan may go
-     * into another group. */
+    /* True if the loan's records are stored in several separately encrypted parts, so that its
+     * other incoming records may go into a different part. */
     bool                             is_parted;
     struct loan_doubts               doubts;
-    /* The hash by which a new group of loan records will be looked up, if the incoming item starts
-     * one. The contract number's hashes below serve the same purpose. */
+    /* If the incoming record starts a new loan, the loan will later be looked up by this hash of
+     * the sender's reference, or by the hashes of its contract number below. */
     uint8_t                          reference[HASH_SIZE];
     bool                             has_name;
     struct contract_number_index_row name;
 };
-/* Chooses the matter (the group of one loan's records) in which the item is stored. *matter is
- * filled only if that matter already exists (out->is_stored). */
+/* Chooses the loan under which an incoming record is stored. *matter receives that loan's database
+ * row, but only if the row already exists (out->is_stored). */
 enum gz_err  matter_choose(const struct bank *bank, struct db *db, const struct intake_item *item,
                            struct matter_choice *out, struct matter *matter);
-/* Returns the incoming item's contract number as JSON text, or empty. matter_choose normally
- * selects the item's loan from just this number and the item's members `source` and `matter`. The
- * exception is a loan whose records are split into several groups. */
+/* Returns the incoming record's contract number as JSON text, or empty. This number, the sending
+ * system (`source`) and the sender's reference (`matter`) are normally all that decides where the
+ * record is stored. That does not hold for a loan whose records are stored in several separately
+ * encrypted parts. */
 struct bytes matter_choice_number(const struct intake_item *item);

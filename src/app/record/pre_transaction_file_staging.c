@@ -33,12 +33,12 @@ enum gz_err staged_files_add(struct staged_files *s, struct vault *v, const stru
     return GZ_OK;
 }
 
-/* Creates the item's matter (a group of records that share encryption keys) in a separate, earlier
- * transaction. An attachment is encrypted before its record is stored, so the keys must already
- * exist even for the matter's first record. */
-static enum gz_err create_record_group_and_keys(const struct bank *bank, struct db *db,
-                                                const struct intake_item *item,
-                                                struct matter_session    *m)
+/* Creates the encryption keys of the record's loan in a separate, earlier transaction. An
+ * attachment is encrypted before its record is stored, so the keys must already exist even for the
+ * loan's first record. */
+static enum gz_err create_encryption_keys_for_record(const struct bank *bank, struct db *db,
+                                                     const struct intake_item *item,
+                                                     struct matter_session    *m)
 {
     DB_BEGIN(db);
     TRY(matter_session_find(bank, db, item, m));
@@ -55,7 +55,7 @@ enum gz_err staged_files_add_original(struct staged_files *s, const struct bank 
     TRY(matter_session_find(bank, db, item, &m));
     if (m.keys.state[SIDE_BUSINESS] != GZ_OK || m.keys.state[SIDE_IDENTITY] != GZ_OK) return GZ_OK;
     if (!m.choice.is_stored && record_kind_belongs_to_loan(item->kind)) return GZ_OK;
-    if (!m.keys.has_identity) TRY(create_record_group_and_keys(bank, db, item, &m));
+    if (!m.keys.has_identity) TRY(create_encryption_keys_for_record(bank, db, item, &m));
     TRY(staged_files_add(s, bank_vault(bank, side), &m.keys.key[side], v->original, &v->sealed));
     v->original = (struct bytes){0};
     return GZ_OK;

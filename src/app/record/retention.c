@@ -4,7 +4,7 @@
 #include "litigation/loan_chain.h"
 #include "store/evidence/search.h"
 
-struct retention_accumulator {
+struct loan_retention_period_calculation {
     const struct catalog *catalog;
     struct retention      found;
     int64_t               last_id;
@@ -12,8 +12,8 @@ struct retention_accumulator {
 
 static enum gz_err extend_retention_for_record(void *ctx, const struct record *r)
 {
-    struct retention_accumulator *w = ctx;
-    const struct kind            *kind = catalog_kind(w->catalog, bytes_str(r->kind));
+    struct loan_retention_period_calculation *w = ctx;
+    const struct kind                        *kind = catalog_kind(w->catalog, bytes_str(r->kind));
     w->last_id = r->id;
     w->found.records++;
     w->found.is_unknown |= kind == NULL;
@@ -26,8 +26,8 @@ static enum gz_err extend_retention_for_record(void *ctx, const struct record *r
 enum gz_err retention_of_loan(const struct bank *bank, struct db *db, int64_t loan_id,
                               struct retention *out)
 {
-    struct retention_accumulator w = {.catalog = bank->catalog};
-    size_t                       before;
+    struct loan_retention_period_calculation w = {.catalog = bank->catalog};
+    size_t                                   before;
     do {
         before = w.found.records;
         TRY(search_by_loan(db, loan_id, w.last_id, extend_retention_for_record, &w));

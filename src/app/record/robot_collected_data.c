@@ -21,7 +21,7 @@ const char *collected_item_type_name(enum collected_item_type type)
 }
 
 enum gz_err collected_data_encrypt(const struct bank *bank, struct db *db, const json_t *collected,
-                                   struct robot_loan_data *c)
+                                   struct loan_data_collected_by_robots *c)
 {
     DEFER(free_secret_text) char *text = json_dumps(collected, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
@@ -30,7 +30,8 @@ enum gz_err collected_data_encrypt(const struct bank *bank, struct db *db, const
 }
 
 enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
-                                   const struct robot_loan_data *c, json_t **collected)
+                                   const struct loan_data_collected_by_robots *c,
+                                   json_t                                    **collected)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     *collected = NULL;
@@ -43,8 +44,8 @@ enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
 enum gz_err collected_data_load(const struct bank *bank, struct db *db, int64_t matter_id,
                                 json_t **collected)
 {
-    DEFER(robot_loan_data_fini) struct robot_loan_data c = {0};
-    const enum gz_err                                  e = robot_loan_data_get(db, matter_id, &c);
+    DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
+    const enum gz_err e = loan_data_collected_by_robots_get(db, matter_id, &c);
     *collected = NULL;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     return collected_data_decrypt(bank, db, &c, collected);

@@ -47,11 +47,12 @@ const char *collected_item_type_name(enum collected_item_type type);
 /* Encrypts the data that robots collected about a loan into c->encrypted_results. c->matter_id must
  * be set. */
 enum gz_err collected_data_encrypt(const struct bank *bank, struct db *db, const json_t *collected,
-                                   struct robot_loan_data *c);
+                                   struct loan_data_collected_by_robots *c);
 /* Decrypts the data that robots collected about a loan from c->encrypted_results. *collected is a
  * new reference, or NULL if nothing was collected yet. */
 enum gz_err collected_data_decrypt(const struct bank *bank, struct db *db,
-                                   const struct robot_loan_data *c, json_t **collected);
+                                   const struct loan_data_collected_by_robots *c,
+                                   json_t                                    **collected);
 /* Loads and decrypts the data that robots collected about a loan. *collected is a new reference, or
  * NULL if no robot was asked or nothing was collected yet. */
 enum gz_err collected_data_load(const struct bank *bank, struct db *db, int64_t matter_id,

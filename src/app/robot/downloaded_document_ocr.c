@@ -13,20 +13,20 @@
 
 /* The context for OCR of one downloaded document: where it came from, and where the data read from
  * it goes. */
-struct ocr_document_context {
-    const struct collected_page_data_output *output;
-    const char                              *system;
+struct single_document_ocr_context {
+    const struct values_read_from_pages_and_scans *output;
+    const char                                    *system;
     /* The document's source: {"page", "at" (time), "picture" (screenshot)}. */
-    json_t                                  *origin;
+    json_t                                        *origin;
     /* The advice that the user sees next to values that OCR read with low confidence. */
-    const char                              *low_confidence_advice;
+    const char                                    *low_confidence_advice;
     bool is_unrecorded; /* The document is not yet recorded as evidence. */
 };
 
 /* --- reporting OCR fields that were read with low confidence ---------------------------------- */
 
-static enum gz_err report_doubtful_ocr_field(const struct ocr_document_context *s, const char *name,
-                                             const json_t *text)
+static enum gz_err report_doubtful_ocr_field(const struct single_document_ocr_context *s,
+                                             const char *name, const json_t *text)
 {
     json_t *row = json_pack("{s:s, s:O, s:s, s:s}", "label", name, "value", text, "remedy",
                             s->low_confidence_advice, "system", s->system);
@@ -34,8 +34,8 @@ static enum gz_err report_doubtful_ocr_field(const struct ocr_document_context *
     return json_append(s->output->unconverted_values, row);
 }
 
-static enum gz_err report_low_confidence_ocr_field(const struct ocr_document_context *s,
-                                                   const json_t                      *field)
+static enum gz_err report_low_confidence_ocr_field(const struct single_document_ocr_context *s,
+                                                   const json_t                             *field)
 {
     const json_t *text = json_object_get(field, "text");
     if (json_string_length(text) == 0 || recognition_field_is_confident(field)) return GZ_OK;
@@ -59,10 +59,10 @@ static json_t *select_confident_ocr_values(json_t *ocr_fields)
  * document that is already recorded as evidence. In that case a doubtful ID number is corrected
  * from the loan's parties, because one misread character would otherwise discard all the values. A
  * new document waits for a person's review instead. */
-static enum gz_err add_document_to_collected_data(const struct ocr_document_context   *s,
-                                                  const struct loan_facts             *f,
-                                                  const struct identity_document_type *kind,
-                                                  json_t                              *ocr_fields)
+static enum gz_err add_document_to_collected_data(const struct single_document_ocr_context *s,
+                                                  const struct loan_facts                  *f,
+                                                  const struct identity_document_type      *kind,
+                                                  json_t *ocr_fields)
 {
     DEFER(json_unref) json_t  *values = select_confident_ocr_values(ocr_fields);
     DEFER(buf_fini) struct buf of = {0};
@@ -73,14 +73,15 @@ static enum gz_err add_document_to_collected_data(const struct ocr_document_cont
             json_member_bytes(json_object_get(ocr_fields, kind->number_field), "text"));
     TRY(buf_add(&of, number));
     TRY(buf_add_byte(&of, 0));
-    return collected_page_data_add(s->output, collected_item_type_name(kind->page_type),
-                                   (const char *)of.p, s->system, s->origin, json_incref(values));
+    return add_values_read_from_page_or_scan(s->output, collected_item_type_name(kind->page_type),
+                                             (const char *)of.p, s->system, s->origin,
+                                             json_incref(values));
 }
 
 /* Adds the values of each identity card or business licence in the file to the collected data of
  * that document's holder. Values that OCR read with low confidence are reported for a person to
  * check. */
-static enum gz_err add_id_cards_and_licences(const struct ocr_document_context *s,
+static enum gz_err add_id_cards_and_licences(const struct single_document_ocr_context *s,
                                              const struct loan_facts *f, json_t *ocr_result)
 {
     const enum ocr_document_type of_file =
@@ -89,12 +90,12 @@ static enum gz_err add_id_cards_and_licences(const struct ocr_document_context *
     json_t     *sheet = scan_group_ocr_fields_by_document(json_object_get(ocr_result, "fields"));
     const char *place, *name;
     json_t     *paper, *field;
-    struct ocr_document_context further = *s;
+    struct single_document_ocr_context further = *s;
     if (sheet == NULL) return GZ_MEMORY;
     further.low_confidence_advice = s->is_unrecorded
                                         ? "文件中还有另一份材料：请在“识别待确认”中对照图片核对"
                                         : "文件中还有另一份材料：请对照影像核实其归属";
-    scan_confirm_unclear_ocr_fields(f, ocr_result);
+    scan_confirm_unclear_fields_from_records(f, ocr_result);
     json_object_foreach(sheet, place, paper) {
         const struct identity_document_type *kind =
             scan_identity_document_type(of_file, place, paper);
@@ -138,7 +139,7 @@ static struct bytes find_guarantee_clause(const char *text, const char *number)
 /* Checks that OCR was confident about the guarantee's type (general or joint) and period, where one
  * wrong word would change the guarantee. If not, reports the doubtful field and sets *is_sure to
  * false. */
-static enum gz_err check_guarantee_ocr_confidence(const struct ocr_document_context *s,
+static enum gz_err check_guarantee_ocr_confidence(const struct single_document_ocr_context *s,
                                                   const json_t *fields, bool *is_sure)
 {
     static const char *const about[] = {"保证方式", "保证期间"};
@@ -155,7 +156,8 @@ static enum gz_err check_guarantee_ocr_confidence(const struct ocr_document_cont
 
 /* Returns whether the document is a separate guarantee contract (保证合同, 最高额保证合同) rather
  * than the loan contract. */
-static bool is_separate_guarantee_contract(const struct ocr_document_context *s, const char *text)
+static bool is_separate_guarantee_contract(const struct single_document_ocr_context *s,
+                                           const char                               *text)
 {
     enum { TITLE_MAX = 200 };
     static const char title[] = "保证合同";
@@ -163,8 +165,8 @@ static bool is_separate_guarantee_contract(const struct ocr_document_context *s,
            memmem(text, strnlen(text, TITLE_MAX), title, strlen(title)) != NULL;
 }
 
-static enum gz_err extract_guarantees_from_contract(const struct ocr_document_context *s,
-                                                    const json_t                      *ocr_result)
+static enum gz_err extract_guarantees_from_contract(const struct single_document_ocr_context *s,
+                                                    const json_t *ocr_result)
 {
     bool                       is_sure = true;
     DEFER(buf_fini) struct buf text = {0};
@@ -183,8 +185,8 @@ static enum gz_err extract_guarantees_from_contract(const struct ocr_document_co
         json_t *clause_values = json_pack("{s:s%}", "保证条款", clause.p, clause.n);
         if (is_separate_guarantee_contract(s, (const char *)text.p))
             json_object_set_new(clause_values, "保证合同", json_string("另有合同"));
-        TRY(collected_page_data_add(s->output, collected_item_type_name(CARD_GUARANTEE), number,
-                                    s->system, s->origin, clause_values));
+        TRY(add_values_read_from_page_or_scan(s->output, collected_item_type_name(CARD_GUARANTEE),
+                                              number, s->system, s->origin, clause_values));
     }
     return GZ_OK;
 }
@@ -241,9 +243,9 @@ void ocr_reader_close(struct document_ocr_reader *r)
 
 /* Adds the identity cards and licences that OCR read to the collected data, and matches them to the
  * loan's parties. If the loan cannot be read, they are added without matching. */
-static enum gz_err add_id_documents_matched_to_parties(const struct download_ocr_context *r,
-                                                       const struct ocr_document_context *s,
-                                                       json_t *ocr_result)
+static enum gz_err add_id_documents_matched_to_parties(
+    const struct ocr_context_for_loan_documents *r, const struct single_document_ocr_context *s,
+    json_t *ocr_result)
 {
     DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(r->task_context->bank->gate);
     DEFER(loan_facts_fini) struct loan_facts f = {0};
@@ -255,8 +257,8 @@ static enum gz_err add_id_documents_matched_to_parties(const struct download_ocr
                : add_id_cards_and_licences(s, &f, ocr_result);
 }
 
-enum gz_err ocr_file_into_collected_data(const struct download_ocr_context *r, const json_t *file,
-                                         struct bytes content)
+enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_documents *r,
+                                         const json_t *file, struct bytes content)
 {
     struct document_ocr_reader *reader = r->reader;
     DEFER(json_unref) json_t   *read = NULL, *contract = NULL;
@@ -269,7 +271,7 @@ enum gz_err ocr_file_into_collected_data(const struct download_ocr_context *r, c
     const bool is_new = *json_member_str(file, "known") == 0;
     /* A scan that is not yet recorded also goes into a queue for manual review. For such a scan,
      * the advice on doubtful OCR values sends the user to that queue. */
-    const struct ocr_document_context s = {
+    const struct single_document_ocr_context s = {
         r->output, json_member_str(file, "system"), place,
         is_new ? "本项图像识别结果存疑：请在“识别待确认”中对照图片核对"
                : "本项图像识别结果存疑：请对照影像核实，再在“当事人”中填写",
@@ -279,7 +281,7 @@ enum gz_err ocr_file_into_collected_data(const struct download_ocr_context *r, c
         return GZ_OK;
     const enum gz_err e =
         is_pdf
-            ? recognition_extract_also_as_contract(reader->r, content, &read, &contract, &why)
+            ? extract_fields_as_detected_and_as_contract(reader->r, content, &read, &contract, &why)
             : recognition_extract_file_fields(reader->r, content, RECOGNITION_UNKNOWN, &read, &why);
     if (e == GZ_OK && is_new &&
         json_object_set(r->ocr_results, json_member_str(file, "sm3"), read) != 0)

@@ -19,18 +19,18 @@ void ocr_reader_close(struct document_ocr_reader *r);
 
 /* The context for reading the documents that robots downloaded for one loan. All members are
  * borrowed. */
-struct download_ocr_context {
-    struct document_ocr_reader              *reader;
-    const struct robot_task_context         *task_context;
-    struct bytes                             contract_no;
-    const struct collected_page_data_output *output;
+struct ocr_context_for_loan_documents {
+    struct document_ocr_reader                    *reader;
+    const struct robot_task_context               *task_context;
+    struct bytes                                   contract_no;
+    const struct values_read_from_pages_and_scans *output;
     /* Output: maps the SM3 hash of each file that is not yet recorded as evidence to its OCR
      * result. */
-    json_t                                  *ocr_results;
+    json_t                                        *ocr_results;
 };
 /* Reads one downloaded file by OCR and adds its values to the collected data. Unknown, unreadable
  * and unneeded documents add nothing. `file` is an element of the collected data's "files"
  * (robot_collected_data.h). Call it outside the key gate (the lock that keeps encryption keys from
  * being replaced). */
-enum gz_err ocr_file_into_collected_data(const struct download_ocr_context *r, const json_t *file,
-                                         struct bytes content);
+enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_documents *r,
+                                         const json_t *file, struct bytes content);

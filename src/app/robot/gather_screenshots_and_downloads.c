@@ -54,7 +54,7 @@ static bool has_screenshot(const struct gathered_files *f, int64_t screenshot_id
     return false;
 }
 
-static enum gz_err collect_screenshots(const struct result_gathering_context *g,
+static enum gz_err collect_screenshots(const struct robot_result_gathering_context *g,
                                        const json_t *collected_items, struct gathered_files *out)
 {
     JSON_EACH(card, collected_items) {
@@ -71,7 +71,7 @@ static enum gz_err collect_screenshots(const struct result_gathering_context *g,
 
 /* --- gathering the files that robots downloaded ----------------------------------------------- */
 
-struct recorded_file_search {
+struct search_for_loans_holding_file {
     int64_t matter_id;
     char    record_in_this_loan[ENTRY_ID_SIZE +
                              1]; /* The ID of this loan's record that has the file, or "". */
@@ -82,7 +82,7 @@ struct recorded_file_search {
 
 static enum gz_err track_loans_holding_file(void *ctx, const struct record *r)
 {
-    struct recorded_file_search *x = ctx;
+    struct search_for_loans_holding_file *x = ctx;
     if (r->matter_id == x->matter_id) memcpy(x->record_in_this_loan, r->uuid, sizeof r->uuid);
     else if (x->other_loan_id != 0 && x->other_loan_id != r->matter_id) x->is_in_many_loans = true;
     else x->other_loan_id = r->matter_id;
@@ -96,30 +96,30 @@ static enum gz_err append_number_to_json_array(void *ctx, int64_t number)
 
 /* Reads a downloaded document by OCR, and adds its content to the collected data like the content
  * of a web page. */
-static enum gz_err ocr_downloaded_file(const struct result_gathering_context *g,
+static enum gz_err ocr_downloaded_file(const struct robot_result_gathering_context *g,
                                        const struct merged_task_results *r, const json_t *file,
                                        struct bytes content, json_t *ocr_results)
 {
-    const struct collected_page_data_output c = {
-        flow_library_suit_vocabulary(g->task_context.scripts),
+    const struct values_read_from_pages_and_scans c = {
+        flow_library_suit_term_translations(g->task_context.scripts),
         json_object_get(r->collected_data, "cards"), json_object_get(r->collected_data, "unknown")};
-    const struct download_ocr_context papers = {g->ocr_reader, &g->task_context, r->contract_no, &c,
-                                                ocr_results};
+    const struct ocr_context_for_loan_documents papers = {g->ocr_reader, &g->task_context,
+                                                          r->contract_no, &c, ocr_results};
     return ocr_file_into_collected_data(&papers, file, content);
 }
 
 /* Adds one downloaded file to the collected data. task_run describes the robot task that downloaded
  * it. */
-static enum gz_err gather_downloaded_file(const struct result_gathering_context *g,
-                                          const struct merged_task_results      *r,
+static enum gz_err gather_downloaded_file(const struct robot_result_gathering_context *g,
+                                          const struct merged_task_results            *r,
                                           const json_t *task_run, int64_t file_id,
                                           struct gathered_files *out)
 {
-    const json_t                    *collected = r->collected_data;
-    DEFER(wiped_buf_fini) struct buf name = {0}, content = {0};
-    struct recorded_file_search      x = {.matter_id = r->matter_id};
-    uint8_t                          digest[HASH_SIZE];
-    char                             sm3[2 * HASH_SIZE + 1];
+    const json_t                        *collected = r->collected_data;
+    DEFER(wiped_buf_fini) struct buf     name = {0}, content = {0};
+    struct search_for_loans_holding_file x = {.matter_id = r->matter_id};
+    uint8_t                              digest[HASH_SIZE];
+    char                                 sm3[2 * HASH_SIZE + 1];
     TRY(robot_file_decrypt(&g->task_context, file_id, &name, &content));
     const struct hash h = hash_of(SUITE_GM, buf_bytes(&content));
     text_to_hex(BYTES_OF(h.b), sm3);
@@ -138,9 +138,9 @@ static enum gz_err gather_downloaded_file(const struct result_gathering_context 
                                          : add_gathered_file_if_fits(out, 0, &name, &content);
 }
 
-enum gz_err gather_screenshots_and_downloads(const struct result_gathering_context *g,
-                                             const struct merged_task_results      *r,
-                                             struct gathered_files                 *out)
+enum gz_err gather_screenshots_and_downloads(const struct robot_result_gathering_context *g,
+                                             const struct merged_task_results            *r,
+                                             struct gathered_files                       *out)
 {
     const json_t *runs = json_object_get(r->collected_data, "runs");
     out->ocr_results = json_object();

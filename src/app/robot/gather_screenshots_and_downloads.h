@@ -16,6 +16,6 @@ struct gathered_files {
 void gathered_files_fini(struct gathered_files *f);
 
 /* Adds the robots' files, and the data that OCR read from them, to r->collected_data. */
-enum gz_err gather_screenshots_and_downloads(const struct result_gathering_context *g,
-                                             const struct merged_task_results      *r,
-                                             struct gathered_files                 *out);
+enum gz_err gather_screenshots_and_downloads(const struct robot_result_gathering_context *g,
+                                             const struct merged_task_results            *r,
+                                             struct gathered_files                       *out);

@@ -15,22 +15,22 @@
 #include "host/json_type_conversions.h"
 #include "store/litigation/loan_and_suit_list_cache.h"
 
-struct task_merge_context {
-    const struct result_gathering_context *g;
-    json_t                                *collected;
-    struct buf                             contract_no;
+struct robot_results_merge_state {
+    const struct robot_result_gathering_context *g;
+    json_t                                      *collected;
+    struct buf                                   contract_no;
 };
 
 /* Adds a robot task's outcome to the list "runs" of the collected data and, if the task succeeded,
  * adds the values that it read. */
 static enum gz_err merge_task_result(void *ctx, const struct robot_task *t)
 {
-    struct task_merge_context *x = ctx;
+    struct robot_results_merge_state *x = ctx;
     const struct flow         *f = flow_library_find(x->g->task_context.scripts, t->script_name);
     DEFER(json_unref) json_t  *text = NULL;
     DEFER(buf_fini) struct buf system = {0};
-    const struct collected_page_data_output c = {
-        flow_library_suit_vocabulary(x->g->task_context.scripts),
+    const struct values_read_from_pages_and_scans c = {
+        flow_library_suit_term_translations(x->g->task_context.scripts),
         json_object_get(x->collected, "cards"), json_object_get(x->collected, "unknown")};
     TRY(robot_task_decrypt(&x->g->task_context, t, &text));
     const char *why = json_string_value(json_object_get(text, "why"));
@@ -59,16 +59,17 @@ static json_t *new_collected_data_json(int64_t task_group_id, struct time now)
 
 /* Stores the merged results of one loan's robot tasks in one transaction: records them as evidence,
  * stores the collected data, queues the scans and deletes the downloads. */
-static enum gz_err store_merged_task_results(const struct result_gathering_context *g,
-                                             const struct merged_task_results      *r,
-                                             const struct buf *pdf, struct robot_loan_data *c,
-                                             struct time now)
+static enum gz_err store_merged_task_results(const struct robot_result_gathering_context *g,
+                                             const struct merged_task_results            *r,
+                                             const struct buf                            *pdf,
+                                             struct loan_data_collected_by_robots        *c,
+                                             struct time                                  now)
 {
     DB_BEGIN(g->task_context.db);
     TRY(collected_data_record_as_evidence(&g->task_context, r->contract_no, r->collected_data,
                                           buf_bytes(pdf), now));
     TRY(collected_data_encrypt(g->task_context.bank, g->task_context.db, r->collected_data, c));
-    TRY(robot_loan_data_set(g->task_context.db, c));
+    TRY(loan_data_collected_by_robots_set(g->task_context.db, c));
     TRY(queue_downloaded_scans(g, r, now));
     JSON_EACH(run, json_object_get(r->collected_data, "runs"))
         TRY(robot_files_remove_of_task(
@@ -80,30 +81,31 @@ static enum gz_err store_merged_task_results(const struct result_gathering_conte
 
 /* Closes a group of one loan's robot tasks that gave no results. The previously collected data
  * stays. */
-static enum gz_err close_task_group_without_data(const struct result_gathering_context *g,
-                                                 const struct robot_loan_data          *c)
+static enum gz_err close_robot_tasks_that_gave_no_data(
+    const struct robot_result_gathering_context *g, const struct loan_data_collected_by_robots *c)
 {
     DB_BEGIN(g->task_context.db);
-    TRY(robot_loan_data_set(g->task_context.db, c));
+    TRY(loan_data_collected_by_robots_set(g->task_context.db, c));
     /* Drop the loan's cached overview, which still says that robots are collecting its data. */
     TRY(list_cache_invalidate_loan(g->task_context.db, c->matter_id));
     return db_commit(g->task_context.db);
 }
 
-static enum gz_err merge_and_store_task_results(const struct result_gathering_context *g,
-                                                struct robot_loan_data *c, struct time now)
+static enum gz_err merge_and_store_task_results(const struct robot_result_gathering_context *g,
+                                                struct loan_data_collected_by_robots        *c,
+                                                struct time                                  now)
 {
     DEFER(json_unref) json_t *collected = new_collected_data_json(c->task_group_id, now);
     DEFER(gathered_files_fini) struct gathered_files files = {0};
     DEFER(buf_fini) struct buf                       paper = {0};
-    struct task_merge_context                        x = {.g = g, .collected = collected};
+    struct robot_results_merge_state                 x = {.g = g, .collected = collected};
     if (collected == NULL) return GZ_MEMORY;
     enum gz_err e =
         robot_task_list_of_group(g->task_context.db, c->task_group_id, merge_task_result, &x);
     struct merged_task_results r = {c->matter_id, buf_bytes(&x.contract_no), collected, NULL};
     if (e == GZ_OK) e = gather_screenshots_and_downloads(g, &r, &files);
     if (e == GZ_OK && json_array_size(json_object_get(collected, "cards")) == 0)
-        e = close_task_group_without_data(g, c);
+        e = close_robot_tasks_that_gave_no_data(g, c);
     else if (e == GZ_OK) {
         r.ocr_results = files.ocr_results;
         e = collected_data_render_pdf(g->fonts, collected, files.files, files.n, now, &paper);
@@ -113,13 +115,13 @@ static enum gz_err merge_and_store_task_results(const struct result_gathering_co
     return e;
 }
 
-enum gz_err gather_next_loan_task_results(const struct result_gathering_context *g, struct time now,
-                                          bool *found_loan)
+enum gz_err gather_next_loan_task_results(const struct robot_result_gathering_context *g,
+                                          struct time now, bool *found_loan)
 {
-    DEFER(robot_loan_data_fini) struct robot_loan_data c = {0};
-    int64_t                                            ended_ms;
+    DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
+    int64_t                                                                        ended_ms;
     *found_loan = false;
-    enum gz_err e = robot_loan_data_next_with_new_results(g->task_context.db, &c, &ended_ms);
+    enum gz_err e = next_loan_with_unmerged_robot_results(g->task_context.db, &c, &ended_ms);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     c.results_until_ms = ended_ms;
     e = merge_and_store_task_results(g, &c, now);
@@ -129,7 +131,7 @@ enum gz_err gather_next_loan_task_results(const struct result_gathering_context 
          * block later groups. */
         log_line(LOG_ERROR, "robot", "results of a round are of no use round=%lld error=%s",
                  (long long)c.task_group_id, err_name(e));
-        TRY(close_task_group_without_data(g, &c));
+        TRY(close_robot_tasks_that_gave_no_data(g, &c));
     }
     *found_loan = true;
     return GZ_OK;

@@ -6,7 +6,7 @@
 #include "app/robot/robot_task_control.h"
 #include "document/font.h"
 
-struct result_gathering_context {
+struct robot_result_gathering_context {
     /* The context for the robot functions. Only the calling thread may use its database
      * connection. */
     struct robot_task_context task_context;
@@ -21,5 +21,5 @@ struct result_gathering_context {
 
 /* Merges and stores the results of the next loan whose robot tasks have all ended. *found_loan says
  * whether there was one. GZ_BUSY: the clock is not trusted at the moment. */
-enum gz_err gather_next_loan_task_results(const struct result_gathering_context *g, struct time now,
-                                          bool *found_loan);
+enum gz_err gather_next_loan_task_results(const struct robot_result_gathering_context *g,
+                                          struct time now, bool *found_loan);

@@ -53,19 +53,21 @@ static enum gz_err detect_similar_pending_suit(void *ctx, int64_t task)
                     json_string_value(json_object_get(text, "contract_no")));
 }
 
-enum gz_err similar_suits_add_receipt_numbers(const struct robot_task_context *o,
-                                              const struct flow *f, const struct robot_task *t,
-                                              json_t *task_json, struct buf *why)
+enum gz_err add_other_suits_receipt_numbers_to_task(const struct robot_task_context *o,
+                                                    const struct flow               *f,
+                                                    const struct robot_task *t, json_t *task_json,
+                                                    struct buf *why)
 {
-    struct similar_suit_search               x = {o, filing_parameters_of_task(task_json), why};
-    const struct other_website_filings_query asker = {f->system, bytes_str(t->external_login),
-                                                      t->id};
-    json_t                                  *receipts = json_array();
+    struct similar_suit_search x = {o, filing_parameters_of_task(task_json), why};
+    const struct filter_for_other_filings_on_same_website asker = {
+        f->system, bytes_str(t->external_login), t->id};
+    json_t *receipts = json_array();
     TRY(json_put(json_object_get(task_json, "parameters"), "别件编号", receipts));
     if (f->purpose != FLOW_FILE) return GZ_OK;
-    TRY(website_filing_list_other_receipts(o->db, &asker, append_receipt_number, receipts));
-    TRY(website_filing_list_duplicate_receipts(o->db, f->system, append_receipt_number, receipts));
+    TRY(list_website_receipts_of_other_filings(o->db, &asker, append_receipt_number, receipts));
+    TRY(list_website_receipts_of_duplicate_filings(o->db, f->system, append_receipt_number,
+                                                   receipts));
     return x.application == NULL ? GZ_OK
-                                 : website_filing_list_tasks_without_receipt(
+                                 : list_other_website_tasks_lacking_receipt(
                                        o->db, &asker, detect_similar_pending_suit, &x);
 }

@@ -8,6 +8,7 @@
  * with the task's decrypted JSON.
  * If a similar suit may be on the site under an unknown number, *why explains that this task must
  * wait. GZ_BUSY: another suit was just filed, and its number is about to be stored. */
-enum gz_err similar_suits_add_receipt_numbers(const struct robot_task_context *o,
-                                              const struct flow *f, const struct robot_task *t,
-                                              json_t *task_json, struct buf *why);
+enum gz_err add_other_suits_receipt_numbers_to_task(const struct robot_task_context *o,
+                                                    const struct flow               *f,
+                                                    const struct robot_task *t, json_t *task_json,
+                                                    struct buf *why);

@@ -13,7 +13,7 @@
 /* The files that need no OCR: those that are already recorded, and so were read before, and those
  * that an earlier run of the robots has queued. */
 struct files_needing_no_ocr {
-    const struct result_gathering_context *g;
+    const struct robot_result_gathering_context *g;
     json_t       *sm3_digests; /* A set of the files' SM3 hashes, stored as JSON keys. */
     const json_t *ocr_results;
 };
@@ -62,7 +62,7 @@ static enum gz_err queue_scan_file(const struct files_needing_no_ocr *known,
     return scan_store_and_queue_for_ocr(office->bank, office->db, o, buf_bytes(&content), now);
 }
 
-enum gz_err queue_downloaded_scans(const struct result_gathering_context *g,
+enum gz_err queue_downloaded_scans(const struct robot_result_gathering_context *g,
                                    const struct merged_task_results *r, struct time now)
 {
     DEFER(json_unref) json_t   *sm3 = json_object();

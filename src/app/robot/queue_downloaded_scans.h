@@ -13,5 +13,5 @@ struct merged_task_results {
 
 /* Queues the scans that no record of the loan holds yet, each with the OCR result that was already
  * obtained. Call it in a transaction, before the downloads are deleted. */
-enum gz_err queue_downloaded_scans(const struct result_gathering_context *g,
+enum gz_err queue_downloaded_scans(const struct robot_result_gathering_context *g,
                                    const struct merged_task_results *r, struct time now);

@@ -86,8 +86,9 @@ static char *build_collection_record_json(const char *source, struct bytes contr
     return item == NULL ? NULL : json_dumps(item, JSON_COMPACT);
 }
 
-static enum gz_err record_collected_data_item(const struct robot_task_context *o, const char *text,
-                                              struct bytes pdf, struct time now, json_t *collected)
+static enum gz_err store_collected_data_as_evidence_record(const struct robot_task_context *o,
+                                                           const char *text, struct bytes pdf,
+                                                           struct time now, json_t *collected)
 {
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
     const struct json_item_parts                    parts = {&pdf, provide_pdf_attachment, NULL};
@@ -121,7 +122,7 @@ enum gz_err collected_data_record_as_evidence(const struct robot_task_context *o
     TRY(search_loan_source(o->db, matter_id, source));
     char *text = build_collection_record_json(source, contract_no, collected, now);
     if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = record_collected_data_item(o, text, pdf, now, collected);
+    const enum gz_err e = store_collected_data_as_evidence_record(o, text, pdf, now, collected);
     explicit_bzero(text, strlen(text));
     free(text);
     return e;

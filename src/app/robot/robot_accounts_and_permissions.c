@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "base/refusal.h"
@@ -118,8 +118,8 @@ static enum gz_err append_run_refusal_reason(struct buf *why, const char *reason
     return buf_add_str(why, reason);
 }
 
-enum gz_err robot_check_court_permission(const struct robot_task_context *o, struct bytes system,
-                                         struct buf *why)
+enum gz_err robot_check_permit_for_court_website(const struct robot_task_context *o,
+                                                 struct bytes system, struct buf *why)
 {
     struct robot_website_permission p;
     const enum gz_err               e = robot_website_permission_get(o->db, system, &p);
@@ -187,7 +187,7 @@ enum gz_err robot_may_start_script(const struct robot_task_context *o, const str
     const size_t length_before = why->n;
     TRY(check_permitted_hours(&p, now, why));
     if (why->n > length_before) return GZ_OK;
-    TRY(robot_website_visit_count(o->db, f->system, time_to_ms(now) - HOUR_MS, &begun));
+    TRY(count_robot_visits_to_website(o->db, f->system, time_to_ms(now) - HOUR_MS, &begun));
     if (begun >= p.visits_per_hour)
         return buf_addf(why, "许可每小时 %llu 次，本小时额度已用完",
                         (unsigned long long)p.visits_per_hour);
@@ -199,7 +199,7 @@ enum gz_err robot_count_run_for_rate_limit(const struct robot_task_context *o, c
                                            struct time now)
 {
     return is_court_website(o, f->system)
-               ? robot_website_visit_add(o->db, f->system, time_to_ms(now))
+               ? record_robot_visit_to_website(o->db, f->system, time_to_ms(now))
                : GZ_OK;
 }
 
@@ -220,8 +220,8 @@ enum gz_err robot_explain_task_wait(const struct robot_task_context *o, const st
         why, "账号登录失败，为避免被锁定已停用：请核对后重新登记账号，或重新开始已停止的任务");
 }
 
-enum gz_err robot_store_court_permission(const struct robot_task_context       *o,
-                                         const struct robot_website_permission *p)
+enum gz_err robot_store_permit_for_court_website(const struct robot_task_context       *o,
+                                                 const struct robot_website_permission *p)
 {
     if (!text_says_something(bytes_str(p->permit_reference)) || p->visits_per_hour == 0 ||
         p->from_minute < 0 || p->until_minute > DAY_MINUTES || p->from_minute >= p->until_minute)
@@ -233,8 +233,8 @@ enum gz_err robot_store_court_permission(const struct robot_task_context       *
     return db_commit(o->db);
 }
 
-enum gz_err robot_revoke_court_permission(const struct robot_task_context       *o,
-                                          const struct robot_website_permission *p)
+enum gz_err robot_revoke_permit_for_court_website(const struct robot_task_context       *o,
+                                                  const struct robot_website_permission *p)
 {
     DB_BEGIN(o->db);
     TRY(robot_website_permission_remove(o->db, bytes_str(p->system)));

@@ -31,17 +31,17 @@ enum gz_err robot_count_run_for_rate_limit(const struct robot_task_context *o, c
                                            struct time now);
 /* Checks that the court allows robots on its site. GZ_DENIED: the court has given no written
  * permission; *why says what to do. */
-enum gz_err robot_check_court_permission(const struct robot_task_context *o, struct bytes system,
-                                         struct buf *why);
+enum gz_err robot_check_permit_for_court_website(const struct robot_task_context *o,
+                                                 struct bytes system, struct buf *why);
 /* Appends to *why the reason why a due task of this robot script (flow) is still waiting. Appends
  * nothing if a robot will take it. login: the only account that can do the task, or empty for
  * any. */
 enum gz_err robot_explain_task_wait(const struct robot_task_context *o, const struct flow *f,
                                     struct bytes login, struct time now, struct buf *why);
-enum gz_err robot_store_court_permission(const struct robot_task_context       *o,
-                                         const struct robot_website_permission *p);
-enum gz_err robot_revoke_court_permission(const struct robot_task_context       *o,
-                                          const struct robot_website_permission *p);
+enum gz_err robot_store_permit_for_court_website(const struct robot_task_context       *o,
+                                                 const struct robot_website_permission *p);
+enum gz_err robot_revoke_permit_for_court_website(const struct robot_task_context       *o,
+                                                  const struct robot_website_permission *p);
 /* Records that a robot is online. */
 enum gz_err robot_mark_online(const struct robot_task_context *o,
                               const struct robot_heartbeat    *last_contact);

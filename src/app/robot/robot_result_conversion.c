@@ -32,9 +32,9 @@ static bool was_value_read_from_page(const json_t *page_report, const json_t *va
     return true;
 }
 
-/* Builds the JSON that says where a value was read: {"page", "at" (time), "picture" (screenshot)}.
- * `reading` is the robot's report or remark about that page. */
-static json_t *build_value_source_json(const char *page, const json_t *page_report)
+/* Builds the JSON that says where a robot read a value: {"page", "at" (time), "picture"
+ * (screenshot)}. `page_report` is what the robot reported about that page. */
+static json_t *describe_source_page_of_value_as_json(const char *page, const json_t *page_report)
 {
     const int64_t     ms = json_member_int(page_report, "at");
     const struct time then = {ms / 1000, (int32_t)(ms % 1000) * 1000000};
@@ -49,19 +49,19 @@ static json_t *find_source_page_of_value(const json_t *result, const json_t *val
 {
     JSON_EACH(r, json_object_get(result, "readings"))
         if (was_value_read_from_page(r, value))
-            return build_value_source_json(json_member_str(r, "title"), r);
-    return build_value_source_json("", NULL);
+            return describe_source_page_of_value_as_json(json_member_str(r, "title"), r);
+    return describe_source_page_of_value_as_json("", NULL);
 }
 
 /* --- adding rows of a result to the collected data -------------------------------------------- */
 
-static enum gz_err add_result_rows_to_collected_data(const struct collected_page_data_output *c,
-                                                     const char *item_type, const char *system,
-                                                     const json_t *result, const json_t *rows)
+static enum gz_err add_robot_result_rows_to_collected_data(
+    const struct values_read_from_pages_and_scans *c, const char *item_type, const char *system,
+    const json_t *result, const json_t *rows)
 {
     DEFER(json_unref) json_t *where = find_source_page_of_value(result, rows);
     JSON_EACH(row, rows)
-        TRY(collected_page_data_add(c, item_type, "", system, where, json_copy(row)));
+        TRY(add_values_read_from_page_or_scan(c, item_type, "", system, where, json_copy(row)));
     return GZ_OK;
 }
 
@@ -69,7 +69,7 @@ static enum gz_err add_result_rows_to_collected_data(const struct collected_page
 
 /* Reports all of a customer's addresses when none is usable. The cause may be an unknown word for
  * an address's type or status. */
-static enum gz_err report_unusable_addresses(const struct collected_page_data_output *c,
+static enum gz_err report_unusable_addresses(const struct values_read_from_pages_and_scans *c,
                                              const char *system, const json_t *source,
                                              const json_t *rows)
 {
@@ -80,7 +80,7 @@ static enum gz_err report_unusable_addresses(const struct collected_page_data_ou
         json_t *text =
             json_sprintf("%s（%s，%s）", json_member_str(row, "详细地址"),
                          json_member_str(row, "地址类型"), json_member_str(row, "地址状态"));
-        TRY(collected_page_data_report_unconverted(
+        TRY(report_unconvertible_page_value(
             c, card, "详细地址", text,
             "该客户无可用地址：地址已失效，或其类型、状态无对应关系。"
             "请在“当事人”中手工填写，或请运维人员补入 suit-terms.yaml"));
@@ -90,7 +90,7 @@ static enum gz_err report_unusable_addresses(const struct collected_page_data_ou
 
 /* Chooses which of the customer's dated addresses a suit states as the habitual residence, the
  * registered address and the place of household registration. */
-static enum gz_err choose_addresses_for_suit(const struct collected_page_data_output *c,
+static enum gz_err choose_addresses_for_suit(const struct values_read_from_pages_and_scans *c,
                                              const char *customer_id, const char *system,
                                              const json_t *source, const json_t *rows)
 {
@@ -104,15 +104,15 @@ static enum gz_err choose_addresses_for_suit(const struct collected_page_data_ou
         TRY(suit_normalise_postal_address(c->terms, bytes_str(json_member_str(row, "详细地址")),
                                           &whole, &remedy));
         json_t *values = json_pack("{s:s%}", uses[i], whole.p, whole.n);
-        TRY(collected_page_data_add(c, collected_item_type_name(CARD_CUSTOMER), customer_id, system,
-                                    source, values));
+        TRY(add_values_read_from_page_or_scan(c, collected_item_type_name(CARD_CUSTOMER),
+                                              customer_id, system, source, values));
     }
     return json_array_size(c->pages) > cards_before
                ? GZ_OK
                : report_unusable_addresses(c, system, source, rows);
 }
 
-static enum gz_err add_addresses_to_collected_data(const struct collected_page_data_output *c,
+static enum gz_err add_addresses_to_collected_data(const struct values_read_from_pages_and_scans *c,
                                                    const char *customer_id, const char *system,
                                                    const json_t *source, const json_t *rows)
 {
@@ -121,8 +121,8 @@ static enum gz_err add_addresses_to_collected_data(const struct collected_page_d
         json_object_set_new(
             values, "是否有效",
             json_string(customer_address_status_is_valid(c->terms, row) ? "是" : "否"));
-        TRY(collected_page_data_add(c, collected_item_type_name(CARD_ADDRESS), customer_id, system,
-                                    source, values));
+        TRY(add_values_read_from_page_or_scan(c, collected_item_type_name(CARD_ADDRESS),
+                                              customer_id, system, source, values));
     }
     return GZ_OK;
 }
@@ -140,7 +140,7 @@ static const char *customer_id_or_credit_code(const json_t *profile)
 
 /* Adds a customer to the collected data. The JSON object `customer` holds the profile (档案), the
  * list of addresses (地址) and the status (状态). */
-static enum gz_err add_customer_to_collected_data(const struct collected_page_data_output *c,
+static enum gz_err add_customer_to_collected_data(const struct values_read_from_pages_and_scans *c,
                                                   const char *system, const json_t *result,
                                                   const json_t *customer)
 {
@@ -153,18 +153,17 @@ static enum gz_err add_customer_to_collected_data(const struct collected_page_da
     /* Some systems show a customer's status only in the list of customers, not in the profile. */
     if (json_member_str(file, "客户状态")[0] == 0 && json_member_str(customer, "状态")[0] != 0)
         json_object_set(values, "客户状态", json_object_get(customer, "状态"));
-    TRY(collected_page_data_add(c, collected_item_type_name(CARD_CUSTOMER), of, system, where,
-                                values));
+    TRY(add_values_read_from_page_or_scan(c, collected_item_type_name(CARD_CUSTOMER), of, system,
+                                          where, values));
     TRY(choose_addresses_for_suit(c, of, system, list_at, addresses));
     return add_addresses_to_collected_data(c, of, system, list_at, addresses);
 }
 
 /* --- converting a robot task's whole result --------------------------------------------------- */
 
-static enum gz_err add_result_value_to_collected_data(const struct collected_page_data_output *c,
-                                                      enum collected_item_type item_type,
-                                                      const char *system, const json_t *result,
-                                                      const json_t *value)
+static enum gz_err add_robot_result_value_to_collected_data(
+    const struct values_read_from_pages_and_scans *c, enum collected_item_type item_type,
+    const char *system, const json_t *result, const json_t *value)
 {
     const char *word = collected_item_type_name(item_type);
     if (item_type == CARD_CUSTOMER) {
@@ -172,19 +171,19 @@ static enum gz_err add_result_value_to_collected_data(const struct collected_pag
         return GZ_OK;
     }
     if (json_is_array(value))
-        return add_result_rows_to_collected_data(c, word, system, result, value);
+        return add_robot_result_rows_to_collected_data(c, word, system, result, value);
     if (!json_is_object(value)) return GZ_OK;
     DEFER(json_unref) json_t *where = find_source_page_of_value(result, value);
-    return collected_page_data_add(c, word, "", system, where,
-                                   json_copy((json_t *)(uintptr_t)value));
+    return add_values_read_from_page_or_scan(c, word, "", system, where,
+                                             json_copy((json_t *)(uintptr_t)value));
 }
 
-static enum gz_err report_uninterpreted_value(const struct collected_page_data_output *c,
+static enum gz_err report_uninterpreted_value(const struct values_read_from_pages_and_scans *c,
                                               const char *system, const json_t *remark,
                                               const json_t *text, const char *advice)
 {
     DEFER(json_unref)
-    json_t *card = build_value_source_json(json_member_str(remark, "page"), remark);
+    json_t *card = describe_source_page_of_value_as_json(json_member_str(remark, "page"), remark);
     DEFER(buf_fini) struct buf label = {0};
     const char                *own = json_member_str(remark, "label");
     const int                  row = (int)json_member_int(remark, "row");
@@ -192,13 +191,13 @@ static enum gz_err report_uninterpreted_value(const struct collected_page_data_o
     TRY(buf_add_str(&label, own[0] == 0 ? json_member_str(remark, "name") : own));
     if (row > 0) TRY(buf_addf(&label, "（第 %d 行）", row));
     TRY(buf_add_byte(&label, 0));
-    return collected_page_data_report_unconverted(c, card, (const char *)label.p, text, advice);
+    return report_unconvertible_page_value(c, card, (const char *)label.p, text, advice);
 }
 
 /* Reports the values that the robot could not interpret, such as an unknown code, and the fields
  * that the robot's script expected but the page lacked. */
-static enum gz_err report_robot_reading_problems(const struct collected_page_data_output *c,
-                                                 const char *system, const json_t *result)
+static enum gz_err report_values_robot_could_not_read(
+    const struct values_read_from_pages_and_scans *c, const char *system, const json_t *result)
 {
     DEFER(json_unref) json_t *nothing = json_string("");
     JSON_EACH(one, json_object_get(result, "unknown")) {
@@ -216,12 +215,12 @@ static enum gz_err report_robot_reading_problems(const struct collected_page_dat
     return GZ_OK;
 }
 
-enum gz_err collected_data_add_task_result(const struct collected_page_data_output *c,
+enum gz_err collected_data_add_task_result(const struct values_read_from_pages_and_scans *c,
                                            const char *system, const json_t *result)
 {
     const json_t *values = json_object_get(result, "values");
     for (size_t i = 0; i < COUNT_OF(results); i++)
-        TRY(add_result_value_to_collected_data(c, results[i].about, system, result,
-                                               json_object_get(values, results[i].name)));
-    return report_robot_reading_problems(c, system, result);
+        TRY(add_robot_result_value_to_collected_data(c, results[i].about, system, result,
+                                                     json_object_get(values, results[i].name)));
+    return report_values_robot_could_not_read(c, system, result);
 }

@@ -178,7 +178,7 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
                                         refusal_reason);
     DB_BEGIN(o->db);
     enum gz_err added = robot_queue_requested_tasks(o, &order, now, &round);
-    if (added == GZ_OK) added = robot_loan_data_mark_tasks_requested(o->db, order.matter_id, round);
+    if (added == GZ_OK) added = mark_robot_tasks_requested_for_loan(o->db, order.matter_id, round);
     if (added == GZ_ERASED) *refusal_reason = "该笔贷款的数据已依法销毁";
     if (added != GZ_OK) return added == GZ_ERASED ? GZ_OK : added;
     /* Drop the loan's cached overview, because it shows the robots' status. */
@@ -206,7 +206,7 @@ enum gz_err robot_queue_data_collection(const struct robot_task_context      *o,
         TRY(queue_data_collection_for_loan(o, &common, bytes_str(text), now, &why));
         asked += why == NULL;
         if (why == NULL) continue;
-        audit_note_mark_object_refused(err_name(GZ_CONFLICT));
+        audit_note_mark_last_object_refused(err_name(GZ_CONFLICT));
         json_array_append_new(refused, json_pack("{s:s, s:s}", "contract_no", text, "why", why));
     }
     *answer = json_pack("{s:I, s:s, s:O}", "asked", asked, "begins", begins, "refused", refused);

@@ -59,9 +59,10 @@ static enum gz_err postpone_robot_task(const struct robot_task_context *o, struc
 
 /* Leases a task that runs this script (flow) to the robot. *answer stays NULL if none can run
  * now. */
-static enum gz_err lease_task_running_script(const struct robot_task_context *o, const char *id,
-                                             const struct flow *f, struct bytes robot,
-                                             struct bytes browser, struct time now, json_t **answer)
+static enum gz_err lease_robot_task_for_script(const struct robot_task_context *o, const char *id,
+                                               const struct flow *f, struct bytes robot,
+                                               struct bytes browser, struct time now,
+                                               json_t **answer)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
     DEFER(json_unref) json_t                *text = NULL;
@@ -80,7 +81,7 @@ static enum gz_err lease_task_running_script(const struct robot_task_context *o,
     if (!may) return GZ_OK;
     e = robot_task_decrypt(o, &t, &text);
     if (e != GZ_OK) return e == GZ_ERASED ? cancel_task_of_destroyed_loan(o, &t, now_ms) : e;
-    e = similar_suits_add_receipt_numbers(o, f, &t, text, &why);
+    e = add_other_suits_receipt_numbers_to_task(o, f, &t, text, &why);
     if (e != GZ_OK) return e == GZ_BUSY ? GZ_OK : e;
     if (why.n > 0) return postpone_robot_task(o, &t, text, &why, now_ms);
     if (takes_any) t.external_login[0] = 0;
@@ -103,14 +104,14 @@ static enum gz_err lease_task_running_script(const struct robot_task_context *o,
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-struct browser_account_search {
+struct search_for_login_reserved_by_browser {
     struct bytes browser;
     char         system[ROBOT_SYSTEM_MAX + 1], name[ROBOT_NAME_MAX + 1];
 };
 
-static enum gz_err match_account_of_browser(void *ctx, const struct robot_account *a)
+static enum gz_err match_login_reserved_by_browser(void *ctx, const struct robot_account *a)
 {
-    struct browser_account_search *own = ctx;
+    struct search_for_login_reserved_by_browser *own = ctx;
     if (!bytes_eq(bytes_str(a->reserved_by_robot), own->browser)) return GZ_OK;
     memcpy(own->system, a->system, sizeof a->system);
     memcpy(own->name, a->name, sizeof a->name);
@@ -156,16 +157,17 @@ static enum gz_err lease_most_urgent_task(const struct robot_task_context *o,
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         tried_flows->p[at] = true;
         const struct flow *f = flow_library_at(o->scripts, at, &id);
-        TRY(lease_task_running_script(o, id, f, robot, browser, now, answer));
+        TRY(lease_robot_task_for_script(o, id, f, robot, browser, now, answer));
     }
     return GZ_OK;
 }
 
 /* Leases the next task to a robot's browser, preferring tasks in the system where that browser is
  * already signed in. */
-static enum gz_err lease_next_task(const struct robot_task_context     *o,
-                                   const struct browser_account_search *browser_account,
-                                   struct bytes robot, struct time now, json_t **answer)
+static enum gz_err lease_next_task(
+    const struct robot_task_context                   *o,
+    const struct search_for_login_reserved_by_browser *browser_account, struct bytes robot,
+    struct time now, json_t **answer)
 {
     DEFER(buf_fini) struct buf here = {0}, elsewhere = {0};
     for (size_t i = 0; i < flow_library_count(o->scripts); i++) {
@@ -182,10 +184,10 @@ static enum gz_err lease_next_task(const struct robot_task_context     *o,
 enum gz_err robot_worker_lease_task(const struct robot_task_context *o, struct bytes robot,
                                     struct bytes browser, struct time now, json_t **answer)
 {
-    struct browser_account_search own = {.browser = browser};
+    struct search_for_login_reserved_by_browser own = {.browser = browser};
     *answer = NULL;
     DB_BEGIN(o->db);
-    TRY(robot_account_list(o->db, match_account_of_browser, &own));
+    TRY(robot_account_list(o->db, match_login_reserved_by_browser, &own));
     /* A browser that asks for work is idle. If it still holds a task, the browser must have been
      * killed during that task. */
     for (size_t i = 0; own.name[0] != 0 && i < flow_library_count(o->scripts); i++) {

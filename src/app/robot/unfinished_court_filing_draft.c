@@ -6,7 +6,7 @@
 #include "host/json_type_conversions.h"
 #include "store/robot/robot_access.h"
 
-struct earlier_task_search {
+struct search_for_previous_robot_task {
     const struct robot_task *new_task;
     /* The ID of the loan's newest other task that runs the same robot script. */
     int64_t                  earlier_task_id;
@@ -14,7 +14,7 @@ struct earlier_task_search {
 
 static enum gz_err find_latest_previous_task(void *ctx, const struct robot_task *t)
 {
-    struct earlier_task_search *s = ctx;
+    struct search_for_previous_robot_task *s = ctx;
     if (t->id != s->new_task->id && t->id > s->earlier_task_id &&
         strcmp(t->script_name, s->new_task->script_name) == 0)
         s->earlier_task_id = t->id;
@@ -27,7 +27,7 @@ enum gz_err hand_over_court_draft_to_new_task(const struct robot_task_context *o
     DEFER(robot_task_fini) struct robot_task before = {0};
     DEFER(json_unref) json_t                *earlier = NULL;
     DEFER(json_unref) json_t                *text = NULL;
-    struct earlier_task_search               search = {.new_task = new_task};
+    struct search_for_previous_robot_task    search = {.new_task = new_task};
     TRY(robot_task_list_of_loan(o->db, new_task->matter_id, find_latest_previous_task, &search));
     if (search.earlier_task_id == 0) return GZ_OK;
     TRY(robot_task_get(o->db, search.earlier_task_id, &before));

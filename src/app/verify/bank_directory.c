@@ -2,7 +2,7 @@
 
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 
 enum gz_err bank_directory_read(struct db *db, json_t **out)
 {

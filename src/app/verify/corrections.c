@@ -104,7 +104,8 @@ static void correction_search_fini(struct correction_search *s)
 
 /* Checks whether a certificate claims to correct the record. Signatures are not verified yet,
  * because most certificates in a folder correct nothing. */
-static bool certificate_claims_to_correct(const struct correction_search *s, struct arena arena)
+static bool certificate_claims_to_correct_record(const struct correction_search *s,
+                                                 struct arena                    arena)
 {
     struct certificate c;
     struct entry       e;
@@ -125,7 +126,7 @@ static enum gz_err add_certificate_if_correction(struct correction_search *s, co
     s->memory.n = 0;
     TRY(buf_reserve(&s->memory, room));
     struct arena arena = {.p = s->memory.p, .cap = room};
-    if (!certificate_claims_to_correct(s, arena)) return GZ_OK;
+    if (!certificate_claims_to_correct_record(s, arena)) return GZ_OK;
     TRY(verify_certificate(buf_bytes(&s->certificate_bytes), s->history, NULL, 0, &arena, &r));
     if (r.result == VERIFY_INVALID ||
         !bytes_eq(r.checkpoint.origin, s->original_report->checkpoint.origin))

@@ -3,7 +3,7 @@
 #pragma once
 #include "core/verify.h"
 
-enum { LOOSE_FILES_MAX = 1000000 }; /* Further files are ignored. */
+enum { LOOSE_FILES_MAX = 1000000 }; /* Files beyond this number are ignored. */
 
 struct loose_file {
     char              *path;

@@ -25,10 +25,10 @@ static enum gz_err append_policy_version(const struct policy_term *t,
     return json_array_append(list, j) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Adds the trust policy's versions before version `first`, which come from the earlier log that
- * this log continues. */
-static enum gz_err append_earlier_log_policies(const struct policies *p, uint64_t first,
-                                               json_t *list)
+/* Appends the versions of the policy (trusted keys and quorum) that are older than version `first`.
+ * They come from the earlier log that this log continues. */
+static enum gz_err append_policies_of_predecessor_log(const struct policies *p, uint64_t first,
+                                                      json_t *list)
 {
     const struct bytes text = policies_earlier(p);
     if (text.n == 0) return GZ_OK;
@@ -45,7 +45,7 @@ enum gz_err policy_history_write(struct policies *p, struct checkpoint_store *cl
 {
     DEFER(json_unref) json_t *list = json_array();
     const size_t              n = policies_count(p);
-    TRY(append_earlier_log_policies(p, policies_term(p, 0).version, list));
+    TRY(append_policies_of_predecessor_log(p, policies_term(p, 0).version, list));
     for (size_t i = 0; i < n; i++) {
         const struct policy_term term = policies_term(p, i);
         TRY(append_policy_version(&term, closings, list));

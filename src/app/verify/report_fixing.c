@@ -11,7 +11,7 @@ bool is_record_kind_suit_exhibit(struct bytes kind)
 
 /* Returns whether an exhibit cites no records. Such an exhibit is an existing document that staff
  * added, so it has its own event date. */
-static bool is_exhibit_without_cited_records(const struct verify_report *r)
+static bool is_exhibit_citing_no_evidence_records(const struct verify_report *r)
 {
     for (size_t i = 0; i < r->disclosures_n; i++)
         if (bytes_eq(r->disclosures[i].name, BYTES_LIT("records_n")))
@@ -21,12 +21,14 @@ static bool is_exhibit_without_cited_records(const struct verify_report *r)
 
 struct fixing report_fixing(const struct verify_report *r)
 {
-    /* A witness could sign any timestamp, but the date type covers only the years 1 to 9999. */
+    /* A court that cosigns the log could sign any timestamp, but the date type covers only the
+     * years 1 to 9999. */
     static const uint64_t year_9999_s = 253370764800;
     struct fixing         f = {0};
     if (!r->has_entry || r->proven_time == 0 || r->proven_time > year_9999_s) return f;
     f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
-    f.is_made = is_record_kind_suit_exhibit(r->entry.kind) && !is_exhibit_without_cited_records(r);
+    f.is_made =
+        is_record_kind_suit_exhibit(r->entry.kind) && !is_exhibit_citing_no_evidence_records(r);
     if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)
         f.happened = date_in_beijing(r->occurred_at);
     struct date day;
@@ -40,12 +42,13 @@ json_t *recording_delay_to_json(const struct fixing *f)
     json_t *basis = NULL;
     if (f->is_made)
         basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since",
-                          json_of_date_if_any(f->basis.since), "records",
+                          json_of_date_unless_unset(f->basis.since), "records",
                           (json_int_t)f->basis.records, "at_once", (json_int_t)f->basis.at_once,
                           "days", (json_int_t)f->basis.days, "checked", fixing_days(f) >= 0);
     return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened",
-                     json_of_date_if_any(f->happened), "fixed", json_of_date_if_any(f->fixed),
-                     "basis", basis, "short", recording_delay_short_label(f, label), "tone",
+                     json_of_date_unless_unset(f->happened), "fixed",
+                     json_of_date_unless_unset(f->fixed), "basis", basis, "short",
+                     recording_delay_short_label(f, label), "tone",
                      recording_delay_status_colour(f), "is_late", recording_delay_is_late(f));
 }
 
@@ -56,7 +59,7 @@ struct fixing recording_delay_from_json(const json_t *json)
     (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
     (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
     (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);
-    f.basis.is_checked = json_member_flag(basis, "checked");
+    f.basis.is_checked = json_member_bool(basis, "checked");
     f.basis.records = (uint64_t)json_member_int(basis, "records");
     f.basis.at_once = (uint64_t)json_member_int(basis, "at_once");
     f.basis.days = json_member_int(basis, "days");

@@ -12,9 +12,9 @@ bool          is_record_kind_suit_exhibit(struct bytes kind);
  * certificate alone. If the record is a document produced for a lawsuit, the records that it cites
  * are not checked. */
 struct fixing report_fixing(const struct verify_report *r);
-/* Encodes a record's recording delay (how long after its event it was recorded) as new JSON:
- * {"happened", "fixed" (the day of recording), "basis": {"since", "records", "at_once", "days",
- * "checked"}, "short", "tone", "is_late"}. Unknown values are omitted. */
+/* Encodes the delay between an event and its recording as evidence in a new JSON object. It has the
+ * day of the event ("happened"), the day of recording ("fixed"), a label ("short") with its colour
+ * ("tone"), "is_late", and details of the calculation ("basis"). Unknown values are omitted. */
 json_t       *recording_delay_to_json(const struct fixing *f);
 /* Decodes the recording delay that recording_delay_to_json encoded. If `json` is NULL, all values
  * are unknown. */

@@ -151,8 +151,8 @@ static enum gz_err make_replacement_key(const struct consortium_member_process *
     return GZ_OK;
 }
 
-/* Prints the node's member.json with its new keys. The next trust policy is built from all members'
- * files. */
+/* Prints the node's member.json with its new keys. The chain's next list of trusted keys is built
+ * from these files of all members. */
 static enum gz_err print_member_json_with_new_keys(const struct consortium_member_process *m,
                                                    const char                             *config)
 {

@@ -30,7 +30,8 @@ enum gz_err consortium_member_read_config(const char                       *conf
 /* The locks that the member's running process would hold. consortium_member_lock_folders takes
  * them, or returns GZ_BUSY if the process is running. */
 struct member_process_locks {
-    int chain_lock_fd, sender_lock_fd; /* File descriptors; -1 if not held. */
+    /* The file descriptors of the two locks, or -1 if not held. */
+    int chain_lock_fd, sender_lock_fd;
 };
 void member_process_locks_fini(
     struct member_process_locks *locks); /* Releases the locks. Use with DEFER. */

@@ -88,8 +88,8 @@ static enum gz_err check_replacement_key(const struct continued_keys *keys, cons
  * log's signing key must change, or a surviving copy of the old log could be cosigned again. An
  * organisation with entries after the continuation point must change its submission key, or anybody
  * could replay those submissions in place of its new ones. */
-static enum gz_err check_required_key_replacements(const struct continued_keys *keys,
-                                                   const struct continued_log  *l)
+static enum gz_err check_keys_replaced_for_successor_log(const struct continued_keys *keys,
+                                                         const struct continued_log  *l)
 {
     const struct process_genesis *old = &l->sides.genesis;
     const struct ledger          *ledger = chain_ledger(l->side->chain);
@@ -115,7 +115,7 @@ static enum gz_err check_required_key_replacements(const struct continued_keys *
     return GZ_OK;
 }
 
-/* --- replacing members' keys in the trust policy and the genesis file ------------------------- */
+/* --- replacing members' keys in the list of trusted keys and in the genesis file -------------- */
 
 static enum gz_err replace_key_in_policy_text(const struct key *old_key, const struct key *new_key,
                                               struct buf *policy)
@@ -140,11 +140,11 @@ static enum gz_err set_genesis_row_key(json_t *row, const char *member, const st
     return json_put(row, member, json_stringn((const char *)vkey.p, vkey.n));
 }
 
-/* Handles one organisation's row of the genesis file. If the organisation has a new submission key,
- * ends the row's validity at log index `log_size`, and appends a row with the new key to
- * `added`. */
-static enum gz_err add_genesis_row_for_new_key(const struct continued_keys *keys, json_t *row,
-                                               json_int_t log_size, json_t *added)
+/* Replaces an organisation's key for signing log submissions in the genesis file, if it has a new
+ * one. The organisation's old `row` becomes valid only up to log index `log_size`, and a row with
+ * the new key is appended to `added`. */
+static enum gz_err add_new_key_row_to_genesis(const struct continued_keys *keys, json_t *row,
+                                              json_int_t log_size, json_t *added)
 {
     const struct bytes name = json_member_bytes(row, "name");
     const struct key  *submission = find_replacement_key(keys, KEY_SUBMISSION, name);
@@ -172,7 +172,7 @@ static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
     }
     JSON_EACH(row, list)
         if (json_is_null(json_object_get(row, "until_index")))
-            TRY(add_genesis_row_for_new_key(keys, row, (json_int_t)size, added));
+            TRY(add_new_key_row_to_genesis(keys, row, (json_int_t)size, added));
     if (json_array_extend(list, added) != 0) return GZ_MEMORY;
     *rows = json_incref(list);
     return GZ_OK;
@@ -181,7 +181,7 @@ static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows)
 {
-    TRY(check_required_key_replacements(keys, l));
+    TRY(check_keys_replaced_for_successor_log(keys, l));
     return replace_keys_in_genesis(keys, &l->sides.genesis, l->size, policy, rows);
 }
 

@@ -47,7 +47,7 @@ static bool are_show_checkpoints_options_valid(const struct ledger_options *o)
     return o->genesis != NULL && o->arguments_n > 0 && o->arguments_n <= LOG_SIDES_MAX;
 }
 
-static bool are_new_keys_options_valid(const struct ledger_options *o)
+static bool are_key_replacement_options_valid(const struct ledger_options *o)
 {
     return o->config != NULL && o->arguments_n == 0;
 }
@@ -68,7 +68,7 @@ static const struct {
     bool (*is_whole)(const struct ledger_options *o);
     enum gz_err (*run)(const struct ledger_options *o);
 } verbs[] = {{"heads", are_show_checkpoints_options_valid, ledger_show_last_checkpoints},
-             {"new-keys", are_new_keys_options_valid, ledger_make_replacement_keys},
+             {"new-keys", are_key_replacement_options_valid, ledger_make_replacement_keys},
              {"adopt", are_log_switch_options_valid, ledger_switch_to_continued_log},
              {"merge", are_merge_options_valid, ledger_merge_forked_bank_records}};
 

@@ -223,8 +223,8 @@ enum gz_err log_sides_head_at(struct log_sides *s, uint64_t size, struct quorum_
     return GZ_MISSING;
 }
 
-static enum gz_err keep_newer_quorum_checkpoint(struct log_sides *s, uint64_t size,
-                                                struct quorum_head *best)
+static enum gz_err keep_checkpoint_if_newer_and_has_quorum(struct log_sides *s, uint64_t size,
+                                                           struct quorum_head *best)
 {
     DEFER(quorum_head_fini) struct quorum_head found = {0};
     if (size <= best->checkpoint.size) return GZ_OK;
@@ -252,7 +252,7 @@ static enum gz_err search_court_for_quorum_checkpoint(struct log_sides          
             !parse_signed_checkpoint(buf_bytes(&wire), &note, &c) || c.size <= size)
             return GZ_OK;
         size = c.size;
-        TRY(keep_newer_quorum_checkpoint(s, size, best));
+        TRY(keep_checkpoint_if_newer_and_has_quorum(s, size, best));
     }
     return GZ_OK;
 }
@@ -262,12 +262,12 @@ static enum gz_err search_court_for_quorum_checkpoint(struct log_sides          
 enum gz_err log_sides_last_head(struct log_sides *s, struct quorum_head *out)
 {
     for (size_t i = 0; i < s->courts_n; i++)
-        TRY(keep_newer_quorum_checkpoint(s, s->courts[i].last_cosigned.size, out));
+        TRY(keep_checkpoint_if_newer_and_has_quorum(s, s->courts[i].last_cosigned.size, out));
     for (size_t i = 0; i < s->n; i++) {
         struct kept_checkpoint kept = {.size = UINT64_MAX};
         while (checkpoint_store_before(s->sides[i].store, kept.size, NULL, &kept) == GZ_OK &&
                kept.size > out->checkpoint.size)
-            TRY(keep_newer_quorum_checkpoint(s, kept.size, out));
+            TRY(keep_checkpoint_if_newer_and_has_quorum(s, kept.size, out));
     }
     for (size_t i = 0; i < s->courts_n; i++)
         TRY(search_court_for_quorum_checkpoint(s, &s->courts[i], out));

@@ -13,8 +13,8 @@
 #include "host/json_type_conversions.h"
 #include "process/process_store.h"
 
-/* A bank whose server process is stopped, with its database, vaults and keys opened for reading and
- * writing records. */
+/* A bank whose server process is stopped, with its database, encrypted file stores and keys opened
+ * for reading and writing records. */
 struct offline_bank_instance {
     struct consortium_member_process member;
     struct member_process_locks      locks;
@@ -54,10 +54,11 @@ static enum gz_err open_local_bank_database(struct offline_bank_instance *b)
                        process_open_vaults(c, b->db, b->vaults, &why), &why);
 }
 
-/* Opens the database and vaults of the second copy of the bank's server. Its backup journal stays
- * closed, because both copies are configured with the same journal. */
-static enum gz_err open_bank_without_backup_journal(struct offline_bank_instance *b,
-                                                    struct buf                   *why)
+/* Opens the database and the encrypted file stores of the server whose records are to be merged in.
+ * Its log of the writes since the last backup stays closed, because both servers are configured
+ * with the same such log. */
+static enum gz_err open_bank_database_and_encrypted_stores(struct offline_bank_instance *b,
+                                                           struct buf                   *why)
 {
     TRY(process_open_store(b->member.config, DB_MIGRATE, &b->db, why));
     return process_look_at_vaults(b->member.config, b->db, b->vaults, why);
@@ -67,7 +68,7 @@ static enum gz_err open_forked_copy_database(struct offline_bank_instance *b)
 {
     DEFER(buf_fini) struct buf why = {0};
     return process_say("ledger", "另一银行副本的数据库或保险库无法打开 (--other)",
-                       open_bank_without_backup_journal(b, &why), &why);
+                       open_bank_database_and_encrypted_stores(b, &why), &why);
 }
 
 static enum gz_err open_offline_bank_instance(
@@ -106,7 +107,7 @@ static enum gz_err check_copies_are_of_same_bank(const struct consortium_member_
     return GZ_OK;
 }
 
-static enum gz_err add_unmerged_record(void *ctx, const struct unmerged_record *record)
+static enum gz_err add_unmerged_record_to_json_list(void *ctx, const struct unmerged_record *record)
 {
     json_t *one =
         json_pack("{s:s, s:s, s:s, s:s, s:s}", "id", record->uuid, "kind", record->kind, "source",
@@ -162,7 +163,7 @@ enum gz_err ledger_merge_forked_bank_records(const struct ledger_options *o)
                                              .operator_name = bytes_str(o->operator_name),
                                              .now = clock_now(),
                                              .ctx = left,
-                                             .report_unmerged = add_unmerged_record};
+                                             .report_unmerged = add_unmerged_record_to_json_list};
     const enum gz_err               e = merge_bank_instances(&order, &result);
     if (e != GZ_OK)
         fprintf(stderr, "guzheng ledger: 未完成：%s；排除后请重新执行\n", error_text(e));

@@ -72,7 +72,7 @@ static void print_log_copy_status(const json_t *log_copy)
     json_t     *n;
     printf("  %s  共 %lld 条，", json_member_str(log_copy, "folder"), size);
     if (json_is_null(json_object_get(log_copy, "common"))) fputs("不含该检查点", stdout);
-    else if (json_member_flag(log_copy, "has_head"))
+    else if (json_member_bool(log_copy, "has_head"))
         printf("含该检查点，其后 %lld 条", size - common);
     else if (size == common) fputs("尚未写至该检查点", stdout);
     else printf("前 %lld 条相同，其后 %lld 条为不一致的历史", common, size - common);

@@ -66,10 +66,10 @@ static bool is_new_genesis_configured(const struct log_switch_state *a)
     return bytes_eq(buf_bytes(&a->member.genesis.wire), buf_bytes(&a->new_genesis.wire));
 }
 
-/* Checks that the new log's history of trust policies includes the policy of this member's current
- * genesis file, at the right log position. Without this check, arbitrary keys could have cosigned
- * the old log's last checkpoint. */
-static bool is_current_policy_in_new_history(const struct log_switch_state *a)
+/* Checks that the new log's history of policies (trusted keys and quorum) includes the policy of
+ * this member's current genesis file, at the right log position. Without this check, arbitrary keys
+ * could have cosigned the old log's last checkpoint. */
+static bool is_current_policy_in_new_log_history(const struct log_switch_state *a)
 {
     const struct genesis    *own_genesis = &a->member.genesis.genesis;
     const struct policy_term term = policies_at(a->policies, own_genesis->continues.size + 1);
@@ -95,10 +95,10 @@ static bool is_same_policy_version(const struct policy_version *a, const struct 
            hash_eq(a->closing.root, b->closing.root);
 }
 
-/* Checks that the new trust policy history begins with the history that this member already has,
- * and ends with the new genesis file's policy. Verifiers rely on that history, but the genesis hash
- * that the members compare does not cover it. */
-static enum gz_err check_policy_history_continues(struct log_switch_state *a)
+/* Checks the new log's history of policies (trusted keys and quorum). It must begin with the
+ * history that this member already has, and end with the new genesis file's policy. Verifiers rely
+ * on that history, but the genesis hash that the members compare does not cover it. */
+static enum gz_err check_new_policy_history_extends_old(struct log_switch_state *a)
 {
     DEFER(buf_fini) struct buf    our_memory = {0}, memory = {0};
     const struct process_genesis *old = &a->member.genesis;
@@ -139,7 +139,7 @@ static enum gz_err load_new_genesis_and_policies(struct log_switch_state *a)
     if (a->new_genesis.earlier.n == 0 ||
         policies_add_earlier(a->policies, buf_bytes(&a->new_genesis.earlier), &why) != GZ_OK)
         return refuse_log_switch(a, "其中的 " POLICIES_FILE " 不可用，请重新取得整个目录：", why);
-    if (!is_new_genesis_configured(a) && !is_current_policy_in_new_history(a))
+    if (!is_new_genesis_configured(a) && !is_current_policy_in_new_log_history(a))
         return refuse_log_switch(a, a->shared_folder,
                                  " 所接续的不是本机构现用的账本；错过一次接续的，请依次改用");
     const bool is_chain = policy_count_logs(a->new_genesis.genesis.policy) > 1;
@@ -214,7 +214,7 @@ static enum gz_err copy_and_verify_new_log(struct log_switch_state *a)
 /* Refuses to switch logs because this court cosigned a checkpoint that the new log lacks. If that
  * checkpoint reached a quorum, certificates may depend on it. A court stores only its own
  * cosignature, so it must ask the other courts. */
-static enum gz_err refuse_dropping_cosigned_entries(struct log_switch_state *a)
+static enum gz_err refuse_new_log_lacking_cosigned_entries(struct log_switch_state *a)
 {
     const unsigned long long size = a->left.max_size;
     fprintf(stderr,
@@ -237,7 +237,7 @@ static enum gz_err build_new_log_folder(struct log_switch_state *a)
     const bool has_cosigned = a->member.process == MEMBER_WITNESS && a->left.count > 0;
     if (a->left.max_cosigned_size == 0)
         return has_cosigned && a->left.max_size != a->o->no_quorum_size
-                   ? refuse_dropping_cosigned_entries(a)
+                   ? refuse_new_log_lacking_cosigned_entries(a)
                    : GZ_OK;
     char size[SUFFIX_SIZE];
     (void)snprintf(size, sizeof size, "%llu 条", (unsigned long long)a->left.max_cosigned_size);
@@ -372,7 +372,7 @@ static enum gz_err switch_member_to_new_log(struct log_switch_state *a)
     if (a->member.process == MEMBER_NODE)
         return refuse_log_switch(a, "节点不使用 adopt：", "请在新目录中执行 guzheng init-node");
     TRY(load_new_genesis_and_policies(a));
-    TRY(check_policy_history_continues(a));
+    TRY(check_new_policy_history_extends_old(a));
     TRY(find_replaced_keys(a));
     TRY(find_key_files_for_new_genesis(a));
     TRY(path_append_suffix(a->member.log_folder, a->suffix, a->archive_folder));

@@ -158,8 +158,9 @@ static json_t *build_court_command_request(const struct court_command_options *o
         PUT("same_person", o->is_same_person));
 }
 
-/* Puts the fields of a docket entry into the request's nested object "said", because "days" and
- * "judge" mean something else at its top level. */
+/* Adds the fields of a docket entry (a procedural step of a court case) to the request. They go
+ * into the nested JSON object "said", because the keys "days" and "judge" have another meaning at
+ * the request's top level. */
 static enum gz_err add_docket_fields(const struct court_command_options *o, json_t *request)
 {
     json_t *docket_fields = json_pack("{s:s*, s:s*, s:o*}", "code", o->code, "on", o->date, "days",
@@ -171,7 +172,7 @@ static enum gz_err add_docket_fields(const struct court_command_options *o, json
 
 /* After a restore from backup, lists the cases in the court's case system for which the platform
  * has no filing. A suit that is filed again may duplicate one of them. */
-static void print_cases_without_filing(const json_t *cases)
+static void print_court_cases_unknown_to_platform(const json_t *cases)
 {
     if (json_array_size(cases) == 0) return;
     fprintf(stderr,
@@ -191,21 +192,21 @@ static void print_blockchain_warnings(const json_t *state)
 {
     const long long lost = json_member_int(state, "lost");
     const char     *since = json_string_value(json_object_get(state, "lost_since"));
-    if (json_member_flag(state, "wants_import"))
+    if (json_member_bool(state, "wants_import"))
         fputs("注意：回执已暂停上链，收件不受影响：平台数据库由旧备份恢复，"
               "缺少链上以平台名义登记的记录。\n"
               "  如有更新的备份，请先恢复；"
               "否则请运行 guzheng import --socket 平台的套接字 --by 姓名，\n"
               "  或由高级法院工作人员在受理页面上接续上链。\n",
               stderr);
-    else if (json_member_flag(state, "stopped"))
+    else if (json_member_bool(state, "stopped"))
         fputs("注意：回执已暂停上链，收件不受影响：原因见平台日志 (publish)。\n", stderr);
     if (lost > 0)
         fprintf(stderr,
                 "注意：%lld 条以平台名义登记的记录仅在链上留有哈希值，均在 %.16s 以后。"
                 "申请人重新提交后该数量会减少。\n",
                 lost, since == NULL ? "建库" : since);
-    print_cases_without_filing(json_object_get(state, "cases"));
+    print_court_cases_unknown_to_platform(json_object_get(state, "cases"));
 }
 
 static enum gz_err fetch_and_print_blockchain_warnings(struct bank_client *platform,

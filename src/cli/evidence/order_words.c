@@ -46,8 +46,8 @@ static void add_records_to_summary(struct loan_record_summary *c, const json_t *
     }
 }
 
-/* Finds the internal ID (handle) of the loan to which a record belongs. *loan_handle is NULL if the
- * bank has no such record. */
+/* Finds the internal ID of the loan to which a record belongs. *loan_handle receives that ID, or
+ * NULL if the bank has no such record. */
 static enum gz_err find_loan_of_record(struct bank_client *bank, struct bytes record_id,
                                        json_t **answer, const char **loan_handle)
 {

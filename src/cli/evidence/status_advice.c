@@ -22,7 +22,7 @@ const char *status_time(long long seconds, char out[static STATUS_TIME_SIZE])
 
 const char *status_cosigner_word(const json_t *log)
 {
-    return json_member_flag(log, "is_chain") ? "成员" : "法院";
+    return json_member_bool(log, "is_chain") ? "成员" : "法院";
 }
 
 static bool json_field_equals(const json_t *object, const char *name, const char *value)
@@ -129,7 +129,7 @@ static void warn_of_quorum_problems(struct printed_warnings *a, const json_t *st
 static void warn_of_court_problems(struct printed_warnings *a, const json_t *court)
 {
     const char *name = json_string_value(json_object_get(court, "name"));
-    if (json_member_flag(court, "refused"))
+    if (json_member_bool(court, "refused"))
         print_status_warning(a, ALARM_COURT_REFUSES_LOG,
                              "法院 %s 未登记本账本：请核对其创世文件与配置", name);
     if (json_field_equals(court, "standing", "frozen"))
@@ -157,7 +157,7 @@ static void warn_of_evidence_log_problems(struct printed_warnings *a, const json
 /* Warns that the evidence log holds submissions in the bank's name that the bank has no record of.
  * Either its key was stolen, or a restore lost them. This warning is printed before the advice on
  * restores, because following that advice would keep a stolen key in use. */
-static void warn_of_conflicting_submissions(struct printed_warnings *a, const json_t *status)
+static void warn_of_conflicting_chain_submissions(struct printed_warnings *a, const json_t *status)
 {
     if (json_member_int(json_object_get(status, "log"), "conflicts") > 0 &&
         json_field_equals(status, "publishing", "stopped"))
@@ -169,7 +169,7 @@ static void warn_of_conflicting_submissions(struct printed_warnings *a, const js
 
 /* After a restore from an old copy, publishing stays stopped until an operator confirms that the
  * old machine is off. */
-static void warn_of_unconfirmed_restore(struct printed_warnings *a, const json_t *status)
+static void warn_if_restore_awaits_confirmation(struct printed_warnings *a, const json_t *status)
 {
     const json_t *restore_confirmation = json_object_get(status, "comeback");
     if (!json_is_object(restore_confirmation)) return;
@@ -184,7 +184,7 @@ static void warn_if_chain_publishing_stopped(struct printed_warnings *a, const j
 {
     if (!json_field_equals(status, "publishing", "stopped")) return;
     a->is_printed[ALARM_PUBLISH_STOPPED] = true;
-    if (json_member_flag(status, "wants_import"))
+    if (json_member_bool(status, "wants_import"))
         print_status_warning(
             a, ALARM_STORE_OLD,
             "数据库落后于账本，很可能由较早的备份恢复，已暂停上链；数据接收不受影响。"
@@ -198,7 +198,7 @@ static void warn_if_chain_publishing_stopped(struct printed_warnings *a, const j
 }
 
 /* Reports filings that a court holds in the bank's name but that the bank does not know. */
-static void warn_of_unknown_court_filings(struct printed_warnings *a, const json_t *filings)
+static void warn_of_filings_known_only_to_court(struct printed_warnings *a, const json_t *filings)
 {
     const long long open = json_member_int(filings, "open"),
                     foreign = json_member_int(filings, "foreign");
@@ -270,7 +270,7 @@ static void warn_of_waiting_inbox_files(struct printed_warnings *a, const json_t
 
 /* Prints the remaining alarms, which no earlier line covered in more detail, with their standard
  * text. */
-static void warn_of_remaining_alarms(struct printed_warnings *a, const json_t *alarms)
+static void warn_of_alarms_not_yet_printed(struct printed_warnings *a, const json_t *alarms)
 {
     JSON_EACH(j, alarms) {
         struct alarm alarm;
@@ -287,11 +287,11 @@ unsigned status_print_advice(const json_t *status)
     struct printed_warnings a = {0};
     warn_of_unreachable_database(&a, json_object_get(status, "database"));
     warn_of_evidence_log_problems(&a, log);
-    warn_of_conflicting_submissions(&a, status);
-    warn_of_unconfirmed_restore(&a, status);
+    warn_of_conflicting_chain_submissions(&a, status);
+    warn_if_restore_awaits_confirmation(&a, status);
     warn_if_chain_publishing_stopped(&a, status);
     warn_of_quorum_problems(&a, status, log);
-    warn_of_unknown_court_filings(&a, json_object_get(status, "filings"));
+    warn_of_filings_known_only_to_court(&a, json_object_get(status, "filings"));
     warn_of_clock_problems(&a, status);
     warn_of_timestamp_problems(&a, status);
     if (json_member_int(log, "conflicts") > 0)
@@ -302,13 +302,13 @@ unsigned status_print_advice(const json_t *status)
     JSON_EACH(w, json_object_get(log, "witnesses")) warn_of_court_problems(&a, w);
     warn_of_reconciliation_diffs(&a, status);
     warn_of_waiting_inbox_files(&a, json_object_get(status, "inbox"));
-    warn_of_remaining_alarms(&a, json_object_get(status, "alarms"));
+    warn_of_alarms_not_yet_printed(&a, json_object_get(status, "alarms"));
     return a.n;
 }
 
 unsigned status_print_alarms(const json_t *status)
 {
     struct printed_warnings a = {0};
-    warn_of_remaining_alarms(&a, json_object_get(status, "alarms"));
+    warn_of_alarms_not_yet_printed(&a, json_object_get(status, "alarms"));
     return a.n;
 }

@@ -44,7 +44,7 @@ static void print_court_warnings(const json_t *response)
         printf("    注意  %s\n", json_string_value(item));
 }
 
-static void print_evidence_delivery_warnings(const json_t *suit)
+static void warn_of_problems_sending_evidence_to_court(const json_t *suit)
 {
     const char *notice = json_member_str(suit, "delivery_notice");
     const char *text = json_member_str(json_object_get(suit, "records"), "words");
@@ -63,7 +63,7 @@ static void print_suit(const json_t *suit)
     print_changes_since_draft(suit);
     print_pre_suit_check_findings(suit);
     print_court_warnings(suit);
-    print_evidence_delivery_warnings(suit);
+    warn_of_problems_sending_evidence_to_court(suit);
 }
 
 /* Prints the lawsuits that the court has on file but the bank has no record of. They are printed

@@ -68,7 +68,7 @@ struct suit_command_options {
     uint64_t    version;
     bool        all, confirm, json, help, via_website, seal_again, current_captions;
     int         names_n;
-    char      **names; /* Contract numbers or suit references. */
+    char      **names; /* The contract numbers or suit reference numbers given as arguments. */
 };
 
 static bool parse_decision_option(const struct command_option *option, const char *text)
@@ -156,7 +156,7 @@ static bool parse_suit_command_options(int argc, char **argv, struct suit_comman
 
 /* --- Sending requests to the bank's process --------------------------------------------------- */
 
-static enum gz_err read_answers_json_file(const char *path, json_t **out)
+static enum gz_err read_json_file_of_suit_form_answers(const char *path, json_t **out)
 {
     DEFER(buf_fini) struct buf why = {0};
     if (path == NULL) return GZ_OK;
@@ -210,11 +210,12 @@ static enum gz_err print_suit_response(const struct suit_command_options *o, jso
     if (o->files != NULL) TRY(suit_write_files(answer, o->files));
     if (!o->json) return suit_print_response_as_text(o->subcommand, answer, needs_user_action);
     *needs_user_action = suit_response_needs_user_action(answer);
-    if (!o->current_captions) TRY(legacy_captions_restore(answer, &is_changed));
+    if (!o->current_captions) TRY(legacy_captions_substitute_in_json(answer, &is_changed));
     return json_dumpf(answer, stdout, JSON_INDENT(1)) == 0 && putchar('\n') != EOF ? GZ_OK : GZ_IO;
 }
 
-/* Sends one request for each contract or reference, all with the same password. */
+/* Sends one request for each contract number or suit reference number on the command line, all with
+ * the same password. */
 static enum gz_err send_request_for_each_suit(const struct suit_command_options *o,
                                               struct bank_client *bank, struct bytes password,
                                               const json_t *answers, bool *needs_user_action)
@@ -250,7 +251,8 @@ struct suit_download_pipeline {
     struct bank_client                *bank;
     struct bytes                       password;
     struct suit_download_batch {
-        /* The batch's first index and count in the command's list of suits. */
+        /* The position of the batch's first suit among the suits named on the command line, and the
+         * number of suits in the batch. */
         size_t             first_index, n;
         struct http_answer answer;
         enum gz_err        error;
@@ -324,7 +326,7 @@ static enum gz_err run_suit_command(const struct suit_command_options *o, bool *
     DEFER(password_input_fini) struct buf        password = {0};
     DEFER(buf_fini) struct buf                   why = {0};
     DEFER(json_unref) json_t                    *answers = NULL;
-    TRY(read_answers_json_file(o->answers, &answers));
+    TRY(read_json_file_of_suit_form_answers(o->answers, &answers));
     const enum gz_err e = o->user == NULL ? GZ_OK : password_input_read(&password, &why);
     TRY(buf_reserve(&password, 1)); /* With a saved session, an empty password is sent. */
     if (e != GZ_OK) fprintf(stderr, "guzheng case: %.*s", (int)why.n, (const char *)why.p);

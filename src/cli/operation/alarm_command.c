@@ -58,14 +58,14 @@ struct alarm_command_arguments {
 
 /* --- Contacting the process that raised the alarms -------------------------------------------- */
 
-struct alarm_process_address {
+struct address_of_process_with_alarms {
     struct config *config;
     /* The control socket of a bank or court platform; NULL for the default. */
     const char    *socket;
     char           url[128]; /* The URL of a witness or node; "" for other processes. */
 };
 
-static void alarm_process_address_fini(struct alarm_process_address *p)
+static void address_of_process_with_alarms_fini(struct address_of_process_with_alarms *p)
 {
     config_free(&p->config);
 }
@@ -78,8 +78,8 @@ static bool config_matches_schema(const char *path, const struct config_row *row
 }
 
 /* Finds the socket or URL of the process. The settings in its configuration reveal its type. */
-static enum gz_err find_process_address(const struct alarm_command_arguments *a,
-                                        struct alarm_process_address         *p)
+static enum gz_err find_process_address(const struct alarm_command_arguments  *a,
+                                        struct address_of_process_with_alarms *p)
 {
     p->socket = a->socket;
     if (a->config == NULL) return GZ_OK;
@@ -116,8 +116,8 @@ static enum gz_err fetch_alarms(const char *url, json_t **answer)
 }
 
 /* Fetches the alarms. Every error is reported on standard error. */
-static enum gz_err fetch_alarms_or_print_error(const struct alarm_process_address *p,
-                                               json_t                            **answer)
+static enum gz_err fetch_alarms_or_print_error(const struct address_of_process_with_alarms *p,
+                                               json_t                                     **answer)
 {
     DEFER(bank_client_close) struct bank_client *client = NULL;
     if (p->url[0] != 0) return fetch_alarms(p->url, answer);
@@ -127,8 +127,8 @@ static enum gz_err fetch_alarms_or_print_error(const struct alarm_process_addres
 
 /* --- guzheng alarm list: printing the active alarms ------------------------------------------- */
 
-static int list_alarms(const struct alarm_command_arguments *a,
-                       const struct alarm_process_address   *p)
+static int list_alarms(const struct alarm_command_arguments        *a,
+                       const struct address_of_process_with_alarms *p)
 {
     DEFER(json_unref) json_t                *answer = NULL;
     DEFER(alarm_list_fini) struct alarm_list list = {0};
@@ -152,9 +152,9 @@ struct matching_alarm_counts {
     size_t active, unacknowledged;
 };
 
-static enum gz_err count_matching_alarms(const struct alarm_process_address *p,
-                                         const struct alarm_operator_note   *note,
-                                         struct matching_alarm_counts       *out)
+static enum gz_err count_matching_alarms(const struct address_of_process_with_alarms *p,
+                                         const struct alarm_operator_note            *note,
+                                         struct matching_alarm_counts                *out)
 {
     DEFER(json_unref) json_t                *answer = NULL;
     DEFER(alarm_list_fini) struct alarm_list list = {0};
@@ -172,8 +172,8 @@ static enum gz_err count_matching_alarms(const struct alarm_process_address *p,
 
 /* Passes the operator's acknowledgement of an alarm to a witness or node as a file, and waits for
  * that process to read and remove the file. */
-static enum gz_err send_acknowledgement_as_file(const struct alarm_process_address *p,
-                                                const json_t                       *request)
+static enum gz_err send_acknowledgement_as_file(const struct address_of_process_with_alarms *p,
+                                                const json_t *request)
 {
     DEFER(buf_fini) struct buf text = {0};
     char                       path[PROCESS_PATH_MAX + 32];
@@ -192,8 +192,8 @@ static enum gz_err send_acknowledgement_as_file(const struct alarm_process_addre
     return GZ_OK;
 }
 
-static enum gz_err send_acknowledgement(const struct alarm_process_address *p,
-                                        const struct alarm_operator_note   *note)
+static enum gz_err send_acknowledgement(const struct address_of_process_with_alarms *p,
+                                        const struct alarm_operator_note            *note)
 {
     DEFER(bank_client_close) struct bank_client *client = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
@@ -211,8 +211,8 @@ static int print_alarm_command_error(int status, const char *message)
     return status;
 }
 
-static int acknowledge_alarm(const struct alarm_command_arguments *a,
-                             const struct alarm_process_address *p, const char *code)
+static int acknowledge_alarm(const struct alarm_command_arguments        *a,
+                             const struct address_of_process_with_alarms *p, const char *code)
 {
     struct alarm_operator_note note = {
         .subject = a->subject, .operator_name = a->operator_name, .text = a->note_text};
@@ -250,9 +250,9 @@ static int print_prometheus_rules(const char *job)
 
 int command_alarm(int argc, char **argv)
 {
-    DEFER(alarm_process_address_fini) struct alarm_process_address place = {0};
-    struct alarm_command_arguments                                 a = {.job = "guzheng"};
-    bool                                                           is_help = false;
+    DEFER(address_of_process_with_alarms_fini) struct address_of_process_with_alarms place = {0};
+    struct alarm_command_arguments a = {.job = "guzheng"};
+    bool                           is_help = false;
 
     const struct command_option options[] = {{"config", .text = &a.config},
                                              {"socket", .text = &a.socket},

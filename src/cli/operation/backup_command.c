@@ -104,7 +104,7 @@ static enum gz_err back_up_witness_or_node_files(enum backed_up_process_type rol
     TRY(process_read_genesis(config_text(c, "genesis"), &g));
     TRY(process_open_any_signer(&g.genesis, KEY_WITNESS, config_text(c, "organisation"),
                                 config_text(c, "witness_key"), &signer));
-    s.label = process_backup_label(role, c, &g);
+    s.label = process_build_backup_label(role, c, &g);
     s.signer = signer;
     return backup_create(&s, folder, out, why);
 }

@@ -4,7 +4,7 @@
 #include "app/evidence/take_inbox.h"
 #include "app/litigation/settings/settings_file_errors.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/operation/regulatory_declaration.h"
+#include "app/operation/declaration_to_regulator.h"
 #include "cli/operation/check_remote_addresses.h"
 #include "cli/operation/check_key_settings.h"
 #include "cli/operation/check_paths_and_ports.h"
@@ -194,14 +194,14 @@ static void check_official_seal_service_settings(const struct config_check_conte
 static void check_expiry_date_settings(const struct config_check_context *c)
 {
     DEFER(buf_fini) struct buf why = {0};
-    check_report_add_if_error(c, "expires", expiry_check_expires_setting(c->config, &why), &why,
+    check_report_add_if_error(c, "expires", expiry_validate_configured_items(c->config, &why), &why,
                               "请按 docs/ops/monitoring.md 改正");
     *c->is_incomplete |= expiry_list_unreadable_certificates(c->config, &why) != GZ_OK;
     check_report_add_error_lines(c, CHECK_WARNING, "expires", &why,
                                  "请改正路径，否则按已经到期告警");
 }
 
-static void check_signed_api_port_settings(const struct config_check_context *c)
+static void check_settings_of_api_for_signed_calls(const struct config_check_context *c)
 {
     DEFER(bank_calls_close) struct bank_calls calls = {0};
     DEFER(buf_fini) struct buf                why = {0};
@@ -215,14 +215,14 @@ static void check_customer_website_settings(const struct config_check_context *c
     const char *setting =
         config_line(c->config, "customer_url") > 0 ? "customer_url" : "customer_port";
     if (defect != NULL) check_report_add_problemf(c, CHECK_ERROR, setting, "%s", defect);
-    else if (customers_and_staff_share_gateway(c->config))
+    else if (customer_and_staff_sites_share_https_gateway(c->config))
         check_report_add_problemf(c, CHECK_WARNING, "pages_port",
                                   "客户网页与工作台共用端口，能打开 /phone 的人也能尝试行员登录："
                                   "请按 docs/ops/upgrade.md 填写 customer_port 和 customer_url");
     else check_url_is_https(c, "customer_url");
 }
 
-static void check_compliance_declaration(const struct config_check_context *c)
+static void check_regulatory_declaration_setting(const struct config_check_context *c)
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *declaration = NULL;
@@ -258,7 +258,7 @@ void check_bank_config(const struct config_check_context *c)
     check_official_seal_service_settings(c);
     check_mail_and_chat_settings(c);
     check_expiry_date_settings(c);
-    check_compliance_declaration(c);
+    check_regulatory_declaration_setting(c);
     check_robot_script_files(c);
     check_ocr_settings(c);
     check_fonts(c);
@@ -268,7 +268,7 @@ void check_bank_config(const struct config_check_context *c)
     check_listen_address(c, "listen_address");
     if (config_integer(c->config, "api_port") != 0) check_listen_address(c, "api_address");
     check_ports_distinct_and_free(c, bank_config, bank_config_n, probe_process_run_state(c));
-    check_signed_api_port_settings(c);
+    check_settings_of_api_for_signed_calls(c);
     check_web_ui_url_setting(c);
     check_staff_ldap_settings(c);
     check_customer_website_settings(c);

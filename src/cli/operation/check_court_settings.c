@@ -61,8 +61,8 @@ static void check_party_sign_in_settings(const struct config_check_context *c)
 
 static void check_filing_rules_file(const struct config_check_context *c)
 {
-    DEFER(court_rules_close) struct court_rules *rules = NULL;
-    DEFER(buf_fini) struct buf                   why = {0};
+    DEFER(court_rules_close) struct court_filing_rule_versions *rules = NULL;
+    DEFER(buf_fini) struct buf                                  why = {0};
     if (get_valid_setting_text(c, "policies")[0] == 0) return;
     check_report_add_if_error(c, "policies",
                               court_rules_open(get_valid_setting_text(c, "policies"), &rules, &why),
@@ -74,8 +74,8 @@ static void check_case_management_system_settings(const struct config_check_cont
 {
     DEFER(case_system_config_fini) struct case_system_config system = {0};
     DEFER(buf_fini) struct buf                               why = {0};
-    const char                                  *url = get_valid_setting_text(c, "case_system_url");
-    DEFER(court_rules_close) struct court_rules *rules = NULL;
+    const char *url = get_valid_setting_text(c, "case_system_url");
+    DEFER(court_rules_close) struct court_filing_rule_versions *rules = NULL;
     if (url[0] == 0) return;
     /* An error is ignored, because check_filing_rules_file reports errors in the court's rules. */
     (void)court_rules_open(get_valid_setting_text(c, "policies"), &rules, &why);
@@ -90,7 +90,8 @@ static void check_case_management_system_settings(const struct config_check_cont
         check_peer_responds(c, "case_system_url", PEER_ANY, NULL);
 }
 
-static void check_chain_addresses(const struct config_check_context *c, const struct genesis *g)
+static void check_urls_for_reading_chain(const struct config_check_context *c,
+                                         const struct genesis              *g)
 {
     const bool is_chain = get_valid_setting_text(c, "node_url")[0] != 0;
     const bool is_log = get_valid_setting_text(c, "mirror_url")[0] != 0 &&
@@ -119,7 +120,7 @@ void check_court_platform_config(const struct config_check_context *c)
 {
     DEFER(process_genesis_fini) struct process_genesis read = {0};
     const struct genesis                              *g = check_and_load_genesis_setting(c, &read);
-    const enum unlisted_key_rule                       rule =
+    const enum rule_for_key_missing_from_genesis       rule =
         get_valid_setting_text(c, "node_url")[0] != 0 ? KEY_MAY_BE_NEWER : KEY_MUST_BE_LISTED;
     check_signing_key_setting(
         c, g, (struct key_setting_to_check){"submission_key", KEY_SUBMISSION, rule}, NULL);
@@ -144,6 +145,6 @@ void check_court_platform_config(const struct config_check_context *c)
     check_mail_and_chat_settings(c);
     check_staff_ldap_settings(c);
     check_clock_is_synchronised(c);
-    check_chain_addresses(c, g);
+    check_urls_for_reading_chain(c, g);
     check_case_management_system_settings(c);
 }

@@ -152,8 +152,9 @@ static bool read_master_key_state(const struct config_check_context *c, const ch
     check_file_is_writable(c, setting);
     enum gz_err e = db_look(get_valid_setting_text(c, setting), kind, &db, &why);
     if (e == GZ_OK) check_report_mark_as_checked(c, "数据库能否打开");
-    /* SIDE_BUSINESS reads from the connection's main database. The identity database is opened on
-     * its own here, which makes it the main one, so SIDE_BUSINESS is right for both databases. */
+    /* Passing SIDE_BUSINESS makes vault_state_get read the connection's main database. That is also
+     * right for the database of identity data, because it is opened alone here and so is the main
+     * one. */
     if (e == GZ_OK) e = vault_state_get(db, SIDE_BUSINESS, out);
     if (e == GZ_OK || e == GZ_MISSING) return true;
     check_report_add_if_error(c, setting, e, &why, "请改正权限或路径；损坏的，从备份恢复");

@@ -10,17 +10,17 @@ const struct genesis *check_and_load_genesis_setting(const struct config_check_c
                                                      struct process_genesis            *out);
 
 /* How to judge a configured signing key that the chain's genesis file does not list. */
-enum unlisted_key_rule {
+enum rule_for_key_missing_from_genesis {
     KEY_MUST_BE_LISTED,
     /* Only warn: the chain's members may have voted to add the key after the genesis. */
     KEY_MAY_BE_NEWER,
-    KEY_NEED_NOT_BE_LISTED, /* No problem: the key is exchanged directly between two organisations.
-                             */
+    /* The genesis file need not list the key, because two organisations exchange it directly. */
+    KEY_NEED_NOT_BE_LISTED,
 };
 struct key_setting_to_check {
-    const char            *setting;
-    enum key_purpose       purpose;
-    enum unlisted_key_rule rule;
+    const char                            *setting;
+    enum key_purpose                       purpose;
+    enum rule_for_key_missing_from_genesis rule;
 };
 /* Checks a private key. If the genesis `g` is NULL, checks only the file's owner and mode. If `out`
  * is not NULL and the key opens, *out receives the signer. */

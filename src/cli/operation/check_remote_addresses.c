@@ -251,7 +251,7 @@ static bool test_court_accepts_signed_request(const struct config_check_context 
     DEFER(court_answer_fini) struct court_answer answer = {0};
     (void)!court_api_send_request(client, "/v1/filings/CHECK-CONFIG", NULL, (struct bytes){0},
                                   &answer);
-    const char *obstacle = court_error_needing_operator(&answer);
+    const char *obstacle = court_error_message_for_operator(&answer);
     const bool  is_taken = answer.outcome == COURT_ABSENT;
     (is_taken || obstacle != NULL ? check_report_mark_as_checked
                                   : check_report_mark_as_skipped)(c, "法院是否接受本行的签名");
@@ -285,7 +285,7 @@ static void test_gateway_accepts_large_request(const struct config_check_context
          : check_report_mark_as_checked)(c, "网关是否放行 4 MiB 的请求");
     if (court_gateway_rejects_size(&answer))
         check_report_add_problemf(c, CHECK_ERROR, "court_url", "%s",
-                                  court_error_needing_operator(&answer));
+                                  court_error_message_for_operator(&answer));
 }
 
 void check_court_platform_access(const struct config_check_context *c, const struct court *court)

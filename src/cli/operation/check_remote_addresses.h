@@ -26,9 +26,9 @@ void check_peer_responds(const struct config_check_context *c, const char *setti
                          enum check_peer_kind peer, const struct genesis *g);
 /* Checks that a node of the expected chain answers at each address in the setting node_url. */
 void check_node_urls_respond(const struct config_check_context *c, const struct genesis *g);
-/* check_witnesses_respond contacts each court server that cosigns the log (witness) in the trust
- * policy `p`, and reports problems under `setting`. check_member_nodes_respond contacts the chain
- * node of every other founding member. */
+/* check_witnesses_respond contacts each court server that `p` lists as a cosigner (witness) of the
+ * log, and reports problems under `setting`. check_member_nodes_respond contacts the chain node of
+ * every other founding member. */
 void check_witnesses_respond(const struct config_check_context *c, const char *setting,
                              const struct policy *p, const struct genesis *g);
 void check_member_nodes_respond(const struct config_check_context *c, const struct genesis *g);

@@ -28,7 +28,7 @@ static void print_form_field_usage(FILE *out, const struct compliance_event_fiel
     fprintf(out, "  %s%s\n", f->label, f->is_optional ? "（选填）" : "");
 }
 
-static int print_procedure_usage(enum procedure_kind kind, FILE *out, int status)
+static int print_compliance_command_usage(enum procedure_kind kind, FILE *out, int status)
 {
     static const char *const extras[] = {"  list --late  列出超过承诺期限的投诉\n",
                                          "  fund  查看风险准备金；fill 和 release 不填编号\n", "",
@@ -67,7 +67,7 @@ static void print_fields_of_each_object(const json_t *list, const char *const *n
     }
 }
 
-static void print_procedure_response(json_t *answer)
+static void print_compliance_case_response(json_t *answer)
 {
     static const char *const  head[] = {"number", "state", "due", "hour", "title", NULL};
     DEFER(json_unref) json_t *itself = json_pack("[O]", answer);
@@ -81,8 +81,8 @@ static void print_procedure_response(json_t *answer)
                                 (const char *const[]){"at", "what", "by", "says", NULL});
 }
 
-static enum gz_err send_procedure_request(enum procedure_kind kind, const char *socket,
-                                          json_t *request, json_t **answer)
+static enum gz_err send_compliance_request_to_bank(enum procedure_kind kind, const char *socket,
+                                                   json_t *request, json_t **answer)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
     DEFER(password_input_fini) struct buf        password = {0};
@@ -99,7 +99,7 @@ static enum gz_err send_procedure_request(enum procedure_kind kind, const char *
     return bank_client_call(bank, path, request, answer);
 }
 
-static bool is_procedure_form_field(const struct compliance_event_form *form, struct bytes key)
+static bool is_field_of_compliance_form(const struct compliance_event_form *form, struct bytes key)
 {
     for (const struct compliance_event_field *m = form->fields; m->field.key != NULL; m++) {
         if (m->slot != SLOT_FILE && m->slot != SLOT_INCIDENT_FACTS &&
@@ -112,7 +112,8 @@ static bool is_procedure_form_field(const struct compliance_event_form *form, st
 }
 
 /* Parses the NULL-terminated arguments into `request`. Returns the first invalid one, or NULL. */
-static const char *parse_procedure_args(enum procedure_kind kind, char **arguments, json_t *request)
+static const char *parse_compliance_command_args(enum procedure_kind kind, char **arguments,
+                                                 json_t *request)
 {
     const struct state_machine_event_rule *rows = procedure_machines[kind]->event_rules;
     const bool  is_fund = kind == PROCEDURE_COMPENSATION && strcmp(arguments[0], FUND_NUMBER) == 0;
@@ -131,8 +132,8 @@ static const char *parse_procedure_args(enum procedure_kind kind, char **argumen
                 json_object_set_new(request, "number", json_string(*word)) != 0)
                 return *word;
         } else if (!is_event ||
-                   !is_procedure_form_field(&procedure_tables[kind].forms[event],
-                                            bytes_slice(bytes_str(*word), 0, n)) ||
+                   !is_field_of_compliance_form(&procedure_tables[kind].forms[event],
+                                                bytes_slice(bytes_str(*word), 0, n)) ||
                    json_object_setn_new(request, *word, n, json_string(*word + n + 1)) != 0) {
             return *word;
         }
@@ -140,7 +141,7 @@ static const char *parse_procedure_args(enum procedure_kind kind, char **argumen
     return NULL;
 }
 
-static int run_procedure_args(enum procedure_kind kind, int argc, char **argv)
+static int run_compliance_command(enum procedure_kind kind, int argc, char **argv)
 {
     DEFER(json_unref) json_t   *request = json_object(), *answer = NULL;
     const char                 *user = "", *socket = NULL;
@@ -152,39 +153,39 @@ static int run_procedure_args(enum procedure_kind kind, int argc, char **argv)
         {"json", .flag = &is_json},
         {"help", .flag = &is_help, .stops_parsing = true},
         {0}};
-    if (!options_parse(argc, argv, options)) return print_procedure_usage(kind, stderr, 2);
-    if (is_help) return print_procedure_usage(kind, stdout, 0);
+    if (!options_parse(argc, argv, options)) return print_compliance_command_usage(kind, stderr, 2);
+    if (is_help) return print_compliance_command_usage(kind, stdout, 0);
     json_member_set(request, "user", bytes_str(user));
     if (is_late) json_object_set_new(request, "late", json_true());
-    if (optind == argc) return print_procedure_usage(kind, stderr, 2);
-    const char *wrong = parse_procedure_args(kind, argv + optind, request);
+    if (optind == argc) return print_compliance_command_usage(kind, stderr, 2);
+    const char *wrong = parse_compliance_command_args(kind, argv + optind, request);
     if (wrong != NULL) {
         fprintf(stderr, "guzheng: 无法识别的参数 %.*s\n", (int)strcspn(wrong, "="), wrong);
-        return print_procedure_usage(kind, stderr, 2);
+        return print_compliance_command_usage(kind, stderr, 2);
     }
-    if (send_procedure_request(kind, socket, request, &answer) != GZ_OK) return 1;
+    if (send_compliance_request_to_bank(kind, socket, request, &answer) != GZ_OK) return 1;
     if (is_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') == EOF;
-    print_procedure_response(answer);
+    print_compliance_case_response(answer);
     return 0;
 }
 
 int command_grievance(int argc, char **argv)
 {
-    return run_procedure_args(PROCEDURE_GRIEVANCE, argc, argv);
+    return run_compliance_command(PROCEDURE_GRIEVANCE, argc, argv);
 }
 
 int command_compensation(int argc, char **argv)
 {
-    return run_procedure_args(PROCEDURE_COMPENSATION, argc, argv);
+    return run_compliance_command(PROCEDURE_COMPENSATION, argc, argv);
 }
 
 int command_incident(int argc, char **argv)
 {
-    return run_procedure_args(PROCEDURE_INCIDENT, argc, argv);
+    return run_compliance_command(PROCEDURE_INCIDENT, argc, argv);
 }
 
 int command_exit(int argc, char **argv)
 {
-    if (service_shutdown_is_subcommand(argc, argv)) return service_shutdown_run_command(argc, argv);
-    return run_procedure_args(PROCEDURE_EXIT, argc, argv);
+    if (is_service_shutdown_subcommand(argc, argv)) return service_shutdown_run_command(argc, argv);
+    return run_compliance_command(PROCEDURE_EXIT, argc, argv);
 }

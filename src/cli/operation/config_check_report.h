@@ -20,7 +20,8 @@ struct config_check_context {
     /* The settings being checked: the whole file, or one item of a list setting. */
     const struct config *config;
     bool                 is_offline;
-    json_t              *problems[CHECK_LEVELS]; /* Arrays of {file, line, row, cause, remedy}. */
+    /* For each severity, an array of {file, line, row, cause, remedy}. */
+    json_t              *problems[CHECK_LEVELS];
     /* Arrays with the names of the checks, for the report's last line. */
     json_t              *completed_checks, *skipped_checks;
     bool                *is_incomplete;

@@ -37,7 +37,8 @@ struct init_mapping_options {
 
 /* A field mapping's YAML text, and the result of trying the mapping on the sample file. */
 struct field_mapping_test_run {
-    /* `errors` lists the mapping's errors, which prevent testing it on the sample. */
+    /* `text` is the field mapping's YAML. `errors` lists its errors, which prevent testing it on
+     * the sample file. */
     struct buf                    text, errors;
     size_t                        uncertain_n;
     struct mapping_dry_run_result trial;
@@ -86,13 +87,14 @@ static enum gz_err test_mapping_on_sample(const struct mapping_draft_context *d,
     return m.usable ? mapping_dry_run_file(&m.mapping, &file, &a->trial) : GZ_OK;
 }
 
-static enum gz_err report_error_with_record_kinds(struct mapping_draft_context *d,
-                                                  const char                   *reason)
+static enum gz_err report_error_and_list_valid_record_kinds(struct mapping_draft_context *d,
+                                                            const char                   *reason)
 {
     TRY(buf_add_all(&d->why, reason, "：请用 --kind 指明其中之一"));
     for (size_t i = 0; i < catalog_count_kinds(d->catalog); i++) {
         const struct kind *k = catalog_kind_at(d->catalog, i);
-        /* The kind loan.tally is not offered, because only this program may create such records. */
+        /* The record kind loan.tally, which counts a loan's other records, is not offered, because
+         * only this program may create such records. */
         if (bytes_eq(k->name, BYTES_LIT(LOAN_TALLY_KIND))) continue;
         TRY(buf_addf(&d->why, "\n  %-26.*s %.*s", (int)k->name.n, (const char *)k->name.p,
                      (int)k->label.n, (const char *)k->label.p));
@@ -113,16 +115,18 @@ static const struct kind *find_record_kind_by_name(const struct catalog *c, stru
     return NULL;
 }
 
-static enum gz_err guess_record_kind_and_columns(struct mapping_draft_context *d,
-                                                 struct mapping_guess         *g,
-                                                 const struct kind           **other_kind)
+static enum gz_err guess_record_kind_and_columns(struct mapping_draft_context  *d,
+                                                 struct guessed_column_mapping *g,
+                                                 const struct kind            **other_kind)
 {
     if (d->options->kind == NULL) {
         const enum gz_err e = guess_record_kind(&d->sample, d->catalog, clock_now(), g, other_kind);
-        return e == GZ_MISSING ? report_error_with_record_kinds(d, "无法根据列名判断记录类别") : e;
+        return e == GZ_MISSING
+                   ? report_error_and_list_valid_record_kinds(d, "无法根据列名判断记录类别")
+                   : e;
     }
     const struct kind *k = find_record_kind_by_name(d->catalog, bytes_str(d->options->kind));
-    return k == NULL ? report_error_with_record_kinds(d, "该存证类别不存在")
+    return k == NULL ? report_error_and_list_valid_record_kinds(d, "该存证类别不存在")
                      : guess_fields_of_columns(&d->sample, k, clock_now(), g);
 }
 
@@ -144,10 +148,10 @@ static void derive_file_name_prefix(const char *sample, const struct kind *k,
 static enum gz_err draft_field_mapping(struct mapping_draft_context  *d,
                                        struct field_mapping_test_run *a)
 {
-    struct mapping_guess         g = {0};
-    char                         file[MAPPING_FILE_MAX + 1];
-    struct mapping_draft_options o = {
-        .file_name_prefix = file, .source_system_code = d->options->source, .now = clock_now()};
+    struct guessed_column_mapping g = {0};
+    char                          file[MAPPING_FILE_MAX + 1];
+    struct mapping_draft_options  o = {
+         .file_name_prefix = file, .source_system_code = d->options->source, .now = clock_now()};
     TRY(sample_parse_file(buf_bytes(&d->sample_content), &d->sample, &d->why));
     TRY(guess_record_kind_and_columns(d, &g, &o.runner_up_kind));
     assert(g.kind != NULL);

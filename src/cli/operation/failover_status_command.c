@@ -44,8 +44,9 @@ static enum gz_err read_failover_status(const struct config *c, struct failover_
     return GZ_OK;
 }
 
-static enum gz_err delete_saved_peer_machine_settings(const struct config      *c,
-                                                      const struct lease_state *s, struct buf *why)
+static enum gz_err delete_saved_settings_of_standby_server(const struct config      *c,
+                                                           const struct lease_state *s,
+                                                           struct buf               *why)
 {
     const struct db_server own = process_home_server(c);
     if (strcmp(s->active.installation_id, own.home) != 0 || s->standby.is_alive)
@@ -99,6 +100,6 @@ int command_pair(int argc, char **argv)
     if (e == GZ_OK) e = read_failover_status(c, &report, &why);
     if (process_say("pair", "无法查询", e, &why) != GZ_OK) return PROCESS_FAILED;
     if (strcmp(option, "--forget-other") != 0) return print_failover_status(&report, option);
-    e = delete_saved_peer_machine_settings(c, &report.lease, &why);
+    e = delete_saved_settings_of_standby_server(c, &report.lease, &why);
     return process_say("pair", "未能清除", e, &why) == GZ_OK ? STATUS_OK : PROCESS_FAILED;
 }

@@ -126,7 +126,7 @@ static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction
 static enum gz_err create_bank_keys_and_data(struct init_transaction   *r,
                                              const struct init_options *o, struct buf *output)
 {
-    DEFER(json_unref) json_t *described = init_new_member_description(o, "bank");
+    DEFER(json_unref) json_t *described = init_describe_own_organisation_as_json(o, "bank");
     DEFER(json_unref) json_t *values = json_copy(o->values);
     json_t                   *origin = json_incref(json_object_get(o->values, "origin"));
     if (origin == NULL) origin = json_sprintf("guzheng/%s", json_member_str(o->values, "name"));
@@ -136,13 +136,13 @@ static enum gz_err create_bank_keys_and_data(struct init_transaction   *r,
     for (size_t i = 0; i < COUNT_OF(bank_keys); i++)
         TRY(init_create_signing_key_file(r, o->folder, bank_keys[i], described));
     TRY(write_record_kinds_and_field_mappings(r, o));
-    TRY(init_save_options_for_join_step(r, o, o->folder, described));
+    TRY(init_save_options_for_joining_chain(r, o, o->folder, described));
     return init_template_fill("bank-created.txt", values, output);
 }
 
 /* --- The second step of init-bank (--join): the configuration --------------------------------- */
 
-static enum gz_err add_court_template_values(const json_t *court, json_t *values)
+static enum gz_err add_court_url_and_key_to_template(const json_t *court, json_t *values)
 {
     if (court == NULL) return GZ_OK;
     if (json_object_set(values, "platform", json_object_get(court, "platform")) != 0 ||
@@ -179,20 +179,21 @@ static enum gz_err write_bank_keys_and_config(struct init_transaction   *r,
     return init_write_file(r, o->folder, "config.yaml", buf_bytes(&config));
 }
 
-static enum gz_err configure_bank_from_member_list(struct init_transaction   *r,
-                                                   const struct init_options *o, struct buf *output)
+static enum gz_err configure_bank_to_join_consortium(struct init_transaction   *r,
+                                                     const struct init_options *o,
+                                                     struct buf                *output)
 {
     DEFER(json_unref) json_t                                 *values = NULL;
     DEFER(init_members_fini) struct init_member_organisations members = {0};
-    TRY(init_load_options_for_join_step(r, o->folder, &values));
+    TRY(init_load_options_for_joining_chain(r, o->folder, &values));
     const json_t *own = json_object_get(values, "member");
-    TRY(init_members_read_shared_files(r, o->join_folder, own, &members));
+    TRY(init_read_members_policy_and_genesis(r, o->join_folder, own, &members));
     if (!json_equal(own, members.bank))
         return init_print_error(r, "%s 是法院的目录：请用 guzheng init-court --join", o->folder);
     TRY(init_members_check_private_keys(r, own, o->folder, bank_keys, COUNT_OF(bank_keys)));
     TRY(add_bank_template_values(r, o, values));
-    TRY(add_court_template_values(members.platform, values));
-    TRY(init_members_write_shared_files(r, &members, o->folder));
+    TRY(add_court_url_and_key_to_template(members.platform, values));
+    TRY(init_write_members_policy_and_genesis(r, &members, o->folder));
     TRY(write_bank_keys_and_config(r, o, values));
     init_members_print_with_hashes(&members);
     return init_template_fill("bank-joined.txt", values, output);
@@ -250,8 +251,9 @@ static enum gz_err write_minimal_bank_config(struct init_transaction   *r,
                     o->folder, o->folder, o->folder);
 }
 
-static enum gz_err set_up_bank_for_chain_node(struct init_transaction   *r,
-                                              const struct init_options *o, struct buf *output)
+static enum gz_err set_up_bank_for_existing_chain_node(struct init_transaction   *r,
+                                                       const struct init_options *o,
+                                                       struct buf                *output)
 {
     json_t     *values = o->values;
     const char *node = json_member_str(values, "node");
@@ -260,7 +262,7 @@ static enum gz_err set_up_bank_for_chain_node(struct init_transaction   *r,
     if (!init_path_exists(node, "receipt.pem"))
         return init_print_error(r, "%s 不是银行的节点：其中没有回执密钥 receipt.pem", node);
     TRY(add_urls_for_consortium_bank(r, o, values));
-    DEFER(json_unref) json_t *described = init_new_member_description(o, "bank");
+    DEFER(json_unref) json_t *described = init_describe_own_organisation_as_json(o, "bank");
     TRY(init_lock_empty_folder(r, o->folder, INIT_PRIVATE));
     TRY(write_record_kinds_and_field_mappings(r, o));
     if (is_bare) return write_minimal_bank_config(r, o, values, output);
@@ -296,8 +298,8 @@ static enum gz_err set_up_bank(struct init_transaction *r, const struct init_opt
 {
     TRY(init_check_installed_folders(r, o));
     TRY(init_master_keys_check_folders(r, o->values));
-    if (o->join_folder != NULL) return configure_bank_from_member_list(r, o, output);
-    return is_option_given(o, "node") ? set_up_bank_for_chain_node(r, o, output)
+    if (o->join_folder != NULL) return configure_bank_to_join_consortium(r, o, output);
+    return is_option_given(o, "node") ? set_up_bank_for_existing_chain_node(r, o, output)
                                       : create_bank_keys_and_data(r, o, output);
 }
 

@@ -21,7 +21,7 @@
 enum {
     OPTIONS_MAX = 20,
     NAME_SIZE = 40,
-    PORTS_BEHIND = 5 /* local ports needed above --url's port */
+    PORTS_BEHIND = 5 /* The number of local ports that are needed above the port of --url. */
 };
 
 void init_options_fini(struct init_options *o)
@@ -208,7 +208,7 @@ int init_options_parse(const struct init_command_syntax *syntax, int argc, char 
     return PROCESS_GO_ON;
 }
 
-json_t *init_new_member_description(const struct init_options *o, const char *role)
+json_t *init_describe_own_organisation_as_json(const struct init_options *o, const char *role)
 {
     const char *suite = json_member_str(o->values, "suite");
     return json_pack("{s:s, s:s, s:s, s:s, s:s}", "type", INIT_MEMBER_TYPE, "organisation",
@@ -242,9 +242,9 @@ enum gz_err init_check_installed_folders(struct init_transaction *r, const struc
 
 /* --- Saving the first set-up step's options for the second step (--join) ---------------------- */
 
-enum gz_err init_save_options_for_join_step(struct init_transaction   *r,
-                                            const struct init_options *o, const char *folder,
-                                            json_t *description)
+enum gz_err init_save_options_for_joining_chain(struct init_transaction   *r,
+                                                const struct init_options *o, const char *folder,
+                                                json_t *description)
 {
     char name[INIT_NAME_MAX + sizeof ".json"];
     (void)snprintf(name, sizeof name, "%s.json", json_member_str(description, "organisation"));
@@ -253,12 +253,12 @@ enum gz_err init_save_options_for_join_step(struct init_transaction   *r,
     return init_write_json(r, folder, "setup.json", o->values);
 }
 
-enum gz_err init_load_options_for_join_step(struct init_transaction *r, const char *folder,
-                                            json_t **out)
+enum gz_err init_load_options_for_joining_chain(struct init_transaction *r, const char *folder,
+                                                json_t **out)
 {
     if (init_path_exists(folder, "config.yaml"))
         return init_print_error(r, "%s/config.yaml 已存在：已加入，不再改写 (it exists)", folder);
-    if (!init_path_exists(folder, "setup.json") || !init_is_folder_finished(folder))
+    if (!init_path_exists(folder, "setup.json") || !init_is_folder_setup_complete(folder))
         return init_print_error(r,
                                 "%s 尚未执行第一步：请先执行 guzheng %s --name … --url …，"
                                 "两步的 --folder 须相同",
@@ -281,8 +281,8 @@ enum gz_err init_load_options_for_join_step(struct init_transaction *r, const ch
 
 /* --- Turning URLs into configuration template values, and checking their ports ---------------- */
 
-static int set_url_part_template_value(json_t *values, const char *name, const char *part,
-                                       json_t *value)
+static int set_url_part_in_template_values(json_t *values, const char *name, const char *part,
+                                           json_t *value)
 {
     char whole[NAME_SIZE];
     (void)snprintf(whole, sizeof whole, "%s_%s", name, part);
@@ -297,16 +297,16 @@ enum gz_err init_add_url_template_values(json_t *values, const char *name,
     const char *transport = at.way == INIT_TLS      ? "tls"
                             : at.way == INIT_TUNNEL ? "tunnel"
                                                     : "loopback";
-    int         failed = set_url_part_template_value(values, name, transport, json_true());
-    failed |= set_url_part_template_value(values, name, "host", json_string(at.host));
-    failed |= set_url_part_template_value(values, name, "port", json_integer(at.port));
-    failed |= set_url_part_template_value(
+    int         failed = set_url_part_in_template_values(values, name, transport, json_true());
+    failed |= set_url_part_in_template_values(values, name, "host", json_string(at.host));
+    failed |= set_url_part_in_template_values(values, name, "port", json_integer(at.port));
+    failed |= set_url_part_in_template_values(
         values, name, "local", json_integer(at.way == INIT_TLS ? port_behind_gateway : at.port));
     return failed ? GZ_MEMORY : GZ_OK;
 }
 
-static json_int_t get_url_part_number_value(const json_t *values, const char *name,
-                                            const char *part)
+static json_int_t get_numeric_url_part_from_template(const json_t *values, const char *name,
+                                                     const char *part)
 {
     char whole[NAME_SIZE];
     (void)snprintf(whole, sizeof whole, "%s_%s", name, part);
@@ -322,11 +322,11 @@ static json_int_t find_colliding_port(const json_t *values, const char *a, const
     if (!init_address_decode(json_member_str(values, a), &of_a) ||
         !init_address_decode(json_member_str(values, b), &of_b))
         return 0;
-    const json_int_t local = get_url_part_number_value(values, b, "local");
+    const json_int_t local = get_numeric_url_part_from_template(values, b, "local");
     if (of_a.way == INIT_TLS && of_a.port == local) return local;
     if (a == b) return 0;
     if (is_same_server_address(&of_a, &of_b)) return of_a.port;
-    return get_url_part_number_value(values, a, "local") == local ? local : 0;
+    return get_numeric_url_part_from_template(values, a, "local") == local ? local : 0;
 }
 
 enum gz_err init_check_port_collisions(struct init_transaction *r, const json_t *values,

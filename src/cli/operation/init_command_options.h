@@ -27,7 +27,7 @@ struct init_options {
      * package's other standard folders. */
     bool        uses_package_folders;
 };
-void init_options_fini(struct init_options *o); /* Use with DEFER. */
+void init_options_fini(struct init_options *o); /* Frees the option values. Use with DEFER. */
 
 /* Parses the options and checks the form of each value. Returns PROCESS_GO_ON, or the exit
  * status. */
@@ -38,7 +38,7 @@ __attribute__((format(printf, 2, 3))) int init_print_usage_error(
     const struct init_command_syntax *syntax, const char *format, ...);
 /* Creates the JSON description of this organisation from --name, --url and --suite. Returns NULL if
  * memory runs out. */
-json_t *init_new_member_description(const struct init_options *o, const char *role);
+json_t *init_describe_own_organisation_as_json(const struct init_options *o, const char *role);
 
 /* If the default folder is used, checks that the installed package's folders exist and that the
  * command runs as the services' user, so that the services can read the new files. */
@@ -46,13 +46,13 @@ enum gz_err init_check_installed_folders(struct init_transaction *r, const struc
 
 /* Ends the first step of init-bank or init-court: writes the organisation's description (NAME.json)
  * for the other members, and saves the options in setup.json. */
-enum gz_err init_save_options_for_join_step(struct init_transaction   *r,
-                                            const struct init_options *o, const char *folder,
-                                            json_t *description);
+enum gz_err init_save_options_for_joining_chain(struct init_transaction   *r,
+                                                const struct init_options *o, const char *folder,
+                                                json_t *description);
 /* Begins the second step (--join) of init-bank or init-court: reads the first step's options into
  * *out, with the member description as "member". Refuses if config.yaml already exists. */
-enum gz_err init_load_options_for_join_step(struct init_transaction *r, const char *folder,
-                                            json_t **out);
+enum gz_err init_load_options_for_joining_chain(struct init_transaction *r, const char *folder,
+                                                json_t **out);
 
 /* Splits the URL values[name] into values for the configuration templates; adds nothing if it is
  * missing. The new values are NAME_host, NAME_port, NAME_local, and one of the flags NAME_tls,

@@ -79,8 +79,9 @@ static enum gz_err write_nginx_config(struct init_transaction *r, const char *fo
  * Only the court that runs the filing platform uses that key. */
 static enum gz_err create_court_keys_and_files(struct court_setup *c)
 {
-    struct init_transaction  *r = &c->run;
-    DEFER(json_unref) json_t *described = init_new_member_description(&c->options, "court");
+    struct init_transaction *r = &c->run;
+    DEFER(json_unref)
+    json_t *described = init_describe_own_organisation_as_json(&c->options, "court");
     DEFER(json_unref) json_t *values = json_copy(c->options.values);
     const bool                has_platform = json_object_get(values, "platform") != NULL;
     TRY(init_court_platform_add_template_values(r, &c->options, values));
@@ -91,13 +92,12 @@ static enum gz_err create_court_keys_and_files(struct court_setup *c)
                                      KEY_SUBMISSION, described));
     if (has_platform)
         TRY(init_court_platform_create_files(r, &c->options, c->platform_folder, described));
-    TRY(init_save_options_for_join_step(r, &c->options, c->witness_folder, described));
+    TRY(init_save_options_for_joining_chain(r, &c->options, c->witness_folder, described));
     return init_template_fill("court-created.txt", values, &c->output);
 }
 
-static enum gz_err configure_platform_from_member_list(struct court_setup                     *c,
-                                                       const struct init_member_organisations *m,
-                                                       json_t *values)
+static enum gz_err configure_filing_platform_for_consortium(
+    struct court_setup *c, const struct init_member_organisations *m, json_t *values)
 {
     static const enum key_purpose keys[] = {KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
     DEFER(json_unref) json_t     *filers = json_pack("[O]", json_object_get(m->bank, "http"));
@@ -109,16 +109,16 @@ static enum gz_err configure_platform_from_member_list(struct court_setup       
 
 /* Runs the second step, init-court --join. Writes the witness's config.yaml last, because its
  * presence marks the set-up as done. */
-static enum gz_err configure_court_from_member_list(struct court_setup *c)
+static enum gz_err configure_court_to_join_consortium(struct court_setup *c)
 {
     static const enum key_purpose                             witness_key = KEY_WITNESS;
     struct init_transaction                                  *r = &c->run;
     DEFER(json_unref) json_t                                 *values = NULL;
     DEFER(init_members_fini) struct init_member_organisations m = {0};
     DEFER(buf_fini) struct buf                                config = {0};
-    TRY(init_load_options_for_join_step(r, c->witness_folder, &values));
+    TRY(init_load_options_for_joining_chain(r, c->witness_folder, &values));
     const json_t *own = json_object_get(values, "member");
-    TRY(init_members_read_shared_files(r, c->options.join_folder, own, &m));
+    TRY(init_read_members_policy_and_genesis(r, c->options.join_folder, own, &m));
     if (!json_member_is(values, "platform", json_member_str(own, "platform")))
         return init_print_error(r, "%s/setup.json 被改动：平台的地址在第一步之后不能再改",
                                 c->witness_folder);
@@ -127,9 +127,9 @@ static enum gz_err configure_court_from_member_list(struct court_setup *c)
     if (json_object_set(values, "log_url", json_object_get(m.bank, "url")) != 0 ||
         json_object_set(values, "filer_name", json_object_get(m.bank, "organisation")) != 0)
         return GZ_MEMORY;
-    TRY(init_members_write_shared_files(r, &m, c->witness_folder));
+    TRY(init_write_members_policy_and_genesis(r, &m, c->witness_folder));
     TRY(write_nginx_config(r, c->witness_folder, values));
-    if (json_equal(own, m.platform)) TRY(configure_platform_from_member_list(c, &m, values));
+    if (json_equal(own, m.platform)) TRY(configure_filing_platform_for_consortium(c, &m, values));
     TRY(render_config_template("witness.yaml", values, witness_config, witness_config_n, &config));
     TRY(init_write_file(r, c->witness_folder, "config.yaml", buf_bytes(&config)));
     init_members_print_with_hashes(&m);
@@ -139,28 +139,29 @@ static enum gz_err configure_court_from_member_list(struct court_setup *c)
 /* --- Setting up the court platform beside a consortium chain node (--node) -------------------- */
 
 /* Writes the settings that the bank must add to its configuration. */
-static enum gz_err write_settings_for_bank(struct init_transaction *r, const char *folder,
-                                           const json_t *values)
+static enum gz_err write_config_snippet_for_bank(struct init_transaction *r, const char *folder,
+                                                 const json_t *values)
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(init_template_fill("court-for-bank.yaml", values, &text));
     return init_write_file(r, folder, "for-bank.yaml", buf_bytes(&text));
 }
 
-static enum gz_err set_up_platform_for_chain_node(struct court_setup *c)
+static enum gz_err set_up_filing_platform_for_existing_node(struct court_setup *c)
 {
     struct init_transaction *r = &c->run;
     json_t                  *values = c->options.values;
     if (init_path_exists(json_member_str(values, "node"), "receipt.pem"))
         return init_print_error(r, "%s 是银行的节点", json_member_str(values, "node"));
     TRY(init_add_template_values_from_node(r, values));
-    DEFER(json_unref) json_t *described = init_new_member_description(&c->options, "court");
+    DEFER(json_unref)
+    json_t *described = init_describe_own_organisation_as_json(&c->options, "court");
     TRY(init_court_platform_add_template_values(r, &c->options, values));
     TRY(init_lock_empty_folder(r, c->platform_folder, INIT_PRIVATE));
     TRY(init_court_platform_create_files(r, &c->options, c->platform_folder, described));
     if (json_object_update_missing(values, described) != 0) return GZ_MEMORY;
     TRY(write_nginx_config(r, c->platform_folder, values));
-    TRY(write_settings_for_bank(r, c->platform_folder, values));
+    TRY(write_config_snippet_for_bank(r, c->platform_folder, values));
     TRY(init_court_platform_write_config(r, c->platform_folder, json_object_get(values, "filer"),
                                          values));
     return init_template_fill("court-joined.txt", values, &c->output);
@@ -201,9 +202,10 @@ static enum gz_err set_up_court(struct court_setup *c)
     TRY(init_master_keys_check_folders(&c->run, c->options.values));
     TRY(path_join(c->options.folder, "witness", c->witness_folder, sizeof c->witness_folder));
     TRY(path_join(c->options.folder, "court", c->platform_folder, sizeof c->platform_folder));
-    if (c->options.join_folder != NULL) return configure_court_from_member_list(c);
-    return json_object_get(c->options.values, "node") == NULL ? create_court_keys_and_files(c)
-                                                              : set_up_platform_for_chain_node(c);
+    if (c->options.join_folder != NULL) return configure_court_to_join_consortium(c);
+    return json_object_get(c->options.values, "node") == NULL
+               ? create_court_keys_and_files(c)
+               : set_up_filing_platform_for_existing_node(c);
 }
 
 int command_init_court(int argc, char **argv)

@@ -48,7 +48,7 @@ enum gz_err init_print_error(struct init_transaction *r, const char *format, ...
     return GZ_MALFORMED;
 }
 
-static enum gz_err mark_locked_folders_finished(const struct init_transaction *r)
+static enum gz_err mark_folder_setup_complete(const struct init_transaction *r)
 {
     for (size_t i = r->locked_folders_n; i-- > 0;) {
         /* The folder now holds keys, so restrict its permissions in case it existed with wider
@@ -63,7 +63,7 @@ static enum gz_err mark_locked_folders_finished(const struct init_transaction *r
 
 int init_transaction_commit_or_undo(struct init_transaction *r, enum gz_err e)
 {
-    if (e == GZ_OK) e = mark_locked_folders_finished(r);
+    if (e == GZ_OK) e = mark_folder_setup_complete(r);
     for (size_t i = json_array_size(r->created_paths); e != GZ_OK && i-- > 0;)
         (void)remove(json_string_value(json_array_get(r->created_paths, i)));
     if (e != GZ_OK)
@@ -88,7 +88,7 @@ bool init_path_exists(const char *folder, const char *name)
     return path_join(folder, name, path, sizeof path) == GZ_OK && lstat(path, &st) == 0;
 }
 
-bool init_is_folder_finished(const char *folder)
+bool init_is_folder_setup_complete(const char *folder)
 {
     return !init_path_exists(folder, unfinished);
 }
@@ -111,9 +111,9 @@ enum gz_err init_make_folder(struct init_transaction *r, const char *folder, uns
 
 /* Removes the files that a killed set-up command left in the folder, except the marker
  * .init-unfinished. Refuses any other folder that is not empty. */
-static enum gz_err clear_unfinished_folder(struct init_transaction *r, const char *folder)
+static enum gz_err clear_folder_of_interrupted_setup(struct init_transaction *r, const char *folder)
 {
-    const bool  is_left = !init_is_folder_finished(folder);
+    const bool  is_left = !init_is_folder_setup_complete(folder);
     char        path[INIT_PATH_SIZE];
     DIR        *list = opendir(folder);
     enum gz_err e = list == NULL ? GZ_IO : GZ_OK;
@@ -141,9 +141,9 @@ enum gz_err init_lock_empty_folder(struct init_transaction *r, const char *folde
     r->locked_folders[r->locked_folders_n++] = (struct init_locked_folder){folder, lock, mode};
     if (flock(lock, LOCK_EX | LOCK_NB) != 0)
         return init_print_error(r, "另一个命令正在写 %s", folder);
-    TRY(clear_unfinished_folder(r, folder));
+    TRY(clear_folder_of_interrupted_setup(r, folder));
     TRY(path_join(folder, unfinished, mark, sizeof mark));
-    if (!init_is_folder_finished(folder)) return init_track_path_for_rollback(r, mark);
+    if (!init_is_folder_setup_complete(folder)) return init_track_path_for_rollback(r, mark);
     return init_write_file(r, folder, unfinished, BYTES_LIT(""));
 }
 

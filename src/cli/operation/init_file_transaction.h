@@ -35,7 +35,7 @@ __attribute__((format(printf, 2, 3))) enum gz_err init_print_error(struct init_t
 enum gz_err init_lock_empty_folder(struct init_transaction *r, const char *folder, unsigned mode);
 /* Returns false while a set-up command is filling the folder, and after such a command was
  * killed. */
-bool        init_is_folder_finished(const char *folder);
+bool        init_is_folder_setup_complete(const char *folder);
 /* Creates the folder and its parents if they are missing. */
 enum gz_err init_make_folder(struct init_transaction *r, const char *folder, unsigned mode);
 /* Creates a file. An existing file with identical content counts as written, so that a killed run

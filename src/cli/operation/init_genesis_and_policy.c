@@ -1,6 +1,6 @@
 /* guzheng init-chain --witnessed: sets up a bank's evidence log that courts cosign. From the
- * description files of the bank and the courts, it builds the genesis file, trust policy and member
- * list that they all share. */
+ * description files of the bank and the courts, it builds the files that they all share: the
+ * genesis file, the policy (trusted keys and quorum) and the member list. */
 #include <stdio.h>
 
 #include "cli/commands.h"
@@ -32,7 +32,7 @@ int command_init_witnessed(int argc, char **argv)
     struct init_transaction run = init_transaction_begin("init-chain");
     enum gz_err e = init_members_from_files(&run, argv + optind, (size_t)(argc - optind), &members);
     if (e == GZ_OK) e = init_lock_empty_folder(&run, folder, INIT_PUBLIC);
-    if (e == GZ_OK) e = init_members_write_shared_files(&run, &members, folder);
+    if (e == GZ_OK) e = init_write_members_policy_and_genesis(&run, &members, folder);
     const int status = init_transaction_commit_or_undo(&run, e);
     if (status != STATUS_OK) return status;
     init_members_print_with_hashes(&members);

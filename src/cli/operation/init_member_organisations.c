@@ -131,7 +131,7 @@ static enum gz_err validate_and_add_member(struct init_transaction *r, const cha
     return GZ_OK;
 }
 
-/* --- Building the trust policy and the genesis file ------------------------------------------- */
+/* --- Building the genesis file and the policy (trusted keys and quorum) ----------------------- */
 
 static size_t count_courts(const struct init_member_organisations *m)
 {
@@ -220,9 +220,9 @@ enum gz_err init_members_from_files(struct init_transaction *r, char **files, si
     return build_genesis_file(r, time_encode(clock_now(), BEIJING_MINUTES, now), out);
 }
 
-enum gz_err init_members_write_shared_files(struct init_transaction                *r,
-                                            const struct init_member_organisations *m,
-                                            const char                             *folder)
+enum gz_err init_write_members_policy_and_genesis(struct init_transaction                *r,
+                                                  const struct init_member_organisations *m,
+                                                  const char                             *folder)
 {
     TRY(init_write_json(r, folder, "members.json", m->list));
     TRY(init_write_file(r, folder, "policy", buf_bytes(&m->policy)));
@@ -240,9 +240,9 @@ static enum gz_err check_file_matches_expected(struct init_transaction *r, const
         name);
 }
 
-static enum gz_err check_own_member_is_listed(struct init_transaction                *r,
-                                              const struct init_member_organisations *m,
-                                              const json_t *own_description)
+static enum gz_err check_own_organisation_is_in_member_list(
+    struct init_transaction *r, const struct init_member_organisations *m,
+    const json_t *own_description)
 {
     JSON_EACH(member, m->list) {
         if (json_equal(member, own_description)) return GZ_OK;
@@ -258,16 +258,16 @@ static enum gz_err check_own_member_is_listed(struct init_transaction           
                             member_organisation_name(own_description));
 }
 
-enum gz_err init_members_read_shared_files(struct init_transaction *r, const char *folder,
-                                           const json_t                     *own_description,
-                                           struct init_member_organisations *out)
+enum gz_err init_read_members_policy_and_genesis(struct init_transaction *r, const char *folder,
+                                                 const json_t                     *own_description,
+                                                 struct init_member_organisations *out)
 {
     DEFER(json_unref) json_t *list = NULL, *genesis = NULL;
     out->list = json_array();
     TRY(init_read_json(r, folder, "members.json", &list));
     TRY(init_read_json(r, folder, "genesis.json", &genesis));
     JSON_EACH(member, list) TRY(validate_and_add_member(r, "members.json", member, out));
-    TRY(check_own_member_is_listed(r, out, own_description));
+    TRY(check_own_organisation_is_in_member_list(r, out, own_description));
     TRY(build_genesis_file(r, json_member_str(genesis, "created_at"), out));
     TRY(check_file_matches_expected(r, folder, "genesis.json", &out->genesis));
     return check_file_matches_expected(r, folder, "policy", &out->policy);
@@ -297,8 +297,8 @@ enum gz_err init_members_check_private_keys(struct init_transaction *r,
 
 /* --- Printing the members and the shared files' hashes ---------------------------------------- */
 
-static void print_shared_file_hash(const struct init_member_organisations *m, const char *name,
-                                   const struct buf *content)
+static void print_hash_of_genesis_or_policy_file(const struct init_member_organisations *m,
+                                                 const char *name, const struct buf *content)
 {
     char              hex[2 * HASH_SIZE + 1];
     const bool        is_gm = json_member_is(m->bank, "suite", suite_name(SUITE_GM));
@@ -323,8 +323,8 @@ void init_members_print_with_hashes(const struct init_member_organisations *m)
     if (m->platform == NULL) printf("  注意：没有法院带 --platform，银行不能在线提交诉讼\n");
     /* Print the hashes of both genesis.json and members.json, because the genesis contains neither
      * the request-signing keys nor the court platform's address. */
-    print_shared_file_hash(m, "genesis.json", &m->genesis);
+    print_hash_of_genesis_or_policy_file(m, "genesis.json", &m->genesis);
     if (init_serialise_json(m->list, &list) == GZ_OK)
-        print_shared_file_hash(m, "members.json", &list);
+        print_hash_of_genesis_or_policy_file(m, "members.json", &list);
     printf("  请各方当面或以其他可靠途径核对这两个摘要 (compare both digests out of band)\n");
 }

@@ -22,7 +22,7 @@ struct init_member_organisations {
     const json_t *bank, *platform;
     struct buf    policy, genesis;
 };
-void init_members_fini(struct init_member_organisations *m); /* Use with DEFER. */
+void init_members_fini(struct init_member_organisations *m); /* Frees *m. Use with DEFER. */
 
 /* Returns true for a valid organisation name: lower-case letters, digits, '.' and '-'. A chain's
  * name (init_is_valid_chain_name) may also contain '/'. */
@@ -32,15 +32,15 @@ bool init_is_valid_chain_name(const char *origin);
 /* Builds the list of member organisations from their description files, given in any order. */
 enum gz_err init_members_from_files(struct init_transaction *r, char **files, size_t n,
                                     struct init_member_organisations *out);
-enum gz_err init_members_write_shared_files(struct init_transaction                *r,
-                                            const struct init_member_organisations *m,
-                                            const char                             *folder);
+enum gz_err init_write_members_policy_and_genesis(struct init_transaction                *r,
+                                                  const struct init_member_organisations *m,
+                                                  const char                             *folder);
 /* Reads the member organisations from the folder that init-chain wrote. Its files (members.json,
  * policy, genesis.json) must be consistent, and must contain this organisation's own description
  * unchanged. */
-enum gz_err init_members_read_shared_files(struct init_transaction *r, const char *folder,
-                                           const json_t                     *own_description,
-                                           struct init_member_organisations *out);
+enum gz_err init_read_members_policy_and_genesis(struct init_transaction *r, const char *folder,
+                                                 const json_t                     *own_description,
+                                                 struct init_member_organisations *out);
 /* Checks that the private keys in the folder match the public keys in this organisation's own
  * member description. */
 enum gz_err init_members_check_private_keys(struct init_transaction *r,

@@ -56,7 +56,7 @@ static void key_escrow_command_state_fini(struct key_escrow_command_state *c)
     buf_fini(&c->why);
 }
 
-static enum gz_err deny_escrow_command(struct key_escrow_command_state *c, const char *reason)
+static enum gz_err refuse_key_escrow_command(struct key_escrow_command_state *c, const char *reason)
 {
     return refusef(&c->why, GZ_DENIED, "%s\n", reason);
 }
@@ -73,11 +73,11 @@ static enum gz_err choose_escrow_folder(struct key_escrow_command_state *c)
 {
     if (c->folder == NULL) c->folder = config_text(c->config, "journal_folder");
     if (c->folder[0] != 0) return GZ_OK;
-    return deny_escrow_command(c, "配置中缺少 journal_folder：用 --to 或 --from 指明目录");
+    return refuse_key_escrow_command(c, "配置中缺少 journal_folder：用 --to 或 --from 指明目录");
 }
 
-static enum gz_err print_master_key_generation(struct key_escrow_command_state *c,
-                                               const char                      *action_text)
+static enum gz_err print_master_key_version_and_escrow_path(struct key_escrow_command_state *c,
+                                                            const char *action_text)
 {
     struct vault_state state;
     TRY(vault_state_get(c->db, SIDE_BUSINESS, &state));
@@ -94,16 +94,16 @@ static enum gz_err write_key_escrow_file(struct key_escrow_command_state *c)
     struct keepers custodians;
     TRY(process_read_keepers(c->config, &custodians, &c->why));
     if (!keepers_are_named(&custodians))
-        return deny_escrow_command(c, "配置中缺少 keeper_keys：请先填写两名保管人的公钥");
+        return refuse_key_escrow_command(c, "配置中缺少 keeper_keys：请先填写两名保管人的公钥");
     if (c->folder != NULL && custodians.folder[0] != 0)
-        return deny_escrow_command(c, "主密钥仅封存一份，位于 journal_folder：请勿指定 --to");
+        return refuse_key_escrow_command(c, "主密钥仅封存一份，位于 journal_folder：请勿指定 --to");
     TRY(choose_escrow_folder(c));
     TRY(path_join("", c->folder, custodians.folder, sizeof custodians.folder));
     TRY(open_database(c));
     TRY(journal_try(c->db, &c->why));
     TRY(process_open_vaults(c->config, c->db, c->vaults, &c->why));
     TRY(keeper_file_seal(&custodians, c->vaults, c->db, &c->why));
-    return print_master_key_generation(c, "已封存给两名保管人");
+    return print_master_key_version_and_escrow_path(c, "已封存给两名保管人");
 }
 
 /* Opens a restored database without its backup journal, the copy of all writes since the last
@@ -112,7 +112,7 @@ static enum gz_err open_restored_database(struct key_escrow_command_state *c)
 {
     const enum gz_err e = process_open_store(c->config, DB_MIGRATE, &c->db, &c->why);
     if (e != GZ_MISSING) return e;
-    return deny_escrow_command(c, "尚无数据库：先恢复备份 (guzheng restore)，再取回主密钥");
+    return refuse_key_escrow_command(c, "尚无数据库：先恢复备份 (guzheng restore)，再取回主密钥");
 }
 
 static enum gz_err recover_keys_from_escrow(struct key_escrow_command_state *c)
@@ -121,20 +121,21 @@ static enum gz_err recover_keys_from_escrow(struct key_escrow_command_state *c)
     struct vault_options                       o[SIDES];
     TRY(choose_escrow_folder(c));
     if (unwrap_key_open(c->key_path, &key) != GZ_OK)
-        return deny_escrow_command(c, "--key 无法读取，或不是 keygen --purpose backup 生成的私钥");
+        return refuse_key_escrow_command(
+            c, "--key 无法读取，或不是 keygen --purpose backup 生成的私钥");
     TRY(open_restored_database(c));
     process_vault_options(c->config, o);
     const struct master_source masters[SIDES] = {o[0].master, o[1].master};
     TRY(keeper_file_recover(c->folder, key, c->db, masters, &c->why));
-    return print_master_key_generation(c, "已取回，出自");
+    return print_master_key_version_and_escrow_path(c, "已取回，出自");
 }
 
-/* --- Testing and restarting the backup journal ------------------------------------------------ */
+/* --- Testing and restarting the log of all writes since the last backup ----------------------- */
 
 static enum gz_err open_database_with_backup_journal(struct key_escrow_command_state *c)
 {
     if (config_text(c->config, "journal_folder")[0] != 0) return open_database(c);
-    return deny_escrow_command(c, "配置中缺少 journal_folder");
+    return refuse_key_escrow_command(c, "配置中缺少 journal_folder");
 }
 
 static enum gz_err test_backup_journal(struct key_escrow_command_state *c)
@@ -144,32 +145,32 @@ static enum gz_err test_backup_journal(struct key_escrow_command_state *c)
     const struct wal_archive_status rows = backup_journal_check_wal_archive(c->db);
     const bool                      is_unbacked = rows.state == JOURNAL_WAL_NO_BACKUP;
     if (db_is_on_server(c->db) && !is_unbacked && wal_archive_problem_text(rows) != NULL)
-        return deny_escrow_command(c, wal_archive_problem_text(rows));
+        return refuse_key_escrow_command(c, wal_archive_problem_text(rows));
     puts(backup_journal_get_health(c->db).has_backup && !is_unbacked
              ? "备份流水可写入，与最近一次备份衔接"
              : "备份流水可写入，但尚无与之衔接的备份：请运行 guzheng backup");
     return GZ_OK;
 }
 
-/* Starts a new backup journal after the old one was lost. Also rewrites the master keys' escrow
- * file, which was on the same disk. */
+/* Starts a new log of the writes since the last backup, after the old log was lost. Also rewrites
+ * the escrow copy of the master keys, which was on the same disk. */
 static enum gz_err start_new_backup_journal(struct key_escrow_command_state *c)
 {
     struct keepers custodians;
     TRY(process_read_keepers(c->config, &custodians, &c->why));
     TRY(open_database_with_backup_journal(c));
     if (journal_try(c->db, &c->why) == GZ_OK)
-        return deny_escrow_command(c, "备份流水完好且可写入：无需重新开始");
+        return refuse_key_escrow_command(c, "备份流水完好且可写入：无需重新开始");
     c->why.n = 0;
     TRY(backup_journal_start_over(c->db, &c->why));
     puts("备份流水已重新开始。此前的备份无法与之衔接：请立即运行 guzheng backup");
     if (!keepers_are_named(&custodians) && !db_is_on_server(c->db)) return GZ_OK;
     TRY(process_open_vaults(c->config, c->db, c->vaults, &c->why));
-    backup_journal_store_position(c->db, c->vaults[SIDE_BUSINESS]);
+    backup_journal_save_write_position_in_db(c->db, c->vaults[SIDE_BUSINESS]);
     if (!keepers_are_named(&custodians)) return GZ_OK;
     c->folder = config_text(c->config, "journal_folder");
     TRY(keeper_file_seal(&custodians, c->vaults, c->db, &c->why));
-    return print_master_key_generation(c, "已封存给两名保管人");
+    return print_master_key_version_and_escrow_path(c, "已封存给两名保管人");
 }
 
 /* --- The entry points of guzheng keepers and guzheng journal ---------------------------------- */

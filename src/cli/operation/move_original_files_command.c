@@ -110,7 +110,7 @@ static enum gz_err move_originals_to_local_files(struct original_files_move_stat
             return deny_move_with_message(o, "保险库正在使用：请先停止进程");
     TRY(move_original_files(o, blob_move_to_local_files));
     for (size_t i = 0; i < SIDES; i++)
-        TRY(object_store_remove_local_marker_file(vault_objects(o->vaults[i])));
+        TRY(object_store_delete_local_in_use_marker(vault_objects(o->vaults[i])));
     print_object_store_addresses(
         o, "原件已取回保险库目录：请从配置中去掉 object_store_url，启动后立即备份。\n"
            "对象存储中的原件未删除；此前的备份均不再需要时，可删除以下两处：");
@@ -147,7 +147,8 @@ int command_originals(int argc, char **argv)
     while (verb < COUNT_OF(verbs) && (argc < 2 || strcmp(argv[1], verbs[verb].word) != 0)) verb++;
     if (verb == COUNT_OF(verbs) || !parse_file_move_options(argc - 1, argv + 1, &o))
         return print_usage_and_fail(usage);
-    if (verbs[verb].run == claim_object_store_ownership) object_store_suppress_ownership_alarm();
+    if (verbs[verb].run == claim_object_store_ownership)
+        object_store_mute_alarm_about_other_owner();
     enum gz_err e = open_encrypted_file_stores(&o);
     if (e == GZ_OK) e = verbs[verb].run(&o);
     if (e == GZ_OK) return STATUS_OK;

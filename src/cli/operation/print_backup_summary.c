@@ -26,6 +26,6 @@ void backup_print_summary(const json_t *backup)
         made_at.s > clock_now().s + CLOCKS_APART_S)
         puts(
             "  注意：该备份的日期在未来，生成时或现在的时钟有误；请校准时钟，确认它是否为最新的备份");
-    if (json_member_flag(backup, "needs_object_store"))
+    if (json_member_bool(backup, "needs_object_store"))
         puts("  对象存储中的原件不在备份和备份流水中：检验和恢复均需读取该存储桶，须另行保护");
 }

@@ -1,4 +1,4 @@
-/* Prints the description of a backup. */
+/* Prints the summary of a backup for the operator. */
 #pragma once
 #include <jansson.h>
 

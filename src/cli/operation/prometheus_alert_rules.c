@@ -35,7 +35,7 @@ static const char *responsible_role_of_alarm(const struct alarm_row *row)
 
 /* Prints the labels of a Prometheus alert about a dead process, which cannot raise an alarm
  * itself. */
-static void print_process_down_labels(const char *summary, const char *description)
+static void print_labels_of_process_down_alert(const char *summary, const char *description)
 {
     const struct alarm_row *row = alarm_row_of(ALARM_PROCESS_GONE);
     printf("        labels:\n"
@@ -60,8 +60,8 @@ static void print_no_active_server_alert(const char *job)
            " or (0 * " PAIR_MACHINES " and on (job, instance) up{job=\"%s\"} == 0)) == 0\n"
            "        for: 1m\n",
            job, job);
-    print_process_down_labels("主备两台机器均未提供服务",
-                              "在任一台上执行 guzheng pair，并查看两台机器的服务和日志");
+    print_labels_of_process_down_alert("主备两台机器均未提供服务",
+                                       "在任一台上执行 guzheng pair，并查看两台机器的服务和日志");
 }
 
 void alarm_rules_print(const char *job)
@@ -81,9 +81,9 @@ void alarm_rules_print(const char *job)
     printf("      - alert: GuzhengProcessGone\n"
            "        expr: up{job=\"%s\"} == 0 unless on (job, instance) " PAIR_MACHINES "\n",
            job);
-    print_process_down_labels(gone->sentence, gone->remedy);
+    print_labels_of_process_down_alert(gone->sentence, gone->remedy);
     puts("      - alert: GuzhengAlarmsStale\n"
          "        expr: time() - guzheng_alarms_timestamp_seconds > 60");
-    print_process_down_labels(gone->sentence, gone->remedy);
+    print_labels_of_process_down_alert(gone->sentence, gone->remedy);
     print_no_active_server_alert(job);
 }

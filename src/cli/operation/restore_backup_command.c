@@ -18,7 +18,7 @@
 #include "host/command_line_options.h"
 #include "log/comeback.h"
 #include "process/pair_config.h"
-#include "process/failover_after_restore.h"
+#include "process/move_restored_data_to_shared_folder.h"
 #include "process/process_store.h"
 #include "store/evidence/audit.h"
 
@@ -133,7 +133,7 @@ static enum gz_err read_restored_bank_config(const char *folder, struct config *
 /* Checks that the restored bank still waits for the operator to confirm (--old-is-off) that the old
  * server is shut down. This runs before the database is opened, because a bank that never ran has
  * no database. */
-static enum gz_err check_restore_awaits_confirmation(const char *folder, struct buf *why)
+static enum gz_err check_restore_awaits_operator_confirmation(const char *folder, struct buf *why)
 {
     struct comeback c = {0};
     TRY(comeback_read(folder, &c));
@@ -148,16 +148,16 @@ static enum gz_err check_restore_awaits_confirmation(const char *folder, struct 
     return GZ_OK;
 }
 
-static enum gz_err confirm_old_instance_is_off(const struct restore_command_options *o,
-                                               struct buf                           *why)
+static enum gz_err record_that_old_server_is_off(const struct restore_command_options *o,
+                                                 struct buf                           *why)
 {
     DEFER(config_free) struct config *config = NULL;
     DEFER(db_close) struct db        *db = NULL;
     const char *by = o->confirmed_by != NULL ? o->confirmed_by : invoking_user_login_name();
     TRY(read_restored_bank_config(o->folder, &config, why));
     const char *folder = pair_state_folder(config);
-    TRY(failover_move_restored_files_to_shared(config, why));
-    TRY(check_restore_awaits_confirmation(folder, why));
+    TRY(failover_move_restored_data_to_shared_folder(config, why));
+    TRY(check_restore_awaits_operator_confirmation(folder, why));
     TRY(process_open_database(config, &db, why));
     TRY(journal_try(db, why));
     TRY(confirm_old_off(folder, db, bytes_str(by), clock_now()));
@@ -174,7 +174,7 @@ int command_restore(int argc, char **argv)
     if (!parse_restore_options(argc, argv, &o)) return print_usage_and_fail(usage);
     if (o.help) return fputs(usage, stdout) < 0;
     const enum gz_err e = o.restore.backup_path != NULL ? restore_from_backup_file(&o.restore, &why)
-                                                        : confirm_old_instance_is_off(&o, &why);
+                                                        : record_that_old_server_is_off(&o, &why);
     if (e == GZ_OK) return STATUS_OK;
     if (why.n > 0) fprintf(stderr, "guzheng restore: %.*s\n", (int)why.n, (const char *)why.p);
     else fprintf(stderr, "guzheng restore: %s\n", error_text(e));

@@ -54,7 +54,7 @@ static void print_master_key_instructions(const struct backup_restore_options *o
         from != NULL ? from : "目录", r->backup.label.role == BACKUP_COURT ? " --court" : "");
 }
 
-static void print_paths_outside_folder(const char *folder, const json_t *manifest)
+static void print_config_paths_outside_folder(const char *folder, const json_t *manifest)
 {
     json_t       *stays = json_object_get(manifest, "stays");
     const char   *row;
@@ -109,7 +109,7 @@ static void print_steps_after_restore(const struct backup_restore_options *o,
     puts("后续步骤：");
     print_postgres_restore_steps(o, r);
     if (r->key_generation > 0) print_master_key_instructions(o, r);
-    print_paths_outside_folder(o->target_folder, manifest);
+    print_config_paths_outside_folder(o->target_folder, manifest);
     if (role == BACKUP_BANK)
         printf(
             "- 关停旧机器之后确认；此前只受理、不上链：guzheng restore --old-is-off %s --by 姓名\n",

@@ -34,7 +34,7 @@ static bool has_argument(int argc, char **argv, const char *argument)
     return false;
 }
 
-bool service_shutdown_is_subcommand(int argc, char **argv)
+bool is_service_shutdown_subcommand(int argc, char **argv)
 {
     if (argc < 2 || has_argument(argc, argv, "--help")) return false;
     return strcmp(argv[1], "export") == 0 || strcmp(argv[1], "open") == 0 ||
@@ -96,14 +96,14 @@ static int export_all_bank_data(const char *folder_argument, const char *socket)
     if (e == GZ_OK) e = bank_client_call(bank, "/control/export", request, &report);
     if (e != GZ_OK) return e == GZ_IO ? EXPORT_NO_ANSWER : EXPORT_INCOMPLETE;
     print_data_export_counts(report);
-    if (!json_member_flag(report, "passed")) {
+    if (!json_member_bool(report, "passed")) {
         fprintf(stderr, "guzheng exit: 请处理 %s/problems.txt 中的各项，再重新导出\n",
                 folder_argument);
         return EXPORT_INCOMPLETE;
     }
     const int status = back_up_into_export_folder(folder, socket);
     if (status != STATUS_OK) fputs("guzheng exit: 档案未封存。请排除原因，再重新导出\n", stderr);
-    else if (!json_member_flag(report, "is_final"))
+    else if (!json_member_bool(report, "is_final"))
         puts("导出完成。本行仍在接收数据，终止服务后须重新导出。");
     else printf("导出完成。签署时填写的报告编号：%s\n", json_member_str(report, "number"));
     return status;

@@ -5,5 +5,5 @@
 
 extern const char exit_work_usage[];
 
-bool service_shutdown_is_subcommand(int argc, char **argv);
+bool is_service_shutdown_subcommand(int argc, char **argv);
 int  service_shutdown_run_command(int argc, char **argv);

@@ -130,7 +130,7 @@ static enum gz_err create_first_administrator(const struct admin_setup_context *
 /* Turns on real-name staff accounts by setting `people: named` in the configuration file. The file
  * keeps its other lines, its mode and its owner, and stays unchanged if the result would be
  * invalid. */
-static enum gz_err enable_real_name_accounts_in_config(const struct config *config)
+static enum gz_err require_real_name_accounts_in_config(const struct config *config)
 {
     const struct config_source        source = config_source(config);
     DEFER(config_free) struct config *checked = NULL;
@@ -166,7 +166,7 @@ static enum gz_err create_initial_administrators(const struct admin_setup_contex
     TRY(require_real_name_accounts(o->db, clock_now()));
     puts("实名管理已启用，无须重启服务。请由安全管理员登录页面，登记各人的培训。");
     if (strcmp(config_text(config, "people"), "named") != 0 &&
-        enable_real_name_accounts_in_config(config) != GZ_OK)
+        require_real_name_accounts_in_config(config) != GZ_OK)
         return refusef(o->why, GZ_IO, "实名管理已启用，但无法改写 %s：请手工加入 people: named",
                        o->config);
     puts("配置已设为 people: named。");
@@ -238,7 +238,7 @@ static enum gz_err create_or_reset_administrators(struct admin_setup_context o)
         TRY(pair_protections_adopt_in_command(config, &(struct pair_demands){0}, o.why));
     TRY(encrypted_stores_open(config, db, &vaults, o.why));
     TRY(process_set_totp_issuer(config));
-    sign_in_mode_configure(true, vaults.list[SIDE_IDENTITY]);
+    real_name_login_configure(true, vaults.list[SIDE_IDENTITY]);
     o.db = db;
     if (o.login_to_reset == NULL) return create_initial_administrators(&o, config);
     TRY(ldap_config_apply(config));

@@ -105,10 +105,10 @@ static void print_audit_log_lines(const json_t *answer)
         for (size_t k = 0; k < COUNT_OF(columns); k++)
             printf("  %s",
                    json_member_is(line, columns[k], "") ? "-" : json_member_str(line, columns[k]));
-        puts(json_member_flag(line, "is_intact") ? "" : "  [校验不符]");
+        puts(json_member_bool(line, "is_intact") ? "" : "  [校验不符]");
     }
     if (line == NULL) puts("无符合条件的日志");
-    if (json_member_flag(answer, "has_more"))
+    if (json_member_bool(answer, "has_more"))
         printf("更早的日志请加 --before %lld\n", json_member_int(line, "n"));
 }
 

@@ -6,8 +6,8 @@
 #include "store/people/user_account.h"
 #include "vault/vault.h"
 
-/* The encrypted file stores (vaults), which a command opens only to compute keyed hashes with their
- * keys. Only the running service may change their contents. */
+/* The encrypted stores of the bank's documents. A command opens them only to compute keyed hashes
+ * with their keys. Only the running service may change their contents. */
 struct opened_encrypted_stores {
     struct vault *list[SIDES];
 };

@@ -65,20 +65,20 @@ static const char court_usage[] =
     "退出码：0 完成，1 被拒绝（未作改动），2 参数错误\n";
 
 /* The differences between managing the bank's accounts and the court platform's. */
-struct bank_or_court_account_setup {
+struct bank_or_court_command_config {
     const char              *usage;
     const struct config_row *rows;
     const size_t            *rows_n;
     enum gz_err (*open)(const struct config *c, struct db **out, struct buf *why);
     bool has_borrowers;
 };
-static const struct bank_or_court_account_setup at_bank = {usage, bank_config, &bank_config_n,
-                                                           process_open_database, true};
-static const struct bank_or_court_account_setup at_court = {
+static const struct bank_or_court_command_config at_bank = {usage, bank_config, &bank_config_n,
+                                                            process_open_database, true};
+static const struct bank_or_court_command_config at_court = {
     court_usage, court_config, &court_config_n, process_open_court_database, false};
 
 struct account_options {
-    const struct bank_or_court_account_setup *bank_or_court;
+    const struct bank_or_court_command_config *bank_or_court;
     const char *subcommand, *config, *name, *person, *branch, *role, *operator_name, *file, *socket;
     bool        json, help;
     /* Holds a borrower's account name, which is derived from the identity number. */
@@ -183,7 +183,7 @@ static enum gz_err fill_new_account_from_options(const struct account_options *o
     (void)snprintf(a->name, sizeof a->name, "%s", o->name);
     (void)snprintf(a->person, sizeof a->person, "%s", o->person);
     (void)snprintf(a->branch, sizeof a->branch, "%s", o->branch);
-    if (!staff_ldap_covers_role(a)) return set_new_password(a, why);
+    if (!staff_ldap_holds_passwords_for_role(a)) return set_new_password(a, why);
     fputs("该账号使用统一身份密码，不在本系统设置密码。\n", stderr);
     memcpy(a->password, DIRECTORY_PASSWORD_MARK, sizeof DIRECTORY_PASSWORD_MARK);
     return GZ_OK;
@@ -208,7 +208,7 @@ static enum gz_err change_account(struct db *db, const struct account_options *o
                                   struct buf *why)
 {
     if (strcmp(o->subcommand, "password") == 0) {
-        if (staff_ldap_covers_role(a))
+        if (staff_ldap_holds_passwords_for_role(a))
             return refuse(why, GZ_DENIED,
                           "该账号使用统一身份密码：请在本单位的统一身份认证系统中修改\n");
         a->failures = 0;
@@ -269,7 +269,7 @@ static enum gz_err list_accounts(struct db *db, const struct account_options *o)
 /* Refuses command-line changes to staff accounts when accounts need two-person approval (setting
  * `people: named`). Otherwise one person with shell access could bypass the second approver. The
  * one exception is disabling an account that has not been approved yet. */
-static enum gz_err deny_change_without_second_approver(struct db                    *db,
+static enum gz_err deny_change_needing_second_approver(struct db                    *db,
                                                        const struct account_options *o,
                                                        struct buf                   *why)
 {
@@ -290,7 +290,7 @@ static enum gz_err run_account_subcommand(struct account_options *o, struct buf 
     TRY(o->bank_or_court->open(config, &db, why));
     bool is_named;
     TRY(process_people_are_named(config, db, &is_named));
-    if (is_named) TRY(deny_change_without_second_approver(db, o, why));
+    if (is_named) TRY(deny_change_needing_second_approver(db, o, why));
     TRY(ldap_config_apply(config));
     if (targets_borrower_account(o)) {
         TRY(borrower_account_name_from_stdin(config, db, o->borrower, why));
@@ -323,7 +323,7 @@ static enum gz_err invite_staff_from_file(const struct account_options *o)
     return GZ_OK;
 }
 
-static int run_account_command(const struct bank_or_court_account_setup *site_kind, int argc,
+static int run_account_command(const struct bank_or_court_command_config *site_kind, int argc,
                                char **argv)
 {
     DEFER(buf_fini) struct buf why = {0};

@@ -45,17 +45,17 @@ static bool has_file_name(const char *path, const char *name)
     return strcmp(slash == NULL ? path : slash + 1, name) == 0;
 }
 
-static enum gz_err check_script_or_companion_file(const char *path)
+static enum gz_err check_script_or_dictionary_file(const char *path)
 {
-    DEFER(flow_free) struct flow                         *f = NULL;
-    DEFER(label_dictionary_free) struct label_dictionary *dictionary = NULL;
-    DEFER(suit_vocabulary_free) struct suit_vocabulary   *terms = NULL;
+    DEFER(flow_free) struct flow                                     *f = NULL;
+    DEFER(label_dictionary_free) struct label_dictionary             *dictionary = NULL;
+    DEFER(suit_term_translations_free) struct suit_term_translations *terms = NULL;
     if (has_file_name(path, "words.yaml")) {
         TRY(robot_script_read_label_dictionary(path, "", &dictionary));
         TRY(robot_script_check_yaml_punctuation(path));
         printf("%s：词典，%zu 个名称，无缺陷\n", path, label_dictionary_entry_count(dictionary));
     } else if (has_file_name(path, "suit-terms.yaml")) {
-        TRY(robot_script_read_suit_terms(path, &terms));
+        TRY(robot_script_read_lawsuit_field_mapping(path, &terms));
         TRY(robot_script_check_yaml_punctuation(path));
         printf("%s：银行数据到诉讼数据的对照表，无缺陷\n", path);
     } else {
@@ -78,6 +78,6 @@ int robot_check_command(int argc, char **argv)
     if (lists_steps) return print_supported_script_steps();
     if (optind == argc) return print_usage_and_fail(usage);
     for (int i = optind; i < argc; i++)
-        if (check_script_or_companion_file(argv[i]) != GZ_OK) status = 1;
+        if (check_script_or_dictionary_file(argv[i]) != GZ_OK) status = 1;
     return status;
 }

@@ -13,7 +13,7 @@
 
 enum { CHOICES_SHOWN = 9, NEW_FILE_MODE = 0644 };
 
-void label_learning_fini(struct label_learning_session *l)
+void page_label_teaching_session_fini(struct page_label_teaching_session *l)
 {
     json_decref(l->declined);
 }
@@ -22,8 +22,8 @@ void label_learning_fini(struct label_learning_session *l)
 
 /* Adds a page label to the robot's dictionary file. Rereads the file first, because the user may
  * have edited it meanwhile. A missing file is created from the dictionary in memory. */
-static enum gz_err add_label_to_dictionary_file(struct label_learning_session *l, const char *name,
-                                                const char *label)
+static enum gz_err add_label_to_dictionary_file(struct page_label_teaching_session *l,
+                                                const char *name, const char *label)
 {
     DEFER(buf_fini) struct buf                         file = {0};
     DEFER(dictionary_edit_fini) struct dictionary_edit edit = {0};
@@ -43,7 +43,7 @@ static enum gz_err add_label_to_dictionary_file(struct label_learning_session *l
     return GZ_OK;
 }
 
-static bool save_label_or_print_error(struct label_learning_session *l, const char *name,
+static bool save_label_or_print_error(struct page_label_teaching_session *l, const char *name,
                                       const char *label)
 {
     const enum gz_err e = add_label_to_dictionary_file(l, name, label);
@@ -61,7 +61,7 @@ static bool save_label_or_print_error(struct label_learning_session *l, const ch
 /* Returns the JSON key under which `question` holds the term that the user is asked about. It is
  * "name" for a dictionary name that the robot could not find on the page. It is "word" for a page
  * label that the dictionary does not know. */
-static const char *question_subject_json_key(const json_t *question)
+static const char *json_key_of_term_in_question(const json_t *question)
 {
     return json_object_get(question, "name") != NULL ? "name" : "word";
 }
@@ -87,7 +87,7 @@ static void print_label_question(unsigned script_line, const json_t *question, s
     const bool    is_of_name = json_object_get(question, "name") != NULL;
     fprintf(stderr, "\n第 %u 行：%s%s“", script_line, is_of_name ? "" : "页面上的",
             json_member_str(question, "sort"));
-    print_sanitised_page_text(json_member_str(question, question_subject_json_key(question)));
+    print_sanitised_page_text(json_member_str(question, json_key_of_term_in_question(question)));
     fputs(is_of_name ? "”在本页面的名称是？\n" : "”应填写哪一项？\n", stderr);
     for (size_t i = 0; i < json_array_size(choices) && i < choices_max; i++) {
         const json_t *choice = json_array_get(choices, i);
@@ -95,7 +95,7 @@ static void print_label_question(unsigned script_line, const json_t *question, s
         print_sanitised_page_text(label_choice_text(question, i));
         if (json_member_str(choice, "sample")[0] != 0) fputs("\t", stderr);
         print_sanitised_page_text(json_member_str(choice, "sample"));
-        const bool is_likely = i == 0 && json_member_flag(choice, "isLikely");
+        const bool is_likely = i == 0 && json_member_bool(choice, "isLikely");
         fputs(is_likely ? "\t← 最接近\n" : "\n", stderr);
     }
     fprintf(stderr, "请选择：序号；0 均不是；%sr 重新读取页面%s\n",
@@ -104,19 +104,20 @@ static void print_label_question(unsigned script_line, const json_t *question, s
 }
 
 /* Returns false if the user has already declined every answer that this question offers. */
-static bool has_undeclined_choice(const struct label_learning_session *l, const json_t *question)
+static bool has_choice_not_yet_rejected_by_user(const struct page_label_teaching_session *l,
+                                                const json_t                             *question)
 {
     const json_t *declined = json_object_get(
-        l->declined, json_member_str(question, question_subject_json_key(question)));
+        l->declined, json_member_str(question, json_key_of_term_in_question(question)));
     for (size_t i = 0; i < json_array_size(json_object_get(question, "choices")); i++)
         if (json_object_get(declined, label_choice_text(question, i)) == NULL) return true;
     return false;
 }
 
-static enum gz_err mark_choices_as_declined(struct label_learning_session *l,
-                                            const json_t                  *question)
+static enum gz_err mark_choices_as_rejected_by_user(struct page_label_teaching_session *l,
+                                                    const json_t                       *question)
 {
-    const char *subject = json_member_str(question, question_subject_json_key(question));
+    const char *subject = json_member_str(question, json_key_of_term_in_question(question));
     if (l->declined == NULL) l->declined = json_object();
     if (json_object_get(l->declined, subject) == NULL)
         json_object_set_new(l->declined, subject, json_object());
@@ -139,8 +140,8 @@ static bool read_user_answer_line(char answer[DICTIONARY_EDIT_WORD_MAX])
     return true;
 }
 
-static bool apply_user_label_choice(struct label_learning_session *l, const json_t *question,
-                                    const char *answer)
+static bool save_label_chosen_by_user(struct page_label_teaching_session *l, const json_t *question,
+                                      const char *answer)
 {
     const json_t *choices = json_object_get(question, "choices");
     uint64_t      number;
@@ -152,26 +153,26 @@ static bool apply_user_label_choice(struct label_learning_session *l, const json
                                      json_member_str(choice, "word"));
 }
 
-enum gz_err label_learning_ask_user(void *ctx, unsigned line, const json_t *question,
-                                    enum flow_label_prompt_result *out)
+enum gz_err ask_user_to_identify_page_label(void *ctx, unsigned line, const json_t *question,
+                                            enum flow_label_prompt_result *out)
 {
-    struct label_learning_session *l = ctx;
-    char                           answer[DICTIONARY_EDIT_WORD_MAX];
+    struct page_label_teaching_session *l = ctx;
+    char                                answer[DICTIONARY_EDIT_WORD_MAX];
     *out = LABEL_PROMPT_NO_MATCH;
-    if (!has_undeclined_choice(l, question)) return GZ_OK;
+    if (!has_choice_not_yet_rejected_by_user(l, question)) return GZ_OK;
     /* An empty line repeats the question, so the likeliest choice is never accepted by accident. */
     for (size_t shown = CHOICES_SHOWN; *out == LABEL_PROMPT_NO_MATCH;) {
         print_label_question(line, question, shown);
         if (!read_user_answer_line(answer)) return GZ_BUSY;
-        if (strcmp(answer, "0") == 0) return mark_choices_as_declined(l, question);
+        if (strcmp(answer, "0") == 0) return mark_choices_as_rejected_by_user(l, question);
         if (strcmp(answer, "m") == 0) shown = SIZE_MAX;
         else if (strcmp(answer, "r") == 0) *out = LABEL_PROMPT_REREAD;
-        else if (apply_user_label_choice(l, question, answer)) *out = LABEL_PROMPT_LEARNED;
+        else if (save_label_chosen_by_user(l, question, answer)) *out = LABEL_PROMPT_LEARNED;
     }
     return GZ_OK;
 }
 
-void label_learning_print_summary(const struct label_learning_session *l)
+void print_number_of_labels_added(const struct page_label_teaching_session *l)
 {
     fprintf(stderr, "词典 %s 新增 %u 个别名%s\n", label_dictionary_file_path(l->dictionary),
             l->labels_added,

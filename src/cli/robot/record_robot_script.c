@@ -108,10 +108,10 @@ static void flatten_values_into_list(const struct label_dictionary *dictionary, 
     }
 }
 
-/* Describes, as JSON, one group of values that a robot script must read from a website. Each value
- * is listed with its type and its possible labels from the robot's dictionary. */
-static json_t *describe_value_group_to_read(const struct label_dictionary *dictionary,
-                                            const json_t                  *group)
+/* Describes, as JSON, a group of fields that a robot script must read from a website. Each field is
+ * listed with its type and with the labels that a web page may use for it. */
+static json_t *describe_fields_to_scrape_as_json(const struct label_dictionary *dictionary,
+                                                 const json_t                  *group)
 {
     json_t *model = json_copy((json_t *)(uintptr_t)group), *names = json_array();
     JSON_EACH(name, json_object_get(group, "names")) {
@@ -128,19 +128,19 @@ static json_t *describe_value_group_to_read(const struct label_dictionary *dicti
     return model;
 }
 
-static json_t *describe_value_groups_to_read(const struct label_dictionary *dictionary)
+static json_t *list_field_groups_to_scrape(const struct label_dictionary *dictionary)
 {
     DEFER(json_unref) json_t *models = flow_describe_built_in_flows();
     json_t                   *all = json_array();
     JSON_EACH(model, models) {
         JSON_EACH(reading, json_object_get(model, "readings"))
-            json_array_append_new(all, describe_value_group_to_read(dictionary, reading));
+            json_array_append_new(all, describe_fields_to_scrape_as_json(dictionary, reading));
     }
     return all;
 }
 
-static json_t *build_data_for_browser_recorder(const struct robot_recording_options *o,
-                                               const struct label_dictionary        *dictionary)
+static json_t *build_json_for_browser_action_recorder(const struct robot_recording_options *o,
+                                                      const struct label_dictionary *dictionary)
 {
     json_t *synonyms = json_array(), *values = json_array();
     for (size_t i = 0; i < label_dictionary_entry_count(dictionary); i++)
@@ -149,7 +149,7 @@ static json_t *build_data_for_browser_recorder(const struct robot_recording_opti
                                   dictionary, label_dictionary_entry_at(dictionary, i)->name));
     flatten_values_into_list(dictionary, "", o->values, values);
     return json_pack("{s:o, s:o, s:o}", "dictionary", synonyms, "values", values, "models",
-                     describe_value_groups_to_read(dictionary));
+                     list_field_groups_to_scrape(dictionary));
 }
 
 /* --- Recording the user's actions in the browser ---------------------------------------------- */
@@ -233,7 +233,7 @@ static void print_example_command(const struct robot_recording_options *o,
 static void print_commands_to_test_script(const struct robot_recording_options *o,
                                           const struct flow_recorder           *r)
 {
-    DEFER(json_unref) json_t *account = recorder_account_field_names(r);
+    DEFER(json_unref) json_t *account = recorder_list_login_credential_fields(r);
     if (recorder_files_to_upload(r) != NULL) {
         char *text = json_dumps(recorder_files_to_upload(r), 0);
         printf("待上传的文件须写在 JSON 文件中，用 --values 给出，写明路径：{\"材料\": %s}\n",
@@ -299,7 +299,7 @@ static int record_robot_script(const struct robot_recording_options *o)
     if (!can_create_output_file(o->out)) return STATUS_EMPTY;
     if (robot_script_read_label_dictionary(o->dictionary_file, o->out, &dictionary) != GZ_OK)
         return STATUS_EMPTY;
-    DEFER(json_unref) json_t             *known = build_data_for_browser_recorder(o, dictionary);
+    DEFER(json_unref) json_t *known = build_json_for_browser_action_recorder(o, dictionary);
     const struct recorder_browser_options options = {.chromedriver_path = o->driver,
                                                      .chromium_path = o->browser,
                                                      .ca_certificates = o->site_roots,

@@ -98,7 +98,8 @@ static bool parse_opening_hours(const char *text, int *opens, int *closes)
            parse_minutes_since_midnight(bytes_slice(all, dash + 1, all.n), closes);
 }
 
-static enum gz_err build_robot_permission_request(const struct robot_admin_options *o, json_t **r)
+static enum gz_err build_request_to_set_robot_permission(const struct robot_admin_options *o,
+                                                         json_t                          **r)
 {
     int opens = 0, closes = 0;
     *r = json_pack("{s:s, s:s}", "system", o->names[0], "by", o->operator_name);
@@ -115,7 +116,8 @@ static enum gz_err build_robot_permission_request(const struct robot_admin_optio
     return GZ_OK;
 }
 
-static enum gz_err build_robot_account_request(const struct robot_admin_options *o, json_t **r)
+static enum gz_err build_request_to_set_robot_account(const struct robot_admin_options *o,
+                                                      json_t                          **r)
 {
     json_t *values = NULL;
     *r = json_pack("{s:s, s:s, s:s}", "system", o->names[0], "name", o->names[1], "by",
@@ -202,10 +204,11 @@ int robot_admin_command(int argc, char **argv)
     struct robot_admin_options                   o = {0};
     if (!parse_robot_admin_options(argc, argv, &o)) return print_usage_and_fail(usage);
     if (o.help) return fputs(usage, stdout) < 0;
-    enum gz_err e =
-        o.user != NULL || o.operator_name == NULL ? build_robot_task_request(&o, &request)
-        : strcmp(o.subcommand, "permission") == 0 ? build_robot_permission_request(&o, &request)
-                                                  : build_robot_account_request(&o, &request);
+    enum gz_err e = o.user != NULL || o.operator_name == NULL
+                        ? build_robot_task_request(&o, &request)
+                    : strcmp(o.subcommand, "permission") == 0
+                        ? build_request_to_set_robot_permission(&o, &request)
+                        : build_request_to_set_robot_account(&o, &request);
     if (e != GZ_OK || request == NULL) return STATUS_REFUSED;
     json_object_set_new(request, "act",
                         json_string(strcmp(o.subcommand, "tasks") == 0 ? "list" : o.subcommand));

@@ -54,11 +54,12 @@ enum gz_err robot_script_read_label_dictionary(const char *path, const char *flo
     return e == GZ_OK ? GZ_OK : print_file_error(path, e, &why);
 }
 
-enum gz_err robot_script_read_suit_terms(const char *path, struct suit_vocabulary **out)
+enum gz_err robot_script_read_lawsuit_field_mapping(const char                     *path,
+                                                    struct suit_term_translations **out)
 {
     DEFER(buf_fini) struct buf text = {0}, why = {0};
     enum gz_err                e = file_read(path, YAML_SIZE_MAX, &text);
-    if (e == GZ_OK) e = suit_vocabulary_parse(path, buf_bytes(&text), out, &why);
+    if (e == GZ_OK) e = suit_term_translations_parse(path, buf_bytes(&text), out, &why);
     return e == GZ_OK ? GZ_OK : print_file_error(path, e, &why);
 }
 

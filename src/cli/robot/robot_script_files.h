@@ -5,14 +5,15 @@
 
 #include "host/command_line_options.h"
 #include "robot/flow_definition.h"
-#include "robot/suit_vocabulary.h"
+#include "robot/suit_term_translation.h"
 #include "robot/label_dictionary.h"
 
 /* Reads the robot's dictionary of page labels from `path`. If that is NULL, uses words.yaml beside
  * the script `flow`, or else the built-in dictionary. */
 enum gz_err robot_script_read_label_dictionary(const char *path, const char *flow,
                                                struct label_dictionary **out);
-enum gz_err robot_script_read_suit_terms(const char *path, struct suit_vocabulary **out);
+enum gz_err robot_script_read_lawsuit_field_mapping(const char                     *path,
+                                                    struct suit_term_translations **out);
 enum gz_err robot_script_read_file(const char *path, struct flow **out);
 /* Warns of punctuation that YAML may read differently than the author meant. Returns GZ_MALFORMED
  * if a mistake is almost certain. */

@@ -9,7 +9,7 @@
 #include "cli/robot/learn_web_page_labels.h"
 #include "cli/robot/robot_commands.h"
 #include "cli/robot/print_robot_run_warnings.h"
-#include "cli/robot/saved_draft_filing.h"
+#include "cli/robot/remember_court_website_draft.h"
 #include "cli/print_usage_error.h"
 #include "host/file.h"
 #include "host/json_ref.h"
@@ -44,7 +44,7 @@ struct robot_run_options {
     bool            is_dry, is_learning, is_visible, help;
     int64_t         screenshots_n; /* The number of screenshots so far. */
     struct browser *open_browser;
-    struct saved_draft_filing draft;
+    struct remembered_website_draft_file draft;
 };
 
 static bool parse_robot_run_options(int argc, char **argv, struct robot_run_options *o)
@@ -108,10 +108,10 @@ static enum gz_err ask_on_terminal(void *ctx, const char *question, struct bytes
     return buf_add(answer, (struct bytes){(uint8_t *)text, strcspn(text, "\r\n")});
 }
 
-static enum gz_err remember_draft_filing(void *ctx, const json_t *saved)
+static enum gz_err remember_draft_left_on_website(void *ctx, const json_t *saved)
 {
     const struct robot_run_options *o = ctx;
-    return saved_draft_filing_store(&o->draft, saved);
+    return remember_website_draft_in_file(&o->draft, saved);
 }
 
 /* Allows an irreversible step of a robot script, such as filing a lawsuit, only on a test website
@@ -159,7 +159,7 @@ static int print_robot_run_result(const struct robot_run_options     *o,
                   r->read_provenance, "unknown", r->unparsed_values, "lacking", r->missing_labels,
                   "once", r->finished_once_only_steps, "browser", browser_name(execution->browser));
     robot_print_run_warnings(o->flow, r);
-    if (o->is_learning) label_learning_print_summary(execution->callbacks->label_prompt->ctx);
+    if (o->is_learning) print_number_of_labels_added(execution->callbacks->label_prompt->ctx);
     if (why->n > 0 || !is_done)
         fprintf(stderr, "%s:%u: %s%.*s\n", o->flow, r->line, is_done ? "" : "中止：", (int)why->n,
                 (const char *)why->p);
@@ -184,11 +184,13 @@ static int run_robot_script_repeatedly(struct robot_run_options           *o,
         DEFER(flow_result_fini) struct flow_result result = {0};
         DEFER(buf_fini) struct buf                 why = {0};
         DEFER(json_unref) json_t                  *saved = NULL;
-        if (saved_draft_filing_find(&o->draft, o->folder, play.account, o->values, &saved) != GZ_OK)
+        if (load_remembered_website_draft(&o->draft, o->folder, play.account, o->values, &saved) !=
+            GZ_OK)
             return STATUS_FAILED;
         play.resume_state = saved;
         const enum gz_err e = flow_execute(&play, &result, &why);
-        if (result.resume_state != NULL) (void)!remember_draft_filing(o, result.resume_state);
+        if (result.resume_state != NULL)
+            (void)!remember_draft_left_on_website(o, result.resume_state);
         status = print_robot_run_result(o, &play, &result, e, &why);
     }
     return status;
@@ -233,13 +235,14 @@ static int run_robot_script(struct robot_run_options *o)
         folder_make(pictures, 0700) != GZ_OK || open_browser_for_script(o, flow, &browser) != GZ_OK)
         return STATUS_FAILED;
     o->open_browser = browser;
-    DEFER(label_learning_fini) struct label_learning_session learning = {.dictionary = dictionary};
-    const struct flow_label_prompt teacher = {&learning, label_learning_ask_user};
+    DEFER(page_label_teaching_session_fini)
+    struct page_label_teaching_session learning = {.dictionary = dictionary};
+    const struct flow_label_prompt     teacher = {&learning, ask_user_to_identify_page_label};
 
     const struct flow_callbacks host = {
         .ctx = o,
         .label_prompt = o->is_learning ? &teacher : NULL,
-        .save_state = remember_draft_filing,
+        .save_state = remember_draft_left_on_website,
         .permit_once_only_step = allow_filing_only_on_local_website,
         .ask_person = ask_on_terminal,
         .report_step = print_script_step_timing,

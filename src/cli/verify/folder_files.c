@@ -37,8 +37,8 @@ static size_t lower_bound_in_names(const struct string_list *names, const char *
 /* Lists a file as a certificate or as another file. A file without a certificate's extension may
  * still contain one, such as a copy saved as .txt or a certificate's PDF. Such a file goes into
  * `renamed`, and may also be the original document of another certificate. */
-static enum gz_err classify_and_list_file(struct folder_files *f, const char *name,
-                                          const char *path, struct string_list *renamed)
+static enum gz_err list_as_certificate_or_other_file(struct folder_files *f, const char *name,
+                                                     const char *path, struct string_list *renamed)
 {
     if (form_is_named(name, NULL)) return string_list_add(&f->certificates, name);
     TRY(candidate_original_files_add(&f->loose, path));
@@ -65,9 +65,8 @@ static bool is_pdf_version_of_certificate(const char *path, const char *gzcert_p
            form_holds(path, buf_bytes(&gzcert));
 }
 
-static enum gz_err add_misnamed_certificate(struct folder_files      *f,
-                                            const struct string_list *known_certificates,
-                                            const char               *name)
+static enum gz_err add_certificate_with_other_extension(
+    struct folder_files *f, const struct string_list *known_certificates, const char *name)
 {
     DEFER(buf_fini) struct buf path = {0}, other = {0};
     char                       partner[PATH_MAX];
@@ -94,7 +93,7 @@ static void folder_scan_fini(struct folder_scan *l)
 
 /* Recognises the folder `files`, which holds the original documents beside a certificate or in an
  * unpacked evidence package. */
-static bool is_originals_folder_name(const char *name)
+static bool is_folder_of_original_documents(const char *name)
 {
     const char *slash = strrchr(name, '/');
     return strcmp(slash == NULL ? name : slash + 1, "files") == 0;
@@ -110,12 +109,13 @@ static enum gz_err add_directory_entry(struct folder_scan *l, const char *name, 
     TRY(buf_addf(&path, "%s/%s%c", f->folder, name, 0));
     const char *p = (const char *)path.p;
     if (stat(p, &s) != 0 || !S_ISDIR(s.st_mode)) {
-        const enum gz_err e = classify_and_list_file(f, name, p, &l->renamed_certificates);
+        const enum gz_err e =
+            list_as_certificate_or_other_file(f, name, p, &l->renamed_certificates);
         return e == GZ_IO ? GZ_OK : e; /* The file has vanished meanwhile. */
     }
     if (depth == 0) return GZ_OK;
     TRY(buf_addf(&inside, "%s/%c", name, 0));
-    const enum gz_err e = is_originals_folder_name(name)
+    const enum gz_err e = is_folder_of_original_documents(name)
                               ? loose_files_add_folder(&f->loose, p, depth - 1)
                               : list_subfolder(l, (const char *)inside.p, depth - 1);
     return e == GZ_MEMORY ? e : GZ_OK; /* An unreadable sub-folder counts as empty. */
@@ -146,7 +146,7 @@ enum gz_err folder_files_list(struct folder_files *f)
     const size_t named_n = f->certificates.n;
     for (size_t i = 0; i < l.renamed_certificates.n; i++) {
         const struct string_list named = {.list = f->certificates.list, .n = named_n};
-        TRY(add_misnamed_certificate(f, &named, l.renamed_certificates.list[i]));
+        TRY(add_certificate_with_other_extension(f, &named, l.renamed_certificates.list[i]));
     }
     string_list_sort(&f->certificates);
     return GZ_OK;
@@ -156,7 +156,7 @@ enum gz_err folder_files_give(struct folder_files *f, const char *path)
 {
     DEFER(string_list_fini) struct string_list renamed = {0};
     char                                       partner[PATH_MAX];
-    TRY(classify_and_list_file(f, path, path, &renamed));
+    TRY(list_as_certificate_or_other_file(f, path, path, &renamed));
     if (renamed.n == 0) return GZ_OK;
     const bool has_partner = replace_extension_with_gzcert(path, partner, sizeof partner);
     for (size_t i = 0; has_partner && i < f->certificates.n; i++)
@@ -185,8 +185,8 @@ static bool belongs_to_other_certificate(const struct folder_files *f, const cha
     return false;
 }
 
-static enum gz_err find_originals_by_name_prefix(const struct folder_files *f, const char *stem,
-                                                 struct string_list *found)
+static enum gz_err find_original_files_by_name_prefix(const struct folder_files *f,
+                                                      const char *stem, struct string_list *found)
 {
     DEFER(buf_fini) struct buf prefix = {0};
     const size_t               n = strlen(stem) + 1;
@@ -204,8 +204,8 @@ static enum gz_err find_originals_by_name_prefix(const struct folder_files *f, c
 
 /* Adds the original documents in files/<stem>/ to `found`, or those in files/ for an unpacked
  * evidence package. A missing folder is no error, but an unreadable one is. */
-static enum gz_err find_originals_in_subfolder(const struct folder_files *f, const char *stem,
-                                               struct string_list *found)
+static enum gz_err find_original_files_in_subfolder(const struct folder_files *f, const char *stem,
+                                                    struct string_list *found)
 {
     DEFER(buf_fini) struct buf                 folder = {0};
     DEFER(loose_files_fini) struct loose_files files = {0};
@@ -229,6 +229,6 @@ enum gz_err folder_files_meant(const struct folder_files *f, const char *certifi
     size_t                     n = strlen(certificate);
     (void)form_is_named(certificate, &n);
     TRY(buf_addf(&stem, "%.*s%c", (int)n, certificate, 0));
-    TRY(find_originals_by_name_prefix(f, (const char *)stem.p, found));
-    return find_originals_in_subfolder(f, (const char *)stem.p, found);
+    TRY(find_original_files_by_name_prefix(f, (const char *)stem.p, found));
+    return find_original_files_in_subfolder(f, (const char *)stem.p, found);
 }

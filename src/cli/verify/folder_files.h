@@ -11,7 +11,7 @@ struct folder_files {
     /* Files that may be a certificate's original document, including those in sub-folders. */
     struct loose_files loose;
 };
-void        folder_files_fini(struct folder_files *f); /* Use with DEFER. */
+void        folder_files_fini(struct folder_files *f); /* Frees the file lists. Use with DEFER. */
 /* Lists f->folder, which the caller has set. A certificate in a sub-folder is named "sub/X.gzcert".
  * A folder called `files` is searched only for originals. After GZ_IO, errno has the cause. */
 enum gz_err folder_files_list(struct folder_files *f);

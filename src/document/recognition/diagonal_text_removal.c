@@ -29,7 +29,7 @@ static float find_most_common_line_slant(const struct text_boxes *boxes)
     return usual;
 }
 
-enum gz_err diagonal_texts_extract_boxes(struct text_boxes *boxes, struct text_boxes *out)
+enum gz_err separate_out_diagonal_text_boxes(struct text_boxes *boxes, struct text_boxes *out)
 {
     const float usual = find_most_common_line_slant(boxes);
     size_t      kept = 0;

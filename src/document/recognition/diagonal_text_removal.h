@@ -5,7 +5,7 @@
 
 /* Moves the boxes that are slanted relative to the page's lines from `boxes` to *out. Fails only
  * with GZ_MEMORY. */
-enum gz_err diagonal_texts_extract_boxes(struct text_boxes *boxes, struct text_boxes *out);
+enum gz_err separate_out_diagonal_text_boxes(struct text_boxes *boxes, struct text_boxes *out);
 /* Removes diagonal text (overprints) from the image if its ink is coloured or paler than the print,
  * and evens out the lighting. Otherwise the image is unchanged. Fails only with GZ_MEMORY. */
 enum gz_err diagonal_texts_fade(struct picture *p, const struct text_boxes *lines,

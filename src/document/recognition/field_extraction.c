@@ -3,11 +3,11 @@
 #include <stdlib.h>
 
 #include "document/recognition/ocr_field_validation.h"
-#include "document/recognition/value_beside_label.h"
+#include "document/recognition/find_value_beside_label.h"
 #include "document/recognition/page_classifier.h"
-#include "document/recognition/scan_document_split.h"
+#include "document/recognition/split_scan_into_documents.h"
 #include "document/recognition/substring_search.h"
-#include "document/recognition/suspicious_value_check.h"
+#include "document/recognition/flag_suspicious_ocr_values.h"
 #include "document/recognition/chinese_variant_characters.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -18,8 +18,8 @@ enum { VALUES_MAX = 64, TAIL_MAX = 360 };
 
 /* One document within a scanned file. It occupies the pages [from, to). */
 struct scanned_document {
-    /* `file` holds the pages as OCR read them, and `paper` holds the edited copies of their
-     * lines. */
+    /* `file` holds the scanned pages as OCR read them. `paper` holds copies of their text lines,
+     * split into documents and with the printed labels normalised. */
     struct scanned_document   *file, *paper;
     struct document_type_rules rules;
     unsigned                   from, to;
@@ -80,7 +80,7 @@ static size_t clause_number_length(struct bytes line)
 /* Finds the choice that occurs first in `text`. If two start at the same offset, the longer
  * wins. */
 static enum gz_err find_first_allowed_value(const struct yaml_node *choices, struct bytes text,
-                                            struct value_match *v)
+                                            struct value_found_in_text *v)
 {
     const struct yaml_node *best = NULL;
     size_t                  best_at = text.n;
@@ -99,7 +99,7 @@ static enum gz_err find_first_allowed_value(const struct yaml_node *choices, str
 
 /* Returns the end offset of the last clause heading before `at`, such as 第十条 争议解决 ("Article
  * 10 Disputes"), or 0 if there is none. */
-static size_t previous_clause_heading_end(const struct ocr_excerpt *e, size_t at)
+static size_t end_of_previous_clause_heading(const struct ocr_excerpt *e, size_t at)
 {
     const struct ocr_excerpt_piece *pieces =
         (const struct ocr_excerpt_piece *)(const void *)e->pieces.p;
@@ -117,11 +117,11 @@ static size_t previous_clause_heading_end(const struct ocr_excerpt *e, size_t at
 /* Extracts the sentence around offset `at`. It starts after the previous full stop, semicolon or
  * heading, and ends at the next full stop or semicolon. */
 static enum gz_err find_sentence_around(const struct ocr_excerpt *e, size_t at,
-                                        struct value_match *v)
+                                        struct value_found_in_text *v)
 {
     static const char *const stops[] = {"。", "；"};
     const struct bytes       text = buf_bytes(&e->text);
-    size_t                   from = previous_clause_heading_end(e, at), to = text.n;
+    size_t                   from = end_of_previous_clause_heading(e, at), to = text.n;
     for (size_t s = 0; s < COUNT_OF(stops); s++) {
         for (size_t i = 0; i + 3 <= text.n; i++) {
             if (memcmp(text.p + i, stops[s], 3) != 0) continue;
@@ -136,21 +136,22 @@ static enum gz_err find_sentence_around(const struct ocr_excerpt *e, size_t at,
 /* Returns where the bytes [from, to) of the excerpt are on the page, and marks their lines for
  * rereading by the accurate OCR model. A value from a fixed list of choices is not reread if the
  * fast OCR model is confident, because OCR does not mistake one choice for another. */
-static struct ocr_text_region locate_text_and_mark_for_reread(const struct ocr_excerpt *e,
-                                                              size_t from, size_t to,
-                                                              bool is_from_fixed_list)
+static struct ocr_text_region locate_text_and_mark_for_accurate_ocr(const struct ocr_excerpt *e,
+                                                                    size_t from, size_t to,
+                                                                    bool is_from_fixed_list)
 {
     const struct ocr_text_region s = ocr_excerpt_locate_on_page(e, from, to);
     if (!is_from_fixed_list || s.confidence < RECOGNITION_SURE_PERCENT)
-        ocr_excerpt_mark_for_reread(e, from, to);
+        ocr_excerpt_mark_for_accurate_ocr(e, from, to);
     return s;
 }
 
-static enum gz_err store_found_value(struct recognised_field *v, const struct ocr_excerpt *e,
-                                     size_t begin, struct value_match *found)
+static enum gz_err store_found_value_in_field(struct recognised_field  *v,
+                                              const struct ocr_excerpt *e, size_t begin,
+                                              struct value_found_in_text *found)
 {
-    v->region = locate_text_and_mark_for_reread(e, begin + found->from, begin + found->to,
-                                                v->format == VALUE_CHOICE);
+    v->region = locate_text_and_mark_for_accurate_ocr(e, begin + found->from, begin + found->to,
+                                                      v->format == VALUE_CHOICE);
     buf_fini(&v->text);
     v->text = found->text;
     found->text = (struct buf){0};
@@ -159,24 +160,25 @@ static enum gz_err store_found_value(struct recognised_field *v, const struct oc
 
 /* Returns true for value types that must keep their exact characters, such as names and document
  * numbers. In other values, variant characters (號 for 号) are normalised. */
-static bool must_keep_exact_characters(enum value_format form)
+static bool format_must_keep_variant_characters(enum value_format form)
 {
     return form == VALUE_TEXT || form == VALUE_LONG_TEXT || form == VALUE_NAME ||
            form == VALUE_NUMBER || form == VALUE_PHRASE;
 }
 
-static enum gz_err find_value_in_range(const struct ocr_field_rule *f, const struct ocr_excerpt *e,
-                                       size_t from, size_t to, struct recognised_field *v)
+static enum gz_err find_field_value_in_text_range(const struct ocr_field_rule *f,
+                                                  const struct ocr_excerpt *e, size_t from,
+                                                  size_t to, struct recognised_field *v)
 {
-    DEFER(value_match_fini) struct value_match found = {0};
-    DEFER(buf_fini) struct buf                 copy = {0};
+    DEFER(value_found_in_text_fini) struct value_found_in_text found = {0};
+    DEFER(buf_fini) struct buf                                 copy = {0};
     TRY(buf_reserve(&copy, to - from));
     TRY(buf_add(&copy, bytes_slice(buf_bytes(&e->text), from, to)));
-    if (!must_keep_exact_characters(f->form)) variant_characters_replace(copy.p, copy.n);
+    if (!format_must_keep_variant_characters(f->form)) variant_characters_replace(copy.p, copy.n);
     const struct bytes text = buf_bytes(&copy);
     TRY(f->form == VALUE_CHOICE ? find_first_allowed_value(f->choices, text, &found)
                                 : find_value_of_format(f->form, text, &found));
-    return store_found_value(v, e, from, &found);
+    return store_found_value_in_field(v, e, from, &found);
 }
 
 /* Finds the field's value beside its printed label, on the first page that has the label. The first
@@ -190,7 +192,7 @@ static enum gz_err find_value_beside_label(const struct scanned_document     *p,
         DEFER(ocr_excerpt_fini) struct ocr_excerpt cell = {.paper = p->paper};
         TRY(find_field_text_beside_label(&labels[page - p->from], &p->rules, f, &cell));
         if (cell.text.n == 0) continue;
-        const enum gz_err e = find_value_in_range(f, &cell, 0, cell.text.n, v);
+        const enum gz_err e = find_field_value_in_text_range(f, &cell, 0, cell.text.n, v);
         if (e == GZ_OK) v->layout_warning = cell.layout_warning;
         if (e != GZ_MISSING) return e;
         if (unparsed->text.n == 0) *unparsed = cell, cell = (struct ocr_excerpt){0};
@@ -212,13 +214,13 @@ static enum gz_err find_value_in_running_text(const struct scanned_document *p,
             const size_t begin = (size_t)(at - all.p);
             from = begin + w->text.n;
             if (f->form == VALUE_SENTENCE) {
-                DEFER(value_match_fini) struct value_match found = {0};
+                DEFER(value_found_in_text_fini) struct value_found_in_text found = {0};
                 TRY(find_sentence_around(&p->full_text, begin, &found));
-                return store_found_value(v, &p->full_text, 0, &found);
+                return store_found_value_in_field(v, &p->full_text, 0, &found);
             }
             size_t to = from + TAIL_MAX < all.n ? from + TAIL_MAX : all.n;
             while (to < all.n && (all.p[to] & 0xc0) == 0x80) to++;
-            const enum gz_err e = find_value_in_range(f, &p->full_text, from, to, v);
+            const enum gz_err e = find_field_value_in_text_range(f, &p->full_text, from, to, v);
             if (e != GZ_MISSING) return e;
         }
     }
@@ -228,11 +230,12 @@ static enum gz_err find_value_in_running_text(const struct scanned_document *p,
 /* Uses the text beside a field's label as the value, although that text does not parse as the
  * field's type. In a contract this applies only to required fields, because optional ones often say
  * 无 ("none") or 见附件 ("see annex"). */
-static enum gz_err keep_unparsed_value(const struct scanned_document *p,
-                                       const struct ocr_excerpt *cell, struct recognised_field *v)
+static enum gz_err use_unparsable_text_as_field_value(const struct scanned_document *p,
+                                                      const struct ocr_excerpt      *cell,
+                                                      struct recognised_field       *v)
 {
     if (cell->text.n == 0 || !(v->is_required || document_type_is_form(&p->rules))) return GZ_OK;
-    v->region = locate_text_and_mark_for_reread(cell, 0, cell->text.n, false);
+    v->region = locate_text_and_mark_for_accurate_ocr(cell, 0, cell->text.n, false);
     v->is_unparsed = true;
     return buf_add(&v->text, buf_bytes(&cell->text));
 }
@@ -252,11 +255,12 @@ static enum gz_err find_field_value(const struct scanned_document     *p,
     if (e == GZ_MISSING) e = find_value_in_running_text(p, f, v);
     for (size_t i = 0;
          e == GZ_MISSING && is_known_by_form && i < ocr_excerpt_piece_count(&p->full_text); i++)
-        e = find_value_in_range(f, &p->full_text, ocr_excerpt_piece_offset(&p->full_text, i),
-                                ocr_excerpt_piece_offset(&p->full_text, i + 1), v);
+        e = find_field_value_in_text_range(f, &p->full_text,
+                                           ocr_excerpt_piece_offset(&p->full_text, i),
+                                           ocr_excerpt_piece_offset(&p->full_text, i + 1), v);
     if (e == GZ_MISSING && is_known_by_form)
-        e = find_value_in_range(f, &p->full_text, 0, p->full_text.text.n, v);
-    return e == GZ_MISSING ? keep_unparsed_value(p, &strange, v) : e;
+        e = find_field_value_in_text_range(f, &p->full_text, 0, p->full_text.text.n, v);
+    return e == GZ_MISSING ? use_unparsable_text_as_field_value(p, &strange, v) : e;
 }
 
 /* --- Finding contract clauses by keyword --- */
@@ -280,7 +284,7 @@ static enum gz_err find_clause_with_keyword(const struct scanned_document *p, st
         const size_t   search_end = end + word.n - 1 < all.n ? end + word.n - 1 : all.n;
         const uint8_t *at = memmem(line.p, search_end - pieces[i].excerpt_offset, word.p, word.n);
         if (begin == all.n || at == NULL) continue;
-        v->region = locate_text_and_mark_for_reread(&p->full_text, begin, begin + size, true);
+        v->region = locate_text_and_mark_for_accurate_ocr(&p->full_text, begin, begin + size, true);
         return buf_add(&v->text, bytes_slice(all, begin, begin + size));
     }
     return GZ_MISSING;
@@ -332,14 +336,14 @@ static void label_positions_per_page_fini(struct label_positions_per_page *l)
     free(l->list);
 }
 
-static enum gz_err find_document_values(const struct scanned_document *p,
-                                        struct document_field_values  *values)
+static enum gz_err extract_all_field_values(const struct scanned_document *p,
+                                            struct document_field_values  *values)
 {
     DEFER(label_positions_per_page_fini) struct label_positions_per_page l = {.n = p->to - p->from};
     l.list = calloc(l.n, sizeof *l.list);
     if (l.list == NULL) return GZ_MEMORY;
     for (unsigned i = 0; i < l.n; i++)
-        TRY(page_label_positions_find(p->paper, p->from + i, &p->rules, &l.list[i]));
+        TRY(find_label_positions_on_page(p->paper, p->from + i, &p->rules, &l.list[i]));
     for (const struct yaml_node *n = p->rules.fields->first; n != NULL && values->n < VALUES_MAX;
          n = n->next) {
         const struct ocr_field_rule f = ocr_field_rule_parse(n);
@@ -381,9 +385,9 @@ static json_t *field_name_with_page(const struct scanned_document *p, struct byt
 
 /* Renames a field of a secondary document to include its position, so that it is not mistaken for a
  * field of the main document. The document's first field is also flagged, to alert the user. */
-static void rename_field_of_extra_document(const struct scanned_document *p,
-                                           const struct recognised_field *v, bool is_first,
-                                           json_t *field)
+static void add_page_number_to_field_name(const struct scanned_document *p,
+                                          const struct recognised_field *v, bool is_first,
+                                          json_t *field)
 {
     static const char why[] = "文件中有多份材料：请核对该份材料的类型和所属人员";
     json_object_set_new(field, "name", field_name_with_page(p, v->name));
@@ -405,8 +409,8 @@ static enum gz_err append_field_to_json_result(const struct scanned_document *p,
 /* Flags for review the values that may belong to another document on the same scanned sheet. If
  * that document is only the back of the same identity card, just the address is flagged: the back
  * shares no labels with the front, but its text can merge into the address. */
-static enum gz_err flag_values_on_shared_sheet(const struct scanned_document *p,
-                                               struct document_field_values  *all)
+static enum gz_err flag_values_maybe_from_other_document(const struct scanned_document *p,
+                                                         struct document_field_values  *all)
 {
     for (size_t i = 0; i < all->n; i++) {
         struct recognised_field *v = &all->list[i];
@@ -425,23 +429,23 @@ static enum gz_err flag_values_on_shared_sheet(const struct scanned_document *p,
     return GZ_OK;
 }
 
-static enum gz_err report_numbers_not_in_any_field(const struct scanned_document      *p,
-                                                   const struct document_field_values *all,
-                                                   struct date today, json_t *fields)
+static enum gz_err flag_numbers_not_in_any_field(const struct scanned_document      *p,
+                                                 const struct document_field_values *all,
+                                                 struct date today, json_t *fields)
 {
     for (size_t i = 0, n = 0; i < ocr_excerpt_piece_count(&p->full_text); i++) {
         DEFER(recognised_field_fini) struct recognised_field v = {.name = bytes_str("其他号码")};
-        DEFER(value_match_fini) struct value_match           found = {0};
-        char                                                 name[48] = "其他号码";
+        DEFER(value_found_in_text_fini) struct value_found_in_text found = {0};
+        char                                                       name[48] = "其他号码";
         const size_t       from = ocr_excerpt_piece_offset(&p->full_text, i);
         const struct bytes line = bytes_slice(buf_bytes(&p->full_text.text), from,
                                               ocr_excerpt_piece_offset(&p->full_text, i + 1));
-        const enum gz_err  e = find_number_missed_by_fields(
+        const enum gz_err  e = find_number_not_in_any_field(
              &(struct extracted_fields_with_rules){all->list, all->n, &p->rules}, line, today,
              &found);
         if (e == GZ_MISSING) continue;
         TRY(e);
-        TRY(store_found_value(&v, &p->full_text, from, &found));
+        TRY(store_found_value_in_field(&v, &p->full_text, from, &found));
         TRY(recognised_field_flag_for_review(&v, "无法确定该号码所属的栏目或材料，请对照图片"));
         if (++n > 1) (void)snprintf(name, sizeof name, "其他号码%zu", n);
         json_t *field = recognised_field_to_json(&v);
@@ -451,10 +455,11 @@ static enum gz_err report_numbers_not_in_any_field(const struct scanned_document
     return GZ_OK;
 }
 
-/* Adds a field for unrecognised content, with the content's position and first lines. */
-static enum gz_err add_unknown_content_field(const struct scanned_document *p,
-                                             const struct page_ocr_text    *lines,
-                                             struct recognised_field *v, json_t *fields)
+/* Adds a field to the OCR result for text that belongs to no known document type. The field quotes
+ * the text's first lines and gives its position. */
+static enum gz_err add_unrecognised_text_as_field(const struct scanned_document *p,
+                                                  const struct page_ocr_text    *lines,
+                                                  struct recognised_field *v, json_t *fields)
 {
     /* Lines of the unrecognised content are quoted until the quote has this many bytes. A line is
      * never cut. */
@@ -469,13 +474,15 @@ static enum gz_err add_unknown_content_field(const struct scanned_document *p,
     return append_field_to_json_result(p, field, fields);
 }
 
-/* Reports unrecognised content that shares a sheet with an identity card or licence. */
-static enum gz_err report_unknown_text_on_sheet(const struct scanned_document *p, json_t *fields)
+/* Flags for review any unrecognised text that was scanned on the same sheet as an identity card or
+ * licence. */
+static enum gz_err flag_unknown_text_beside_id_or_licence(const struct scanned_document *p,
+                                                          json_t                        *fields)
 {
     DEFER(page_ocr_text_fini) struct page_ocr_text       rest = {0};
     DEFER(recognised_field_fini) struct recognised_field v = {.name = bytes_str("其他内容")};
     if (!p->rules.has_no_colons || p->second_document.label != NULL) return GZ_OK;
-    TRY(sheet_find_unknown_document(&p->paper->pages[p->from], &p->rules, &rest));
+    TRY(find_unknown_document_on_scanned_sheet(&p->paper->pages[p->from], &p->rules, &rest));
     if (rest.n == 0) return GZ_OK;
     /* Have the accurate OCR model reread the unrecognised lines: a better reading may identify
      * them. */
@@ -483,12 +490,12 @@ static enum gz_err report_unknown_text_on_sheet(const struct scanned_document *p
         if (rest.lines[i].origin != NULL) rest.lines[i].origin->is_used = true;
     v.region = bounding_region_of_lines(&rest, 0, rest.n);
     TRY(recognised_field_flag_for_review(&v, "同一页上另有未识别的材料：请对照图片，或分开扫描"));
-    return add_unknown_content_field(p, &rest, &v, fields);
+    return add_unrecognised_text_as_field(p, &rest, &v, fields);
 }
 
 /* Flags an unreadable area of a scanned sheet for review, because it may hide another document.
  * Contracts are exempt, since other documents are not copied onto their pages. */
-static enum gz_err report_unreadable_area(const struct scanned_document *p, json_t *fields)
+static enum gz_err flag_unreadable_area_for_review(const struct scanned_document *p, json_t *fields)
 {
     struct page_ocr_text *sheet = &p->file->pages[p->paper->pages[p->from].sheet];
     DEFER(page_ocr_text_fini) struct page_ocr_text       aslant = editable_page_new_empty(sheet);
@@ -503,13 +510,13 @@ static enum gz_err report_unreadable_area(const struct scanned_document *p, json
     TRY(recognised_field_flag_for_review(
         &v, "此处有无法去除的水印或倾斜的材料，可能有材料未识别：请对照图片，"
             "或摆正、分开扫描"));
-    return add_unknown_content_field(p, &aslant, &v, fields);
+    return add_unrecognised_text_as_field(p, &aslant, &v, fields);
 }
 
 /* If the file also holds an identity card or licence, flags the first page of unknown type for
  * review, because it may be another card that is too faint to classify. Nearly empty pages are
  * skipped. */
-static enum gz_err report_unclassified_page(const struct scanned_document *p, json_t *fields)
+static enum gz_err flag_first_page_of_unknown_type(const struct scanned_document *p, json_t *fields)
 {
     enum { LINES_MIN = 3 };
     for (unsigned page = p->from; page < p->to; page++) {
@@ -520,7 +527,7 @@ static enum gz_err report_unclassified_page(const struct scanned_document *p, js
         own.from = page;
         v.region = bounding_region_of_lines(sheet, 0, sheet->n);
         TRY(recognised_field_flag_for_review(&v, "未能识别本页的材料类型：请对照图片"));
-        return add_unknown_content_field(&own, t, &v, fields);
+        return add_unrecognised_text_as_field(&own, t, &v, fields);
     }
     return GZ_OK;
 }
@@ -532,32 +539,32 @@ static enum gz_err add_document_fields(struct scanned_document *p, struct date t
     DEFER(field_values_fini) struct document_field_values all = {.n = 0};
     if (p->rules.fields == NULL) {
         mark_all_lines_for_reread(p);
-        return p->file_has_card_or_licence ? report_unclassified_page(p, fields) : GZ_OK;
+        return p->file_has_card_or_licence ? flag_first_page_of_unknown_type(p, fields) : GZ_OK;
     }
     TRY(collect_document_text(p));
-    TRY(find_document_values(p, &all));
+    TRY(extract_all_field_values(p, &all));
     TRY(recognised_fields_check(all.list, all.n, today));
     TRY(flag_suspicious_values(all.list, all.n, &p->rules));
-    TRY(flag_values_on_shared_sheet(p, &all));
+    TRY(flag_values_maybe_from_other_document(p, &all));
     for (size_t i = 0; i < all.n; i++) {
         const struct recognised_field *v = &all.list[i];
         if (v->text.n == 0 && !v->is_required) continue;
         if (v->text.n == 0) mark_all_lines_for_reread(p);
         json_t *field = recognised_field_to_json(v);
         if (p->is_secondary)
-            rename_field_of_extra_document(p, v, json_array_size(fields) == before, field);
+            add_page_number_to_field_name(p, v, json_array_size(fields) == before, field);
         TRY(append_field_to_json_result(p, field, fields));
     }
-    TRY(report_numbers_not_in_any_field(p, &all, today, fields));
-    TRY(report_unreadable_area(p, fields));
-    return report_unknown_text_on_sheet(p, fields);
+    TRY(flag_numbers_not_in_any_field(p, &all, today, fields));
+    TRY(flag_unreadable_area_for_review(p, fields));
+    return flag_unknown_text_beside_id_or_licence(p, fields);
 }
 
 /* --- Combining all documents of a scanned file ------------------------------------------------ */
 
 /* The document type of a whole scanned file, which is the type of its first document. The two sides
  * of an identity card count as one document, in either order. */
-struct main_document_type_tracker {
+struct first_document_type_tracker {
     enum ocr_document_type kind;
     bool                   seen[RECOGNITION_KINDS_N];
 };
@@ -569,8 +576,8 @@ static bool is_id_card_side(enum ocr_document_type kind)
 
 /* Records the type of the file's next document. Returns false if that document is not part of the
  * file's first (main) document. */
-static bool record_and_test_main_document(struct main_document_type_tracker *main_type,
-                                          enum ocr_document_type             kind)
+static bool track_if_part_of_first_document(struct first_document_type_tracker *main_type,
+                                            enum ocr_document_type              kind)
 {
     if (kind == RECOGNITION_UNKNOWN) return true;
     const bool is_first = main_type->kind == RECOGNITION_UNKNOWN;
@@ -581,9 +588,9 @@ static bool record_and_test_main_document(struct main_document_type_tracker *mai
     return is_its;
 }
 
-/* Builds the "pages" array of the OCR result, with one entry per scanned sheet. A sheet gets the
- * type of the first document on it. */
-static json_t *describe_scanned_pages(const struct split_documents *d)
+/* Builds the "pages" array of the OCR result, with the size, rotation and document type of each
+ * scanned page. A page with several documents gets the type of the first. */
+static json_t *scanned_pages_to_json(const struct documents_found_in_scan *d)
 {
     json_t *pages = json_array();
     for (unsigned i = 0; i < d->paper.pages_n; i++) {
@@ -597,8 +604,8 @@ static json_t *describe_scanned_pages(const struct split_documents *d)
     return pages;
 }
 
-static json_t *describe_found_document(const struct page_ocr_text *first,
-                                       enum ocr_document_type      kind)
+static json_t *document_type_and_position_to_json(const struct page_ocr_text *first,
+                                                  enum ocr_document_type      kind)
 {
     const struct ocr_text_region s = bounding_region_of_lines(first, 0, first->n);
     return json_pack("{s:s, s:s, s:i, s:[i,i,i,i]}", "kind", ocr_document_type_identifier(kind),
@@ -606,7 +613,8 @@ static json_t *describe_found_document(const struct page_ocr_text *first,
                      s.box[0], s.box[1], s.box[2], s.box[3]);
 }
 
-static unsigned count_id_card_fronts_up_to_sheet(const struct split_documents *d, unsigned sheet)
+static unsigned count_id_card_fronts_up_to_sheet(const struct documents_found_in_scan *d,
+                                                 unsigned                              sheet)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < d->paper.pages_n; i++)
@@ -614,7 +622,8 @@ static unsigned count_id_card_fronts_up_to_sheet(const struct split_documents *d
     return n;
 }
 
-static bool has_id_card_or_licence(const struct split_documents *d, const struct ocr_rules *rules)
+static bool has_id_card_or_licence(const struct documents_found_in_scan *d,
+                                   const struct ocr_rules               *rules)
 {
     for (unsigned i = 0; i < d->paper.pages_n; i++)
         if (ocr_rules_for_type(rules, d->classifications[i].kind).has_no_colons) return true;
@@ -640,8 +649,8 @@ enum gz_err extract_scanned_fields(struct scanned_document *p, const struct ocr_
 {
     DEFER(json_unref) json_t  *fields = json_array(), *papers = json_array();
     DEFER(buf_fini) struct buf text = {0};
-    DEFER(split_documents_fini) struct split_documents d = {.remarks = NULL};
-    struct main_document_type_tracker                  file = {0};
+    DEFER(documents_found_in_scan_fini) struct documents_found_in_scan d = {.remarks = NULL};
+    struct first_document_type_tracker                                 file = {0};
     TRY(split_scan_into_documents(p, rules, kind, &d));
     for (unsigned from = 0, to; from < d.paper.pages_n; from = to) {
         DEFER(scanned_document_fini)
@@ -649,11 +658,11 @@ enum gz_err extract_scanned_fields(struct scanned_document *p, const struct ocr_
         const struct page_ocr_text *first = &d.paper.pages[from];
         const enum ocr_document_type own = d.classifications[from].kind;
         for (to = from + 1; to < d.paper.pages_n && !d.classifications[to].starts_document;) to++;
-        TRY(json_append(papers, describe_found_document(first, own)));
+        TRY(json_append(papers, document_type_and_position_to_json(first, own)));
         scanned_document.to = to, scanned_document.number = (unsigned)json_array_size(papers);
         scanned_document.number_on_sheet = d.classifications[from].number_on_sheet;
         scanned_document.rules = ocr_rules_for_type(rules, own);
-        scanned_document.is_secondary = !record_and_test_main_document(&file, own);
+        scanned_document.is_secondary = !track_if_part_of_first_document(&file, own);
         scanned_document.is_owner_ambiguous =
             own == RECOGNITION_ID_BACK && count_id_card_fronts_up_to_sheet(&d, first->sheet) > 1;
         scanned_document.file_has_card_or_licence = has_id_card_or_licence(&d, rules);
@@ -661,12 +670,12 @@ enum gz_err extract_scanned_fields(struct scanned_document *p, const struct ocr_
         TRY(add_document_fields(&scanned_document, today, fields));
     }
     for (unsigned i = 0; i < d.paper.pages_n; i++)
-        mark_used_source_lines_for_reread(&d.paper.pages[i]);
+        mark_value_lines_for_accurate_ocr(&d.paper.pages[i]);
     TRY(write_all_page_text(p, &text));
     *out = JSON_OBJECT_OF(
         PUT("kind", ocr_document_type_identifier(file.kind)),
         PUT("label", ocr_document_type_chinese_name(file.kind)), PUT("fields", json_incref(fields)),
-        PUT("pages", describe_scanned_pages(&d)), PUT("more", json_integer((int)p->unread_pages_n)),
+        PUT("pages", scanned_pages_to_json(&d)), PUT("more", json_integer((int)p->unread_pages_n)),
         PUT("text", buf_bytes(&text)), PUT("papers", json_incref(papers)),
         PUT("remarks", json_incref(d.remarks)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;

@@ -1,4 +1,4 @@
-/* Extracts fields from a file's recognised lines, as the JSON described in recognition.h. */
+/* Extracts field values, such as names and amounts, from a file's OCR lines into a JSON result. */
 #pragma once
 #include "base/date.h"
 #include "document/recognition/multi_page_ocr.h"

@@ -61,8 +61,8 @@ static bool is_sex_row(struct bytes text)
  * encodes, and if so locates the card's other rows. Distances are measured in widths of the printed
  * number, with tolerance for skew and for other editions of the card. */
 static bool locate_rows_from_birth_date(const struct page_ocr_text *t, size_t id_number_line,
-                                        const struct value_match *number, size_t birth_date_line,
-                                        struct id_card_layout *c)
+                                        const struct value_found_in_text *number,
+                                        size_t birth_date_line, struct id_card_layout *c)
 {
     const struct bytes text = page_text_of_line(t, birth_date_line);
     const uint8_t     *year = find_substring(text, number->text.p + YEAR_AT, YEAR_SIZE);
@@ -104,7 +104,7 @@ static bool has_label_unused_on_id_cards(const struct page_ocr_text *t, size_t l
 static bool locate_identity_card_rows(const struct page_ocr_text *t, struct id_card_layout *c)
 {
     for (size_t line = 0; line < t->n; line++) {
-        DEFER(value_match_fini) struct value_match number = {0};
+        DEFER(value_found_in_text_fini) struct value_found_in_text number = {0};
         if (find_value_of_format(VALUE_ID_NUMBER, page_text_of_line(t, line), &number) != GZ_OK ||
             has_label_unused_on_id_cards(t, line))
             continue;
@@ -132,7 +132,7 @@ static size_t length_of_label_at_line_start(const struct page_ocr_text *t, size_
     if (whole != NULL && whole - text.p <= WIDE) return (size_t)(whole - text.p) + label.n;
     if (before < 0.05f) return 0;
     (void)text_next_rune(text, &end);
-    end = line_skip_noise_characters(text, end);
+    end = skip_ocr_noise_characters(text, end);
     const struct bytes last = bytes_slice(label, WIDE, label.n);
     if (bytes_starts(bytes_slice(text, end, text.n), last)) return end + last.n;
     if (before >= 0.1f && end < text.n && text.p[end] >= 0x80 && !bytes_starts(text, last))

@@ -2,7 +2,7 @@
  * number usually survives and contains the birth date. That date is printed above the number,
  * between the sex row and the address (GA 448), which gives the position of the other rows. */
 #pragma once
-#include "document/recognition/editable_page_text.h"
+#include "document/recognition/edit_ocr_text_lines.h"
 
 /* Returns true if the lines are arranged as on the front of an identity card, ignoring labels. */
 bool        id_card_rows_match_layout(const struct page_ocr_text *t);

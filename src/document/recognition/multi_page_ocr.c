@@ -46,8 +46,9 @@ static unsigned text_similarity_percent(struct bytes a, struct bytes b)
 /* Checks whether the text embedded in a PDF page matches the page's image, by running OCR on a few
  * of the longest lines. The two can differ through a poor scanner or on purpose, and only the
  * visible text counts. */
-static enum gz_err is_embedded_text_visible(const struct ocr_models *r, const struct picture *p,
-                                            const struct page_ocr_text *t, bool *out)
+static enum gz_err does_embedded_text_match_page_image(const struct ocr_models    *r,
+                                                       const struct picture       *p,
+                                                       const struct page_ocr_text *t, bool *out)
 {
     unsigned alike = 0, n = 0;
     for (size_t i = 0; i < SAMPLES && i < t->n; i++) {
@@ -76,7 +77,7 @@ static enum gz_err read_embedded_text(const struct ocr_models *r, struct bytes f
     /* If the PDF's embedded text cannot be extracted, the page is read by OCR instead. */
     if (e == GZ_MALFORMED || e == GZ_LIMIT) return GZ_OK;
     TRY(e);
-    TRY(is_embedded_text_visible(r, p, &t, is_good));
+    TRY(does_embedded_text_match_page_image(r, p, &t, is_good));
     if (!*is_good) return GZ_OK;
     for (size_t i = 0; i < t.n; i++)
         TRY(line_image_cut_from_page(p, &t.lines[i].place, &t.lines[i].strip));

@@ -24,16 +24,16 @@ struct multiline_label_match {
     size_t                      end; /* The byte offset at which the label ends in the last line. */
 };
 
-static struct multiline_label_match match_label_from_line(const struct page_ocr_text *t,
-                                                          size_t                      line,
-                                                          const struct printed_label *label)
+static struct multiline_label_match match_label_starting_at_line(const struct page_ocr_text *t,
+                                                                 size_t                      line,
+                                                                 const struct printed_label *label)
 {
     /* The widest gap within a label, in line heights. The two characters of a short label such as
      * 名称 may be spread to the width of the longest label in their column. */
     static const float           gap_max = 5;
     struct multiline_label_match run = {.label = label, .lines = {line}, .n = 1};
     for (size_t at = 0; at < label->text.n;) {
-        if (at > 0) run.end = line_skip_noise_characters(page_text_of_line(t, line), run.end);
+        if (at > 0) run.end = skip_ocr_noise_characters(page_text_of_line(t, line), run.end);
         if (run.end == t->lines[line].text.n) {
             const struct deskewed_line_position *p = &t->places[line];
             const bool is_behind_head = run.n == 1 && at + label->bare_label.n == label->text.n;
@@ -53,9 +53,9 @@ static struct multiline_label_match match_label_from_line(const struct page_ocr_
 /* Returns true if the matched text is really a label, judging by the text `following_text` after
  * it. Sentences and values can also start with a label's text: the address 民族路26号 starts with
  * the label 民族 (ethnicity). */
-static bool is_label_judging_by_following_text(const struct document_type_rules   *kind,
-                                               const struct multiline_label_match *match,
-                                               struct bytes                        following_text)
+static bool does_following_text_confirm_label(const struct document_type_rules   *kind,
+                                              const struct multiline_label_match *match,
+                                              struct bytes                        following_text)
 {
     if (following_text.n == 0 || offset_after_label_colon(following_text, 0) > 0) return true;
     if (match->label->choices != NULL)
@@ -72,11 +72,12 @@ static struct multiline_label_match find_longest_label_match(const struct page_o
 {
     struct multiline_label_match best = {0};
     for (size_t i = 0; i < kind->labels_n; i++) {
-        const struct multiline_label_match run = match_label_from_line(t, line, &kind->labels[i]);
+        const struct multiline_label_match run =
+            match_label_starting_at_line(t, line, &kind->labels[i]);
         if (run.label == NULL || (best.label != NULL && best.label->text.n >= run.label->text.n))
             continue;
         const struct bytes last = page_text_of_line(t, run.lines[run.n - 1]);
-        if (is_label_judging_by_following_text(kind, &run, bytes_slice(last, run.end, last.n)))
+        if (does_following_text_confirm_label(kind, &run, bytes_slice(last, run.end, last.n)))
             best = run;
     }
     return best;
@@ -112,7 +113,7 @@ static enum gz_err merge_split_label_lines(struct page_ocr_text        *d,
         TRY(editable_page_split_line(d, last, end));
         for (size_t i = 0; i < run.n; i++) run.lines[i] += run.lines[i] > last;
         const struct bytes rest = page_text_of_line(d, last + 1);
-        if (is_duplicate_ocr_fragment(d, last + 1) || line_skip_noise_characters(rest, 0) == rest.n)
+        if (is_duplicate_ocr_fragment(d, last + 1) || skip_ocr_noise_characters(rest, 0) == rest.n)
             d->lines[last + 1].text.n = 0;
     }
     d->places[run.lines[0]].right = d->places[last].right;
@@ -130,9 +131,9 @@ static void drop_empty_lines(struct page_ocr_text *d)
 
 /* Returns true if `label` starts at offset `at` inside a line. A short label needs more evidence
  * than matching text, since 打印日期 ("print date") is not the label 日期 ("date"). */
-static bool is_label_at_mid_line(const struct document_type_rules *kind,
-                                 const struct printed_label *label, const struct page_ocr_text *t,
-                                 size_t line, size_t at)
+static bool does_label_start_inside_line(const struct document_type_rules *kind,
+                                         const struct printed_label       *label,
+                                         const struct page_ocr_text *t, size_t line, size_t at)
 {
     const struct bytes text = page_text_of_line(t, line);
     const size_t       end = match_word_allowing_variants(text, at, label->text);
@@ -145,7 +146,7 @@ static bool is_label_at_mid_line(const struct document_type_rules *kind,
         return at <= 3 * WIDE && rest.n <= 5 * WIDE &&
                (rest.n == 0 ? at == WIDE : text_starts_with_allowed_value(label->choices, rest));
     if (at == WIDE && label->is_under_heading)
-        return is_part_of_party_heading(kind, bytes_slice(text, 0, at));
+        return is_part_of_payer_or_payee_heading(kind, bytes_slice(text, 0, at));
     if (offset_after_label_colon(rest, 0) > 0 || (rest.n == 0 && kind->party_headings != NULL))
         return is_behind_figure ||
                (rest.n > 0 && (is_value || (at >= 2 * WIDE && label->text.n >= 3 * WIDE)));
@@ -162,7 +163,7 @@ static size_t find_mid_line_label(const struct document_type_rules *kind,
     size_t             at = 0;
     for ((void)text_next_rune(text, &at); at < text.n; (void)text_next_rune(text, &at))
         for (size_t i = 0; i < kind->labels_n; i++)
-            if (is_label_at_mid_line(kind, &kind->labels[i], t, line, at)) return at;
+            if (does_label_start_inside_line(kind, &kind->labels[i], t, line, at)) return at;
     return 0;
 }
 
@@ -213,7 +214,7 @@ static enum gz_err collect_label_column_text(const struct page_ocr_text *t, size
 }
 
 /* Returns how many characters of `label` occur in `seen`, in order. */
-static size_t count_label_characters_found(struct bytes label, struct bytes seen)
+static size_t count_label_characters_in_text(struct bytes label, struct bytes seen)
 {
     size_t n = 0;
     for (size_t at = 0, from = 0; at < label.n;) {
@@ -227,8 +228,9 @@ static size_t count_label_characters_found(struct bytes label, struct bytes seen
     return n;
 }
 
-static bool is_field_labelled(const struct page_ocr_text *t, const struct document_type_rules *kind,
-                              const struct printed_label *label)
+static bool page_has_label_for_same_field(const struct page_ocr_text       *t,
+                                          const struct document_type_rules *kind,
+                                          const struct printed_label       *label)
 {
     for (size_t i = 0; i < t->n; i++) {
         const struct printed_label *its = find_label_equal_to_line(kind, page_text_of_line(t, i));
@@ -252,14 +254,15 @@ static const struct printed_label *guess_label_from_garbled_text(
     for (size_t i = 0; i < kind->labels_n; i++) {
         const struct printed_label *label = &kind->labels[i];
         const size_t                percent =
-            100 * WIDE * count_label_characters_found(label->text, garbled_text) / label->text.n;
+            100 * WIDE * count_label_characters_in_text(label->text, garbled_text) / label->text.n;
         if (percent < 50 || percent < most || garbled_text.n > label->text.n) continue;
         if (label->text.n >= 4 * WIDE && percent == 50 && garbled_text.n == label->text.n)
             /* Reject a text that is as long as a long label but matches only half of it. It is a
              * different word, such as 经营期限 (business term) instead of 经营场所 (business
              * premises). */
             continue;
-        if (kind->has_no_colons ? is_field_labelled(t, kind, label) : !label->is_under_heading)
+        if (kind->has_no_colons ? page_has_label_for_same_field(t, kind, label)
+                                : !label->is_under_heading)
             continue;
         is_tied = percent == most && (is_tied || label->field != best->field);
         if (percent > most) best = label, most = percent;
@@ -301,8 +304,8 @@ static void drop_oversized_noise_lines(struct page_ocr_text *d)
     drop_empty_lines(d);
 }
 
-enum gz_err labels_split_onto_own_lines(struct page_ocr_text             *draft,
-                                        const struct document_type_rules *kind)
+enum gz_err put_each_label_on_own_line(struct page_ocr_text             *draft,
+                                       const struct document_type_rules *kind)
 {
     const bool is_form = document_type_is_form(kind);
     if (is_form) drop_oversized_noise_lines(draft);

@@ -1,11 +1,11 @@
 /* Normalises printed labels, which may be spaced out (名 称), joined to their values, written in
  * variant characters, or partly lost. In the editable copy of the page's lines
- * (editable_page_text.h), each label becomes its own line, spelled as in the OCR rules. */
+ * (edit_ocr_text_lines.h), each label becomes its own line, spelled as in the OCR rules. */
 #pragma once
-#include "document/recognition/editable_page_text.h"
+#include "document/recognition/edit_ocr_text_lines.h"
 #include "document/recognition/ocr_rules.h"
 
 /* Gives each printed label in the page's OCR lines a line of its own, in its standard spelling. In
  * documents with running text, only spaced-out labels are joined. */
-enum gz_err labels_split_onto_own_lines(struct page_ocr_text             *draft,
-                                        const struct document_type_rules *kind);
+enum gz_err put_each_label_on_own_line(struct page_ocr_text             *draft,
+                                       const struct document_type_rules *kind);

@@ -6,8 +6,8 @@
 #include "document/recognition/recognition.h"
 #include "document/recognition/substring_search.h"
 
-/* Numbers with a valid check digit are rarely misread, so they need only this confidence to pass
- * without review. */
+/* An identity number or credit code with a valid check digit is rarely misread, so it needs only
+ * this OCR confidence (in percent) to pass without review. */
 enum { CHECKED_PERCENT = 50 };
 /* A field value of this many bytes (16 Chinese characters) or more is flagged for review unless two
  * OCR readings agree on it. */
@@ -82,7 +82,7 @@ static enum gz_err check_id_number(const struct recognised_fields *p, struct rec
 
 /* Fills in an unreadable birth date or sex from a valid identity number. An identity card prints
  * the words for year, month and day in pale ink, so OCR often misses them. */
-static enum gz_err fill_birth_and_sex_from_id(const struct recognised_fields *p)
+static enum gz_err fill_birth_date_and_sex_from_id_number(const struct recognised_fields *p)
 {
     const struct recognised_field *v = find_filled_field_by_name(p, "证件号码");
     if (v == NULL || !check_digit_passes(id_number_check(buf_bytes(&v->text), p->today)))
@@ -234,7 +234,7 @@ static enum gz_err flag_value_with_truncated_ending(struct recognised_field *v)
 
 /* Flags a value that contains a typical copy annotation. OCR merges text that was written or
  * stamped across a photocopy into the line that it crosses. */
-static enum gz_err flag_photocopy_annotation(struct recognised_field *v)
+static enum gz_err flag_value_containing_photocopy_note(struct recognised_field *v)
 {
     static const char *const phrases[] = {
         "仅用",     "仅供",     "仅限",   "仅作",     "只用于", "只限", "用于办理", "贷款使用",
@@ -268,10 +268,10 @@ static enum gz_err check_value_by_format(const struct recognised_fields *p,
     }
 }
 
-static enum gz_err check_text_field_wording(struct recognised_field *v)
+static enum gz_err flag_garbled_text_or_address(struct recognised_field *v)
 {
     if (v->format == VALUE_TEXT || v->format == VALUE_LONG_TEXT || v->format == VALUE_ADDRESS)
-        TRY(flag_photocopy_annotation(v));
+        TRY(flag_value_containing_photocopy_note(v));
     if (v->format == VALUE_TEXT || v->format == VALUE_LONG_TEXT)
         return flag_value_with_truncated_ending(v);
     if (v->format != VALUE_ADDRESS || district_end(buf_bytes(&v->text)) > 0) return GZ_OK;
@@ -299,7 +299,7 @@ static enum gz_err check_legibility(struct recognised_field *v)
 /* Flags names that contain the character 吉, which may be a misreading: its rare variant 𠮷 is
  * unknown to the OCR models and is read as 吉 with high confidence. Other rare characters, such as
  * 䶮 read as 龚, get low confidence and are flagged already. */
-static enum gz_err flag_misreadable_name_chars(const struct recognised_fields *p)
+static enum gz_err flag_names_with_misreadable_character(const struct recognised_fields *p)
 {
     static const char *const names[] = {"姓名",   "名称",   "法定代表人", "借款人",
                                         "保证人", "付款人", "收款人",     "受送达人"};
@@ -330,16 +330,16 @@ enum gz_err recognised_fields_flag_invalid(struct recognised_field *values, size
 enum gz_err recognised_fields_check(struct recognised_field *values, size_t n, struct date today)
 {
     const struct recognised_fields p = {values, n, today};
-    TRY(fill_birth_and_sex_from_id(&p));
+    TRY(fill_birth_date_and_sex_from_id_number(&p));
     for (size_t i = 0; i < n; i++)
         if (values[i].is_unparsed)
             TRY(recognised_field_flag_for_review(&values[i], "无法解析，请对照图片填写"));
     TRY(recognised_fields_flag_invalid(values, n, today));
     TRY(fill_amount_from_amount_in_words(&p));
     for (size_t i = 0; i < n; i++)
-        if (values[i].text.n > 0) TRY(check_text_field_wording(&values[i]));
+        if (values[i].text.n > 0) TRY(flag_garbled_text_or_address(&values[i]));
     TRY(flag_expired_document(&p));
     TRY(check_penalty_rate_range(&p));
     for (size_t i = 0; i < n; i++) TRY(check_legibility(&values[i]));
-    return flag_misreadable_name_chars(&p);
+    return flag_names_with_misreadable_character(&p);
 }

@@ -3,18 +3,18 @@
  * flagged for human review. Pure. */
 #pragma once
 #include "base/date.h"
-#include "document/recognition/ocr_excerpt.h"
+#include "document/recognition/ocr_text_excerpt.h"
 #include "document/recognition/typed_value_parser.h"
 
 struct recognised_field {
-    struct bytes             name; /* The field's name in the OCR rules. */
-    enum value_format        format;
-    bool                     is_required;
-    struct buf               text; /* Empty if the field was not found. */
-    struct ocr_text_region   region;
-    enum cell_layout_warning layout_warning;
+    struct bytes                       name; /* The field's name in the OCR rules. */
+    enum value_format                  format;
+    bool                               is_required;
+    struct buf                         text; /* Empty if the field was not found. */
+    struct ocr_text_region             region;
+    enum incomplete_cell_value_warning layout_warning;
     /* True if the text beside the label does not parse as the field's type, and is kept as read. */
-    bool                     is_unparsed;
+    bool                               is_unparsed;
     struct buf review_reason; /* Why the field needs review, as a sentence; empty if it does not. */
     /* True if the review flag can be cleared once another source confirms the name in this field,
      * as for a name with a rare character. */

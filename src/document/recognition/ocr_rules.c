@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "base/refusal.h"
-#include "document/recognition/built_in_papers.h"
+#include "document/recognition/built_in_ocr_rules.h"
 #include "document/recognition/substring_search.h"
 
 struct ocr_rules {
@@ -66,7 +66,7 @@ const struct printed_label *find_label_equal_to_line(const struct document_type_
     return NULL;
 }
 
-bool is_part_of_party_heading(const struct document_type_rules *kind, struct bytes piece)
+bool is_part_of_payer_or_payee_heading(const struct document_type_rules *kind, struct bytes piece)
 {
     for (size_t i = 0; i < kind->labels_n && piece.n > 0; i++) {
         const struct printed_label *l = &kind->labels[i];

@@ -47,4 +47,4 @@ const struct printed_label *find_label_equal_to_line(const struct document_type_
                                                      struct bytes                      line);
 /* Returns true if `piece` is part of a party's heading on a bank slip, such as one character of
  * 付款人 (payer). */
-bool is_part_of_party_heading(const struct document_type_rules *kind, struct bytes piece);
+bool is_part_of_payer_or_payee_heading(const struct document_type_rules *kind, struct bytes piece);

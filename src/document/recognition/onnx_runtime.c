@@ -131,7 +131,7 @@ static enum gz_err onnx_run_self_test(const struct onnx_runtime *o, struct buf *
 
 /* Rejects a runtime library that imports network functions. Newer releases send statistics to their
  * vendor by default, and code that handles customers' documents must not be able to. */
-static enum gz_err onnx_reject_network_imports(const char *path, struct buf *why)
+static enum gz_err onnx_reject_library_that_uses_network(const char *path, struct buf *why)
 {
     static const char *const   calls[] = {"getaddrinfo", "connect", "sendto"};
     DEFER(buf_fini) struct buf file = {0};
@@ -153,7 +153,7 @@ static enum gz_err onnx_reject_network_imports(const char *path, struct buf *why
 static enum gz_err onnx_load(struct onnx_runtime *o, const char *path, struct buf *why)
 {
     const struct onnx_api_entry_points *(*base)(void) = NULL;
-    TRY(onnx_reject_network_imports(path, why));
+    TRY(onnx_reject_library_that_uses_network(path, why));
     /* The runtime does not free its global tables, so each unloading would leak them. */
     o->library = dlopen(path, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
     if (o->library == NULL) return refusef(why, GZ_IO, "图像识别的运行库无法打开：%s", dlerror());

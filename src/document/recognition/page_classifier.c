@@ -3,7 +3,7 @@
 #include "base/check_digit.h"
 #include "base/text.h"
 #include "document/recognition/id_card_row_layout.h"
-#include "document/recognition/payer_payee_heading.h"
+#include "document/recognition/assign_labels_to_payer_or_payee.h"
 #include "document/recognition/substring_search.h"
 #include "document/recognition/chinese_variant_characters.h"
 
@@ -127,16 +127,16 @@ static enum gz_err concatenate_page_lines(const struct page_ocr_text *t, struct 
 
 /* Appends to `text` the standard heading, such as 付款人 (payer), of each bank slip party found on
  * the page. A heading in another spelling or printed vertically then still counts as a keyword. */
-static enum gz_err append_party_heading_keywords(const struct page_ocr_text       *t,
-                                                 const struct document_type_rules *k,
-                                                 struct buf *text, bool *has_all_headings)
+static enum gz_err append_found_payer_payee_headings(const struct page_ocr_text       *t,
+                                                     const struct document_type_rules *k,
+                                                     struct buf *text, bool *has_all_headings)
 {
     *has_all_headings = true;
     for (const struct yaml_node *p = k->party_headings == NULL ? NULL : k->party_headings->first;
          p != NULL; p = p->next) {
         bool is_there = false;
         for (size_t i = 0; i < t->n && !is_there; i++)
-            is_there = line_matches_party_heading(k, p, page_text_of_line(t, i));
+            is_there = line_matches_payer_or_payee_heading(k, p, page_text_of_line(t, i));
         if (is_there) TRY(buf_add(text, p->key));
         *has_all_headings &= is_there;
     }
@@ -153,19 +153,19 @@ static bool looks_like_id_card_back(const struct page_ocr_text *t, struct bytes 
 }
 
 enum gz_err page_detect_document_type(const struct ocr_rules *rules, const struct page_ocr_text *t,
-                                      struct page_type_match *out)
+                                      struct detected_document_type *out)
 {
     /* The score for an identity card that is recognised by its layout alone. */
     enum { ROWS_PERCENT = 80 };
     DEFER(buf_fini) struct buf text = {0};
-    *out = (struct page_type_match){RECOGNITION_UNKNOWN, HALF - 1, false};
+    *out = (struct detected_document_type){RECOGNITION_UNKNOWN, HALF - 1, false};
     TRY(concatenate_page_lines(t, &text));
     const size_t printed = text.n;
     for (enum ocr_document_type k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
-        struct document_type_rules its = ocr_rules_for_type(rules, k);
-        struct page_type_match     found = {.kind = k};
+        struct document_type_rules    its = ocr_rules_for_type(rules, k);
+        struct detected_document_type found = {.kind = k};
         text.n = printed;
-        TRY(append_party_heading_keywords(t, &its, &text, &found.has_all_headings));
+        TRY(append_found_payer_payee_headings(t, &its, &text, &found.has_all_headings));
         if (k == RECOGNITION_ID_BACK && looks_like_id_card_back(t, buf_bytes(&text)))
             its.required_words = NULL;
         found.keyword_percent = keyword_match_percent(t, buf_bytes(&text), &its);
@@ -185,7 +185,7 @@ static enum gz_err count_valid_checksum_numbers(const struct page_ocr_text *t,
                                                 unsigned *n)
 {
     for (size_t i = 0; i < t->n; i++) {
-        DEFER(value_match_fini) struct value_match found = {0};
+        DEFER(value_found_in_text_fini) struct value_found_in_text found = {0};
         const enum gz_err e = find_value_of_format(form, page_text_of_line(t, i), &found);
         if (e == GZ_MISSING) continue;
         TRY(e);

@@ -1,17 +1,17 @@
 /* Classifies a scanned page by the keywords printed on it. */
 #pragma once
 #include "base/date.h"
-#include "document/recognition/editable_page_text.h"
+#include "document/recognition/edit_ocr_text_lines.h"
 #include "document/recognition/ocr_rules.h"
 
-struct page_type_match {
+struct detected_document_type {
     enum ocr_document_type kind;
     unsigned keyword_percent; /* The share of the document type's keywords that were found. */
     /* For a bank slip: the headings of both parties were found. */
     bool     has_all_headings;
 };
 enum gz_err page_detect_document_type(const struct ocr_rules *rules, const struct page_ocr_text *t,
-                                      struct page_type_match *out);
+                                      struct detected_document_type *out);
 
 /* A second identity card or licence on the same scanned page, whose OCR lines could not be
  * separated from those of the first document. */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
-#include "document/recognition/doubtful_line_parts.h"
+#include "document/recognition/mark_doubtful_ocr_text.h"
 #include "document/recognition/diagonal_text_removal.h"
 #include "document/recognition/recognition.h"
 #include "document/recognition/red_seal_fading.h"
@@ -92,8 +92,8 @@ static bool must_match_in_both_ocr_readings(uint32_t rune, bool is_embedded_pdf_
     return rune >= 0x2e80 && !rune_is_punctuation_or_space(rune);
 }
 
-static enum gz_err append_characters_that_must_match(struct bytes text, bool is_embedded,
-                                                     struct buf *out)
+static enum gz_err append_characters_compared_on_reread(struct bytes text, bool is_embedded,
+                                                        struct buf *out)
 {
     for (size_t at = 0, next = 0; at < text.n; at = next)
         if (must_match_in_both_ocr_readings(text_next_rune(text, &next), is_embedded))
@@ -101,8 +101,8 @@ static enum gz_err append_characters_that_must_match(struct bytes text, bool is_
     return GZ_OK;
 }
 
-/* Lowers the OCR confidence of bytes [from, to) of a line. The offsets skip all characters that
- * must_match_in_both_ocr_readings rejects. */
+/* Lowers the OCR confidence of bytes [from, to) of a line. The offsets count only the characters on
+ * which two OCR readings must agree, such as digits. */
 static void lower_character_confidence(struct ocr_text_line *l, size_t from, size_t to)
 {
     const uint8_t      most = l->is_brought ? SHOWN_OTHERWISE : DOUBT_PERCENT;
@@ -120,13 +120,13 @@ static void lower_character_confidence(struct ocr_text_line *l, size_t from, siz
 /* Lowers the confidence of the characters in which the line differs from its second reading,
  * `second_reading`. Where the line lacks characters, the confidence of those beside the gap is
  * lowered. */
-static enum gz_err lower_confidence_where_differing(struct ocr_text_line *l,
-                                                    struct bytes          second_reading)
+static enum gz_err lower_confidence_where_readings_differ(struct ocr_text_line *l,
+                                                          struct bytes          second_reading)
 {
     DEFER(buf_fini) struct buf a = {0}, b = {0};
     size_t                     same = 0, same_behind = 0;
-    TRY(append_characters_that_must_match(second_reading, l->is_brought, &a));
-    TRY(append_characters_that_must_match(buf_bytes(&l->text), l->is_brought, &b));
+    TRY(append_characters_compared_on_reread(second_reading, l->is_brought, &a));
+    TRY(append_characters_compared_on_reread(buf_bytes(&l->text), l->is_brought, &b));
     if (bytes_eq(buf_bytes(&a), buf_bytes(&b))) return GZ_OK;
     const size_t shorter = a.n < b.n ? a.n : b.n;
     while (same < shorter && a.p[same] == b.p[same]) same++;
@@ -140,8 +140,8 @@ static enum gz_err lower_confidence_where_differing(struct ocr_text_line *l,
 /* Rereads a doubtful line from the image before its seal was faded, because fading thick ink also
  * erases strokes under it. If the text is the same, each character gets the higher of its two
  * confidences. */
-static enum gz_err reread_line_from_unfaded_image(const struct text_line_ocr_model *r,
-                                                  struct ocr_text_line             *l)
+static enum gz_err reread_line_with_seal_intact(const struct text_line_ocr_model *r,
+                                                struct ocr_text_line             *l)
 {
     DEFER(text_line_fini) struct ocr_text_line sealed = {.place = l->place, .strip = l->unfaded};
     bool                                       is_sure = true;
@@ -161,7 +161,7 @@ static enum gz_err reread_and_compare_line(const struct text_line_ocr_model *r,
     DEFER(text_line_fini) struct ocr_text_line other = {.text = l->text, .sure = l->sure};
     l->text = l->sure = (struct buf){0};
     TRY(text_line_run_ocr(r, l));
-    TRY(reread_line_from_unfaded_image(r, l));
+    TRY(reread_line_with_seal_intact(r, l));
     if (l->is_brought) {
         const struct ocr_text_line seen = {.text = l->text, .sure = l->sure};
         l->text = other.text, l->sure = other.sure;
@@ -171,7 +171,7 @@ static enum gz_err reread_and_compare_line(const struct text_line_ocr_model *r,
     }
     l->is_read = true;
     line_mark_where_readings_differ(l, buf_bytes(&other.text));
-    return lower_confidence_where_differing(l, buf_bytes(&other.text));
+    return lower_confidence_where_readings_differ(l, buf_bytes(&other.text));
 }
 
 enum gz_err page_reread_lines_used_by_fields(const struct ocr_models *r, struct page_ocr_text *t,
@@ -186,9 +186,9 @@ enum gz_err page_reread_lines_used_by_fields(const struct ocr_models *r, struct 
     return GZ_OK;
 }
 
-enum gz_err page_read_boxes_fast(const struct ocr_models *r, const struct picture *p,
-                                 const struct text_boxes *boxes, size_t from, size_t to,
-                                 struct page_ocr_text *t)
+enum gz_err page_read_boxes_with_fast_model(const struct ocr_models *r, const struct picture *p,
+                                            const struct text_boxes *boxes, size_t from, size_t to,
+                                            struct page_ocr_text *t)
 {
     for (size_t i = from; i < to; i++) {
         struct ocr_text_line *l = &t->lines[t->n++];
@@ -235,7 +235,7 @@ static enum gz_err is_page_upside_down(const struct ocr_models *r, const struct 
         turned[i].ux = -turned[i].ux, turned[i].uy = -turned[i].uy;
         voters.n++;
     }
-    TRY(page_read_boxes_fast(r, p, &voters, 0, voters.n, &t));
+    TRY(page_read_boxes_with_fast_model(r, p, &voters, 0, voters.n, &t));
     *out = mean_confidence(&t) > mean_confidence(upright_reading);
     return GZ_OK;
 }
@@ -254,7 +254,7 @@ static enum gz_err rotate_page_if_upside_down(const struct ocr_models *r, struct
     bool is_down = false;
     qsort(boxes->list, boxes->n, sizeof *boxes->list, compare_box_widths_descending);
     *read_n = boxes->n < VOTERS ? boxes->n : VOTERS;
-    TRY(page_read_boxes_fast(r, p, boxes, 0, *read_n, t));
+    TRY(page_read_boxes_with_fast_model(r, p, boxes, 0, *read_n, t));
     if (mean_confidence(t) < UPRIGHT_PERCENT) TRY(is_page_upside_down(r, p, boxes, t, &is_down));
     if (!is_down) return GZ_OK;
     TRY(picture_rotate(p, 2));
@@ -282,12 +282,13 @@ static void diagonal_texts_fini(struct diagonal_texts *o)
 
 /* Fades any text written diagonally across the page and, if that succeeds, runs detection again to
  * find the lines that the text hid. */
-static enum gz_err fade_diagonal_texts_and_redetect(const struct ocr_models *r, struct picture *p,
-                                                    struct text_boxes     *boxes,
-                                                    struct diagonal_texts *diagonal)
+static enum gz_err fade_diagonal_text_and_redetect_lines(const struct ocr_models *r,
+                                                         struct picture          *p,
+                                                         struct text_boxes       *boxes,
+                                                         struct diagonal_texts   *diagonal)
 {
     DEFER(text_boxes_fini) struct text_boxes left = {0};
-    TRY(diagonal_texts_extract_boxes(boxes, &diagonal->boxes));
+    TRY(separate_out_diagonal_text_boxes(boxes, &diagonal->boxes));
     if (diagonal->boxes.n == 0) return GZ_OK;
     for (size_t i = 0; i < diagonal->boxes.n && i < OVERPRINTS_READ_MAX; i++) {
         struct slanted_box turned = diagonal->boxes.list[i];
@@ -300,7 +301,7 @@ static enum gz_err fade_diagonal_texts_and_redetect(const struct ocr_models *r, 
     if (!diagonal->is_faded) return GZ_OK;
     text_boxes_fini(boxes);
     TRY(detect_text_boxes(r->detector, p, boxes));
-    TRY(diagonal_texts_extract_boxes(boxes, &left));
+    TRY(separate_out_diagonal_text_boxes(boxes, &left));
     diagonal->is_faded = left.n == 0, diagonal->remaining_n = left.n;
     return GZ_OK;
 }
@@ -357,7 +358,8 @@ static void rotate_and_reverse_boxes_180(struct text_boxes *b, const struct pict
         b->list[i].ux = -b->list[i].ux, b->list[i].uy = -b->list[i].uy;
 }
 
-static enum gz_err store_unfaded_line_images(struct picture *unfaded, struct page_ocr_text *t)
+static enum gz_err store_line_images_with_seals_intact(struct picture       *unfaded,
+                                                       struct page_ocr_text *t)
 {
     if (unfaded->pix == NULL) return GZ_OK;
     TRY(picture_rotate(unfaded, t->rotation / 90));
@@ -379,7 +381,7 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
     size_t                                           read_n;
     TRY(red_seals_fade(p, &unfaded));
     TRY(detect_lines_rotating_if_sideways(r, p, &boxes, &t.rotation));
-    TRY(fade_diagonal_texts_and_redetect(r, p, &boxes, &over));
+    TRY(fade_diagonal_text_and_redetect_lines(r, p, &boxes, &over));
     TRY(extract_sideways_text_boxes(r, p, &boxes, &sideways));
     split_vertical_text_boxes(p, &boxes);
     split_boxes_at_ruled_lines(p, &boxes);
@@ -388,7 +390,7 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
     if (t.lines == NULL) return GZ_MEMORY;
     TRY(rotate_page_if_upside_down(r, p, &boxes, &t, &read_n));
     if (t.rotation >= 180) rotate_and_reverse_boxes_180(&sideways, p);
-    TRY(page_read_boxes_fast(r, p, &boxes, read_n, boxes.n, &t));
+    TRY(page_read_boxes_with_fast_model(r, p, &boxes, read_n, boxes.n, &t));
     TRY(extract_upside_down_boxes(r, p, &t, &down));
     for (size_t i = 0; i < t.n; i++)
         t.lines[i].rules = find_ruled_lines_around_text(p, &t.lines[i].place);
@@ -399,7 +401,7 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
     TRY(page_text_sort_lines(&t));
     TRY(read_rotated_text_boxes(r, p, &sideways, &t));
     TRY(read_rotated_text_boxes(r, p, &down, &t));
-    TRY(store_unfaded_line_images(&unfaded, &t));
+    TRY(store_line_images_with_seals_intact(&unfaded, &t));
     *out = t;
     t = (struct page_ocr_text){0};
     return GZ_OK;

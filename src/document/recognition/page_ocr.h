@@ -39,9 +39,9 @@ enum gz_err line_read_with_fast_model(const struct ocr_models *r, const struct p
                                       struct ocr_text_line *l);
 /* Recognises the text in boxes [from, to), with the fast model if there is one, and appends the
  * lines to `t`, which must have the capacity. */
-enum gz_err page_read_boxes_fast(const struct ocr_models *r, const struct picture *p,
-                                 const struct text_boxes *boxes, size_t from, size_t to,
-                                 struct page_ocr_text *t);
+enum gz_err page_read_boxes_with_fast_model(const struct ocr_models *r, const struct picture *p,
+                                            const struct text_boxes *boxes, size_t from, size_t to,
+                                            struct page_ocr_text *t);
 /* Drops lines without text. Call before page_text_sort_lines. */
 void        page_drop_empty_lines(struct page_ocr_text *t);
 /* Uses the accurate OCR model to reread each line that supplied a field's value and was not reread

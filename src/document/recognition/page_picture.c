@@ -196,8 +196,8 @@ static void shrink_row(const uint32_t *row, const struct resampling_filter *f, i
     }
 }
 
-static void add_weighted_row_to_planes(const float *row, float weight, int width, size_t plane,
-                                       float *out)
+static void add_weighted_row_to_colour_planes(const float *row, float weight, int width,
+                                              size_t plane, float *out)
 {
     for (int c = 0; c < CHANNELS; c++) {
         float *to = out + (size_t)c * plane;
@@ -224,8 +224,8 @@ enum gz_err picture_to_model_input(const struct picture *p, int width, int heigh
             const float w =
                 down.weights[(size_t)i * (size_t)down.taps + (size_t)(y - down.from[i])];
             if (w != 0)
-                add_weighted_row_to_planes(shrunk, w, width, plane,
-                                           planes + (size_t)i * (size_t)width);
+                add_weighted_row_to_colour_planes(shrunk, w, width, plane,
+                                                  planes + (size_t)i * (size_t)width);
         }
     }
     for (size_t i = 0; i < CHANNELS * plane; i++)

@@ -103,7 +103,8 @@ static enum gz_err estimate_page_skew(const struct page_ocr_text *t, struct page
             const float            a = (float)middle / STEPS, b = (float)more / STEPS;
             const struct page_skew slant = {rough + slope_range * a,
                                             slope_change_range * b / (float)t->height};
-            /* Among equally good slants, prefer the smallest correction. */
+            /* Among page skew angles that score equally well, prefer the one closest to the first
+             * estimate. */
             const float worth = score_skew_candidate(&s, slant) - 0.01f * (fabsf(a) + fabsf(b));
             if (worth > best) best = worth, *out = slant;
         }

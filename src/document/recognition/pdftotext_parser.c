@@ -83,7 +83,8 @@ static enum gz_err parse_pdftotext_element(struct pdftotext_parser *t)
     return t->page->n == WORDS_MAX ? GZ_LIMIT : add_parsed_word_to_page(t);
 }
 
-enum gz_err pdf_text_decode(struct bytes xhtml, const struct picture *p, struct page_ocr_text *out)
+enum gz_err parse_pdftotext_output_into_lines(struct bytes xhtml, const struct picture *p,
+                                              struct page_ocr_text *out)
 {
     DEFER(page_ocr_text_fini) struct page_ocr_text page = {.width = p->width, .height = p->height};
     if (xhtml.n > INT32_MAX) return GZ_LIMIT;

@@ -185,12 +185,13 @@ enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n)
     return count_pdf_pages(file, &for_jobs, n);
 }
 
-enum gz_err pdf_tool_count_pages_low_limits(struct bytes file, unsigned *n)
+enum gz_err pdf_tool_count_pages_with_short_timeout(struct bytes file, unsigned *n)
 {
     return count_pdf_pages(file, &for_requests, n);
 }
 
-enum gz_err pdf_tool_render_jpeg_low_limits(struct bytes file, unsigned page, struct buf *jpeg)
+enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned page,
+                                                    struct buf *jpeg)
 {
     char number[16], pixels[16];
     (void)snprintf(number, sizeof number, "%u", page + 1);
@@ -241,5 +242,5 @@ enum gz_err pdf_tool_extract_page_lines(struct bytes file, unsigned page, const 
                      (const char *const[]){"pdftotext", "-f", number, "-l", number, "-bbox-layout",
                                            "/dev/fd/3", "-", NULL},
                      TEXT_BYTES_MAX, &xhtml));
-    return pdf_text_decode(buf_bytes(&xhtml), p, out);
+    return parse_pdftotext_output_into_lines(buf_bytes(&xhtml), p, out);
 }

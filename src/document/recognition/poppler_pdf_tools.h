@@ -17,12 +17,13 @@ enum gz_err pdf_tool_render_page(struct bytes file, unsigned page, struct pictur
 /* Renders a page, counted from 0, with `side` pixels along its longer side. */
 enum gz_err pdf_tool_render_at_size(struct bytes file, unsigned page, unsigned side,
                                     struct picture *out);
-/* The two functions below serve interactive requests, so the Poppler tool gets only ten seconds of
- * CPU time and this much memory. The rendering one fills an empty buffer with a JPEG, which this
- * process never decodes. */
+/* The memory limit for counting or rendering PDF pages while a user waits. The Poppler tool then
+ * also gets only ten seconds of CPU time. The rendered JPEG goes into an empty buffer, and this
+ * process never decodes it. */
 enum { PDF_QUICK_MEMORY_MAX = 512 * 1024 * 1024 };
-enum gz_err pdf_tool_count_pages_low_limits(struct bytes file, unsigned *n);
-enum gz_err pdf_tool_render_jpeg_low_limits(struct bytes file, unsigned page, struct buf *jpeg);
+enum gz_err pdf_tool_count_pages_with_short_timeout(struct bytes file, unsigned *n);
+enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned page,
+                                                    struct buf *jpeg);
 /* Appends the PDF's embedded text as lines, with a form feed after each page. */
 enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out);
 /* Extracts a page's embedded text, if any. Positions are in pixels of `p`, the result of
@@ -30,4 +31,5 @@ enum gz_err pdf_tool_extract_plain_text(struct bytes file, struct buf *out);
 enum gz_err pdf_tool_extract_page_lines(struct bytes file, unsigned page, const struct picture *p,
                                         struct page_ocr_text *out);
 /* Parses the output of pdftotext -bbox-layout into lines, positioned in pixels of the image `p`. */
-enum gz_err pdf_text_decode(struct bytes xhtml, const struct picture *p, struct page_ocr_text *out);
+enum gz_err parse_pdftotext_output_into_lines(struct bytes xhtml, const struct picture *p,
+                                              struct page_ocr_text *out);

@@ -28,8 +28,9 @@ static enum gz_err printed_labels_add(struct printed_labels *l, struct printed_l
 /* Adds every spelling of a bank slip's party heading, such as 付款人 (payer), as a label. Each is
  * added alone, and also joined to each label in `under`, as in 付款人户名 (payer's account
  * name). */
-static enum gz_err add_party_heading_labels(struct printed_labels *l, const struct yaml_node *party,
-                                            const struct yaml_node *under)
+static enum gz_err add_payer_or_payee_headings_as_labels(struct printed_labels  *l,
+                                                         const struct yaml_node *party,
+                                                         const struct yaml_node *under)
 {
     for (const struct yaml_node *head = party->first; head != NULL; head = head->next) {
         TRY(printed_labels_add(
@@ -58,7 +59,7 @@ enum gz_err printed_labels_from_rules(const struct yaml_node *kind, struct print
                 size += head->text.n + own->text.n;
     TRY(buf_reserve(&out->texts, size));
     for (const struct yaml_node *party = parties; party != NULL; party = party->next)
-        TRY(add_party_heading_labels(out, party, under));
+        TRY(add_payer_or_payee_headings_as_labels(out, party, under));
     for (const struct yaml_node *n = under; n != NULL; n = n->next)
         TRY(printed_labels_add(
             out, (struct printed_label){n->text, .bare_label = n->text, .is_under_heading = true}));

@@ -12,8 +12,8 @@ struct printed_label {
     /* The first field in the OCR rules that uses this printed label, and the list of values allowed
      * for that field. Either may be NULL. */
     const struct yaml_node *field, *choices;
-    /* The party, such as payer or payee, that the label belongs to: an entry of the list 分栏 in
-     * the OCR rules. */
+    /* The party, payer or payee, that the label belongs to. It is an entry of the OCR rules' list
+     * of party headings (分栏). */
     const struct yaml_node *party;
     /* The label without the payer or payee prefix: 户名 (account name) for 付款人户名 (payer's
      * account name). Empty if the label never has such a prefix. */

@@ -6,8 +6,8 @@
 
 #include "base/buf.h"
 
-/* X(name, identifier, Chinese label). The identifiers appear in JSON and commands, so never change
- * or remove one. */
+/* The document types that OCR can recognise, as X(constant, identifier, Chinese label). The
+ * identifiers appear in JSON and commands, so never change or remove one. */
 #define RECOGNITION_KINDS(X)                                                                       \
     X(RECOGNITION_UNKNOWN, "unknown", "未识别")                                                    \
     X(RECOGNITION_ID_FRONT, "id_front", "身份证正面")                                              \
@@ -48,8 +48,9 @@ enum gz_err recognition_open(const char *folder, unsigned threads, struct recogn
                              struct buf *why);
 /* Checks that the OCR files exist. On GZ_MISSING, *why names the missing file and the remedy. */
 enum gz_err recognition_check_installed(const char *folder, struct buf *why);
-void recognition_close(struct recognition_engine **r); /* Use with DEFER. No read may be running. */
-/* Replaces the default rules (data/recognition/papers.yaml) with the bank's own. No read may be
+/* Frees the engine. No OCR may be running. */
+void        recognition_close(struct recognition_engine **r);
+/* Replaces the default OCR rules (data/recognition/papers.yaml) with the bank's own. No OCR may be
  * running. On GZ_MALFORMED, *why lists each error with its line number. */
 enum gz_err recognition_set_rules(struct recognition_engine *r, struct bytes yaml, struct buf *why);
 
@@ -79,18 +80,17 @@ enum gz_err recognition_set_rules(struct recognition_engine *r, struct bytes yam
 enum gz_err recognition_extract_file_fields(struct recognition_engine *r, struct bytes file,
                                             enum ocr_document_type kind, json_t **out,
                                             struct buf *why);
-/* Returns true if the OCR field needs no human review, that is, its JSON member "check" (the reason
- * for review) is empty. If an older result's confidence contradicts that (see
- * RECOGNITION_SURE_PERCENT), "check" decides and the confidence is adjusted. */
+/* Returns true if a field read by OCR needs no human review, that is, if its JSON member "check"
+ * (the reason for review) is empty. The field's confidence plays no part. */
 bool        recognition_field_is_confident(const json_t *field);
 unsigned    recognition_field_confidence(const json_t *field);
 /* Clears a field's review flag once a person or a bank record has confirmed the value. */
 void        recognition_field_mark_confirmed(json_t *field);
 /* Runs OCR on the file once and extracts its fields twice: for the detected document type, and as a
  * loan contract. The second result also finds the clauses of a guarantee contract. */
-enum gz_err recognition_extract_also_as_contract(struct recognition_engine *r, struct bytes file,
-                                                 json_t **as_detected_type, json_t **as_contract,
-                                                 struct buf *why);
+enum gz_err extract_fields_as_detected_and_as_contract(struct recognition_engine *r,
+                                                       struct bytes file, json_t **as_detected_type,
+                                                       json_t **as_contract, struct buf *why);
 /* Returns the engine's OCR models, for callers that need a page's text lines instead of extracted
  * fields. */
 const struct ocr_models *recognition_get_ocr_models(const struct recognition_engine *r);

@@ -200,7 +200,7 @@ enum gz_err read_rotated_text_boxes(const struct ocr_models *r, const struct pic
     float                                          along = 0, down = 0;
     if (boxes->n == 0) return GZ_OK;
     if ((more.lines = calloc(boxes->n, sizeof *more.lines)) == NULL) return GZ_MEMORY;
-    TRY(page_read_boxes_fast(r, p, boxes, 0, boxes->n, &more));
+    TRY(page_read_boxes_with_fast_model(r, p, boxes, 0, boxes->n, &more));
     page_drop_empty_lines(&more);
     for (size_t i = 0; i < more.n; i++) {
         more.lines[i].rules = find_ruled_lines_around_text(p, &more.lines[i].place);

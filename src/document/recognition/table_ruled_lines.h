@@ -3,7 +3,7 @@
 #pragma once
 #include "document/recognition/text_detection.h"
 
-/* The table rules around a line of text. */
+/* The ruled lines of a table that surround a line of text. */
 struct ruled_lines_around_text {
     /* The distance in pixels from the text's middle to the ruled line above and below it; 0 if no
      * ruled line is near. */
@@ -19,7 +19,8 @@ void split_boxes_at_ruled_lines(const struct picture *p, struct text_boxes *boxe
  * detection model mistakes that character for a table's ruled line and leaves it out. */
 void widen_boxes_over_missed_end_strokes(const struct picture *p, struct text_boxes *boxes);
 
-/* Returns the brightness (0 to 255) at the point `along` along and `across` across from the box's
- * centre. */
+/* Returns the brightness (0 to 255) of one point near the text box `b`. The point's offsets from
+ * the box's centre are `along`, in the direction of the text, and `across`, at right angles to
+ * it. */
 int box_brightness_at(const struct picture *p, const struct slanted_box *b, float along,
                       float across);

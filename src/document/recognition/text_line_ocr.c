@@ -6,7 +6,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/twin_character.h"
-#include "document/recognition/model_character_list.h"
+#include "document/recognition/ocr_model_character_list.h"
 
 enum {
     WIDTH_MIN = 96,
@@ -80,7 +80,7 @@ enum gz_err text_line_ocr_model_open(struct onnx_runtime *o, const char *path,
     DEFER(text_line_ocr_model_close) struct text_line_ocr_model *r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     TRY(onnx_model_open(o, path, &r->model, why));
-    TRY(character_list_read(r->model, path, &r->character_list, why));
+    TRY(read_character_list_of_ocr_model(r->model, path, &r->character_list, why));
     TRY(build_character_table(r));
     TRY(check_model_output_size(r, path, why));
     *out = r;
@@ -242,9 +242,9 @@ static bool is_digit_or_separator(uint8_t c)
 
 /* Finds the range of the model's output columns that covers all numbers with EQUAL_MIN equal digits
  * in a row. Sets *to to 0 if there is no such number. */
-static void find_columns_of_repeated_digits(const struct text_line_ocr_model     *r,
-                                            const struct ocr_probability_columns *c, size_t *from,
-                                            size_t *to)
+static void find_output_range_of_repeated_digits(const struct text_line_ocr_model     *r,
+                                                 const struct ocr_probability_columns *c,
+                                                 size_t *from, size_t *to)
 {
     size_t before = 0, last = 0, begin = 0, times = 0;
     bool   is_within = false, is_long = false;
@@ -285,8 +285,8 @@ static size_t next_number_with_repeated_digit(struct bytes text, size_t *at)
 /* `second_reading` is a second OCR reading of line `l`, made from a stretched image. Each number in
  * `l` that has EQUAL_MIN equal digits in a row is replaced by its second reading, if that has more
  * digits. */
-static enum gz_err replace_with_reread_numbers(struct ocr_text_line       *l,
-                                               const struct ocr_text_line *second_reading)
+static enum gz_err replace_numbers_that_lost_digits(struct ocr_text_line       *l,
+                                                    const struct ocr_text_line *second_reading)
 {
     const struct ocr_text_line old = {.text = l->text, .sure = l->sure};
     const struct bytes         text = buf_bytes(&old.text), sure = buf_bytes(&old.sure);
@@ -328,10 +328,10 @@ enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct ocr_te
     for (size_t i = 0; i < l->middles.n; i++)
         l->middles.list[i] =
             line_image_column_to_distance(&l->strip, &l->place, l->middles.list[i] * whole.width);
-    find_columns_of_repeated_digits(r, &whole, &from, &to);
+    find_output_range_of_repeated_digits(r, &whole, &from, &to);
     if (to == 0) return GZ_OK;
     TRY(run_model_on_line_part(r, &l->strip, fmaxf((float)from * whole.width - STRIP_HEIGHT, 0),
                                fminf((float)to * whole.width + STRIP_HEIGHT, end), wider, &wide));
     TRY(decode_ctc_output(wide.probabilities.values, wide.n, r->n, r->characters, &piece));
-    return replace_with_reread_numbers(l, &piece);
+    return replace_numbers_that_lost_digits(l, &piece);
 }

@@ -31,7 +31,7 @@ bool value_format_may_span_lines(enum value_format form)
     return forms[form].goes_on;
 }
 
-void value_match_fini(struct value_match *v)
+void value_found_in_text_fini(struct value_found_in_text *v)
 {
     buf_fini(&v->text);
 }
@@ -113,7 +113,7 @@ static bool parse_chinese_numeral_date(struct bytes text, size_t *at, struct dat
 }
 
 /* Finds the date with index `index` (from 0) among the dates in `text`. */
-static enum gz_err find_date(struct bytes text, unsigned index, struct value_match *v)
+static enum gz_err find_date(struct bytes text, unsigned index, struct value_found_in_text *v)
 {
     for (size_t i = 0; i < text.n; i++) {
         size_t      at = i;
@@ -132,7 +132,8 @@ static enum gz_err find_date(struct bytes text, unsigned index, struct value_mat
     return GZ_MISSING;
 }
 
-static enum gz_err find_literal_text(struct bytes text, const char *literal, struct value_match *v)
+static enum gz_err find_literal_text(struct bytes text, const char *literal,
+                                     struct value_found_in_text *v)
 {
     const uint8_t *at = text_find_substring(text, bytes_str(literal));
     if (at == NULL) return GZ_MISSING;
@@ -140,7 +141,7 @@ static enum gz_err find_literal_text(struct bytes text, const char *literal, str
     return buf_add_str(&v->text, literal);
 }
 
-static enum gz_err find_expiry_date(struct bytes text, struct value_match *v)
+static enum gz_err find_expiry_date(struct bytes text, struct value_found_in_text *v)
 {
     if (find_literal_text(text, "长期", v) == GZ_OK) return GZ_OK;
     return find_date(text, 1, v);
@@ -186,7 +187,7 @@ static bool is_space_or_dot(uint8_t c)
 /* Finds a run of exactly 18 characters that pass `is_allowed` after mapping by `correct`. Spaces
  * and dots inside the run are skipped. */
 static enum gz_err find_18_char_code(struct bytes text, uint8_t (*correct)(uint8_t),
-                                     bool (*is_allowed)(uint8_t), struct value_match *v)
+                                     bool (*is_allowed)(uint8_t), struct value_found_in_text *v)
 {
     enum { SIZE = 18 };
     for (size_t i = 0; i < text.n; i++) {
@@ -204,7 +205,7 @@ static enum gz_err find_18_char_code(struct bytes text, uint8_t (*correct)(uint8
     return GZ_MISSING;
 }
 
-static enum gz_err find_phone(struct bytes text, struct value_match *v)
+static enum gz_err find_phone(struct bytes text, struct value_found_in_text *v)
 {
     enum { MOBILE = 11 };
     for (size_t i = 0; i < text.n; i++) {
@@ -234,7 +235,7 @@ static size_t end_of_digit_groups(struct bytes text, size_t at)
 
 /* Finds a contract or account number. It runs up to a separator and needs only one digit, since
  * contract numbers can hold letters and bracketed text. */
-static enum gz_err find_contract_or_account_no(struct bytes text, struct value_match *v)
+static enum gz_err find_contract_or_account_no(struct bytes text, struct value_found_in_text *v)
 {
     static const char *const ends[] = {" ", "，", "。", "；", "、", "）的", ")的", ",", ";", "》"};
     size_t                   from = 0;
@@ -302,7 +303,7 @@ static bool has_yuan_sign(struct bytes text, size_t at)
 
 /* Finds an amount of money such as ¥480,000.00 or 480000 元 (yuan), also in units of 万元 (10,000
  * yuan). A bare integer is ignored, because it may be a clause number. */
-static enum gz_err find_money(struct bytes text, struct value_match *v)
+static enum gz_err find_money(struct bytes text, struct value_found_in_text *v)
 {
     static const char *const units[] = {"万元", "万", "元", "圆", "%", "％"};
     for (size_t i = 0; i < text.n; i++) {
@@ -326,9 +327,11 @@ static enum gz_err find_money(struct bytes text, struct value_match *v)
 
 static const struct {
     const char *text;
-    /* The numeral's meaning: 0 to 9 is a digit, and 11 marks a character to ignore. A negative
-     * value is a currency unit, such as -100 for the yuan of 100 fen. Any other value is a
-     * multiplier. */
+    /* The meaning of this Chinese numeral character:
+     * - 0 to 9: a digit;
+     * - 11: a character to ignore;
+     * - negative: a currency unit in fen, such as -100 for the yuan;
+     * - any other value: a multiplier. */
     int64_t     value;
 } capitals[] = {
     {"零", 0},   {"〇", 0},    {"壹", 1},     {"贰", 2},         {"叁", 3},    {"肆", 4},
@@ -389,7 +392,7 @@ enum gz_err financial_numerals_to_fen(struct bytes text, int64_t *fen)
 
 /* Finds an amount in Chinese financial numerals. It must start with a numeral from one to ten, so
  * that a lone 元整 ("yuan exactly") after digits does not match. */
-static enum gz_err find_financial_numerals(struct bytes text, struct value_match *v)
+static enum gz_err find_financial_numerals(struct bytes text, struct value_found_in_text *v)
 {
     for (size_t i = 0, n = 0; i < text.n; i++) {
         const size_t first = find_financial_numeral_index(text, i, &n);
@@ -409,7 +412,7 @@ static enum gz_err find_financial_numerals(struct bytes text, struct value_match
 }
 
 /* Finds a percentage and returns it without the sign: 3.45% → 3.45. */
-static enum gz_err find_rate(struct bytes text, struct value_match *v)
+static enum gz_err find_rate(struct bytes text, struct value_found_in_text *v)
 {
     static const char *const signs[] = {"%", "％"};
     for (size_t i = 0; i < text.n; i++) {
@@ -430,10 +433,10 @@ static enum gz_err find_rate(struct bytes text, struct value_match *v)
 
 /* --- Finding free-text values, such as names and phrases -------------------------------------- */
 
-/* Takes the text up to the first of `ends`. Leading punctuation is skipped, including checkboxes,
- * which the models output for a wide gap. */
+/* Takes the text up to the first of the delimiters in `ends`. Leading punctuation is skipped. So
+ * are leading checkboxes, because OCR often reads a wide gap as a checkbox. */
 static enum gz_err take_text_until_delimiter(struct bytes text, const char *const *ends, size_t n,
-                                             struct value_match *v)
+                                             struct value_found_in_text *v)
 {
     static const char *const before[] = {":", "：", " ", "，", "。", "☑", "□"};
     size_t                   from = 0, skip;
@@ -449,7 +452,7 @@ static enum gz_err take_text_until_delimiter(struct bytes text, const char *cons
 /* Takes a phrase up to the next punctuation mark. A leading 为 ("is") is skipped, as in
  * 借款用途为购买货物 ("the loan's purpose is buying goods"). After a colon, and in names, 为 is
  * part of the value. */
-static enum gz_err find_phrase_until_punctuation(struct bytes text, struct value_match *v)
+static enum gz_err find_phrase_until_punctuation(struct bytes text, struct value_found_in_text *v)
 {
     static const char *const stops[] = {"，", "。", "；", ";", ","}, *const is[] = {"为"};
     const size_t skip = match_any_text_at(text, 0, is, 1);
@@ -458,7 +461,8 @@ static enum gz_err find_phrase_until_punctuation(struct bytes text, struct value
     return GZ_OK;
 }
 
-enum gz_err find_value_of_format(enum value_format form, struct bytes text, struct value_match *out)
+enum gz_err find_value_of_format(enum value_format form, struct bytes text,
+                                 struct value_found_in_text *out)
 {
     static const char *const stops_of_name[] = {"，", "。", "；", "、", "：", ":", "（", "(", " "};
     switch (form) {

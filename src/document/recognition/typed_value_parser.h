@@ -36,15 +36,16 @@ const char *value_format_name(enum value_format form);
 bool        value_format_may_span_lines(enum value_format form);
 
 /* A value's byte range in the searched text, and its normalised text. */
-struct value_match {
+struct value_found_in_text {
     size_t     from, to;
     struct buf text;
 };
-void        value_match_fini(struct value_match *v); /* Frees the match's text. Use with DEFER. */
+void value_found_in_text_fini(
+    struct value_found_in_text *v); /* Frees the match's text. Use with DEFER. */
 /* Finds the first value of the type `form` in `text`, or returns GZ_MISSING. Does not handle
  * VALUE_CHOICE or VALUE_SENTENCE. */
 enum gz_err find_value_of_format(enum value_format form, struct bytes text,
-                                 struct value_match *out);
+                                 struct value_found_in_text *out);
 /* Parses an amount in Chinese financial numerals, such as 肆拾捌万元整, to fen. Returns
  * GZ_MALFORMED if it is invalid. */
 enum gz_err financial_numerals_to_fen(struct bytes text, int64_t *fen);

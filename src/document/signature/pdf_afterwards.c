@@ -31,8 +31,9 @@ bool pdf_afterwards_is_changed(const struct pdf_afterwards *a)
 
 /* Appends a sentence on how the PDF changed after the signatures numbered `from` to `to`, counted
  * from 1. The file has `signatures_n` signatures in total. */
-static enum gz_err describe_later_changes(const struct pdf_afterwards *a, unsigned from,
-                                          unsigned to, unsigned signatures_n, struct buf *out)
+static enum gz_err describe_changes_after_signatures(const struct pdf_afterwards *a, unsigned from,
+                                                     unsigned to, unsigned signatures_n,
+                                                     struct buf *out)
 {
     const bool has_changes = pdf_changes_highest_severity(&a->changes) != PDF_LEVEL_NONE;
     if (!has_changes && !a->is_unknown && !a->is_forbidden) return GZ_OK;
@@ -51,7 +52,7 @@ enum gz_err pdf_afterwards_tell(const struct pdf_afterwards *list, unsigned n, s
     for (unsigned i = 0, next; i < n; i = next) {
         for (next = i + 1; next < n; next++)
             if (memcmp(&list[i], &list[next], sizeof *list) != 0) break;
-        TRY(describe_later_changes(&list[i], i + 1, next, n, out));
+        TRY(describe_changes_after_signatures(&list[i], i + 1, next, n, out));
     }
     return GZ_OK;
 }

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "document/signature/pdf_appearance_classifier.h"
+#include "document/signature/pdf_annotation_drawing_risk.h"
 #include "document/signature/pdf_markup_annotation.h"
 
 enum { ANNOTATIONS_MAX = 100000 };
@@ -20,7 +20,7 @@ struct pdf_annotation_list {
     size_t                 n, cap;
 };
 /* The state for comparing one page in the signed revision and the final file. */
-struct page_comparison {
+struct page_revision_comparison {
     struct pdf_revision_comparison *revisions;
     struct pdf_deep_comparison     *same;
     struct pdf_changes             *out;
@@ -75,8 +75,8 @@ static enum gz_err list_annotations(struct pdf_revision *r, struct bytes page,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err record_annotation_change(const struct page_comparison *c, struct pdf_revision *r,
-                                            struct bytes annotation)
+static enum gz_err record_annotation_change(const struct page_revision_comparison *c,
+                                            struct pdf_revision *r, struct bytes annotation)
 {
     bool is_covering;
     TRY(pdf_annotation_may_hide_text(r, annotation, &is_covering));
@@ -120,8 +120,8 @@ static enum gz_err find_field_of_widget(struct pdf_revision *r, struct bytes wid
 
 /* Finds the signature that a field holds. Sets *out to NULL if it is not one of the file's listed
  * signatures. */
-static enum gz_err find_signature_of_field(const struct page_comparison *c, struct pdf_revision *r,
-                                           struct bytes                       field,
+static enum gz_err find_signature_of_field(const struct page_revision_comparison *c,
+                                           struct pdf_revision *r, struct bytes field,
                                            const struct pdf_signature_place **out)
 {
     struct pdf_value value;
@@ -132,14 +132,16 @@ static enum gz_err find_signature_of_field(const struct page_comparison *c, stru
 /* Sets *out if the widget is a harmless signature field: it either holds a later signature, or
  * shows nothing and showed no text before. A widget that reuses an earlier signature is not
  * harmless, because it could be placed over anything. */
-static enum gz_err is_harmless_signature_field(const struct page_comparison *c, struct bytes widget,
-                                               enum pdf_appearance_severity old_severity, bool *out)
+static enum gz_err is_harmless_signature_field(const struct page_revision_comparison *c,
+                                               struct bytes                           widget,
+                                               enum pdf_annotation_tampering_risk     old_severity,
+                                               bool                                  *out)
 {
-    const struct pdf_signature_place *signature;
-    struct pdf_revision              *r = c->same->now;
-    struct pdf_value                  type;
-    struct bytes                      field;
-    enum pdf_appearance_severity      ink;
+    const struct pdf_signature_place  *signature;
+    struct pdf_revision               *r = c->same->now;
+    struct pdf_value                   type;
+    struct bytes                       field;
+    enum pdf_annotation_tampering_risk ink;
     *out = false;
     TRY(find_field_of_widget(r, widget, c->number, &field));
     TRY(pdf_field_inherited_value(r, field, "FT", &type));
@@ -147,14 +149,14 @@ static enum gz_err is_harmless_signature_field(const struct page_comparison *c, 
     TRY(find_signature_of_field(c, r, field, &signature));
     *out = signature != NULL && signature->gap >= c->revisions->signature->end;
     if (*out || old_severity == PDF_INK_PRINT) return GZ_OK;
-    TRY(pdf_appearance_classify(r, widget, &ink));
+    TRY(pdf_annotation_rate_tampering_risk(r, widget, &ink));
     *out = ink == PDF_INK_NONE;
     return GZ_OK;
 }
 
-static enum gz_err record_widget_change_unless_harmless(const struct page_comparison *c,
-                                                        struct bytes                  widget,
-                                                        enum pdf_appearance_severity  old_severity)
+static enum gz_err record_widget_change_unless_harmless(
+    const struct page_revision_comparison *c, struct bytes widget,
+    enum pdf_annotation_tampering_risk old_severity)
 {
     bool is_fine;
     TRY(is_harmless_signature_field(c, widget, old_severity, &is_fine));
@@ -165,8 +167,8 @@ static enum gz_err record_widget_change_unless_harmless(const struct page_compar
 /* Compares a signature field's appearance and value. The value is compared by its position in the
  * file, because a signature refers back to the whole document and its own bytes are already
  * signed. */
-static enum gz_err compare_signature_fields(const struct page_comparison *c, struct bytes old,
-                                            struct bytes now)
+static enum gz_err compare_signature_fields(const struct page_revision_comparison *c,
+                                            struct bytes old, struct bytes now)
 {
     static const char *const shown[] = {"AP", "AS", "F"};
     struct pdf_value         a, b;
@@ -193,8 +195,8 @@ static enum gz_err read_form_field_flags(struct pdf_revision *r, struct bytes fi
 
 /* Compares what a field displays: its appearance, its state, and all entries from which a viewer
  * would redraw it. */
-static enum gz_err compare_field_appearance(const struct page_comparison *c, struct bytes old,
-                                            struct bytes now)
+static enum gz_err compare_field_appearance(const struct page_revision_comparison *c,
+                                            struct bytes old, struct bytes now)
 {
     static const char *const own[] = {"AP", "AS", "F", "MK"};
     static const char *const inherited[] = {"V", "RV", "I", "DA", "Q", "FT", "MaxLen", "Opt"};
@@ -228,14 +230,14 @@ static enum gz_err field_has_value(struct pdf_revision *r, struct bytes field, b
  * as an empty field's frame. */
 static enum gz_err widget_shows_content(struct pdf_revision *r, struct bytes widget, bool *out)
 {
-    struct pdf_object            appearance, normal, state, icon;
-    enum pdf_appearance_severity ink;
+    struct pdf_object                  appearance, normal, state, icon;
+    enum pdf_annotation_tampering_risk ink;
     TRY(pdf_revision_dict_get(r, widget, "AP", &appearance));
     TRY(pdf_revision_dict_get(r, appearance.value.text, "N", &normal));
     TRY(pdf_revision_dict_get(r, widget, "AS", &state));
     *out = state.value.type == PDF_NAME && !pdf_name_is(&state.value, "Off");
     if (!normal.is_stream) return GZ_OK;
-    TRY(pdf_appearance_classify(r, widget, &ink));
+    TRY(pdf_annotation_rate_tampering_risk(r, widget, &ink));
     TRY(pdf_revision_dict_get(r, widget, "MK", &appearance));
     TRY(pdf_revision_dict_get(r, appearance.value.text, "I", &icon));
     *out = ink == PDF_INK_PRINT || icon.is_stream;
@@ -256,8 +258,8 @@ static enum gz_err is_list_box_field(struct pdf_revision *r, struct bytes field,
 /* Records a change if an empty form field still displays text, because that text vanishes when a
  * viewer redraws the field from its value. Buttons are exempt, since they are not redrawn from a
  * value. */
-static enum gz_err record_if_redraw_erases_text(const struct page_comparison *c,
-                                                struct bytes                  old_field)
+static enum gz_err record_change_if_redraw_erases_text(const struct page_revision_comparison *c,
+                                                       struct bytes old_field)
 {
     struct pdf_value type;
     bool             is_filled;
@@ -269,8 +271,8 @@ static enum gz_err record_if_redraw_erases_text(const struct page_comparison *c,
 }
 
 /* Compares an ordinary form field. A read-only field counts as already filled in. */
-static enum gz_err compare_form_field_revisions(const struct page_comparison *c, struct bytes old,
-                                                struct bytes now)
+static enum gz_err compare_form_field_revisions(const struct page_revision_comparison *c,
+                                                struct bytes old, struct bytes now)
 {
     bool     has_value, is_locked, is_list;
     uint32_t flags;
@@ -283,7 +285,7 @@ static enum gz_err compare_form_field_revisions(const struct page_comparison *c,
     TRY(is_list_box_field(c->same->old, old, &is_list));
     if (e == GZ_OK)
         return c->revisions->is_redrawn && !has_value && !is_list
-                   ? record_if_redraw_erases_text(c, old)
+                   ? record_change_if_redraw_erases_text(c, old)
                    : e;
     TRY(pdf_permission_locks_field(&c->revisions->permission, c->same->old, old, &is_locked));
     if (!is_filled && !is_list) TRY(widget_shows_content(c->same->old, old, &is_filled));
@@ -297,18 +299,18 @@ static enum gz_err compare_form_field_revisions(const struct page_comparison *c,
 
 /* Records the change of a signature field that was empty in the signed revision. Such a field may
  * still have displayed text. */
-static enum gz_err compare_blank_signature_field(const struct page_comparison *c, struct bytes old,
-                                                 struct bytes now)
+static enum gz_err record_change_to_unsigned_signature_field(
+    const struct page_revision_comparison *c, struct bytes old, struct bytes now)
 {
-    enum pdf_appearance_severity before;
-    TRY(pdf_appearance_classify(c->same->old, old, &before));
+    enum pdf_annotation_tampering_risk before;
+    TRY(pdf_annotation_rate_tampering_risk(c->same->old, old, &before));
     return record_widget_change_unless_harmless(c, now, before);
 }
 
 /* Detects that the examined signature was replaced by a later one in the same form field, and
  * records which signature replaced it. */
-static enum gz_err detect_field_signed_again(const struct page_comparison *c, struct bytes old,
-                                             struct bytes now)
+static enum gz_err record_if_signature_was_replaced(const struct page_revision_comparison *c,
+                                                    struct bytes old, struct bytes now)
 {
     const struct pdf_signature_place *before, *after;
     TRY(find_signature_of_field(c, c->same->old, old, &before));
@@ -318,8 +320,8 @@ static enum gz_err detect_field_signed_again(const struct page_comparison *c, st
     return GZ_OK;
 }
 
-static enum gz_err compare_widget_revisions(const struct page_comparison *c, struct bytes old,
-                                            struct bytes now)
+static enum gz_err compare_widget_revisions(const struct page_revision_comparison *c,
+                                            struct bytes old, struct bytes now)
 {
     static const char *const filled[] = {"AP",   "AS", "V",  "F",      "DA", "Q",  "Ff",
                                          "Type", "MK", "P",  "Parent", "M",  "NM", "DV",
@@ -333,17 +335,17 @@ static enum gz_err compare_widget_revisions(const struct page_comparison *c, str
     if (!pdf_name_is(&type, "Sig")) return compare_form_field_revisions(c, old, now);
     const enum gz_err e = compare_signature_fields(c, old, now);
     if (e != GZ_MISMATCH) return e;
-    if (value.type == PDF_NOTHING) return compare_blank_signature_field(c, old, now);
+    if (value.type == PDF_NOTHING) return record_change_to_unsigned_signature_field(c, old, now);
     pdf_changes_add(c->out, PDF_CHANGE_SEAL, c->page);
-    return detect_field_signed_again(c, old, now);
+    return record_if_signature_was_replaced(c, old, now);
 }
 
 /* --- Comparing annotations of any type -------------------------------------------------------- */
 
 /* Compares an annotation that is in both revisions. If it changed, both versions are examined: the
  * old one may have shown text that is now gone, and the new one may hide text. */
-static enum gz_err compare_annotation_revisions(const struct page_comparison *c, struct bytes old,
-                                                struct bytes now)
+static enum gz_err compare_annotation_revisions(const struct page_revision_comparison *c,
+                                                struct bytes old, struct bytes now)
 {
     static const char *const unseen[] = {"M", "NM", "P", "Parent", "Popup", "StructParent", NULL};
     bool                     was_widget;
@@ -355,7 +357,8 @@ static enum gz_err compare_annotation_revisions(const struct page_comparison *c,
     return record_annotation_change(c, c->same->now, now);
 }
 
-static enum gz_err record_added_annotation(const struct page_comparison *c, struct bytes now)
+static enum gz_err record_added_annotation(const struct page_revision_comparison *c,
+                                           struct bytes                           now)
 {
     bool is_field;
     TRY(is_widget(c->same->now, now, &is_field));
@@ -365,7 +368,8 @@ static enum gz_err record_added_annotation(const struct page_comparison *c, stru
 
 /* Records a removed annotation. The removal is serious if the annotation could have hidden
  * something. */
-static enum gz_err record_removed_annotation(const struct page_comparison *c, struct bytes old)
+static enum gz_err record_removed_annotation(const struct page_revision_comparison *c,
+                                             struct bytes                           old)
 {
     bool was_widget;
     TRY(is_widget(c->same->old, old, &was_widget));
@@ -378,7 +382,7 @@ enum gz_err pdf_annotations_compare(struct pdf_revision_comparison *revisions, s
                                     struct bytes now, uint32_t page)
 {
     DEFER(annotations_fini) struct pdf_annotation_list a = {0}, b = {0};
-    struct page_comparison c = {revisions, &revisions->same, revisions->out, page, 0};
+    struct page_revision_comparison c = {revisions, &revisions->same, revisions->out, page, 0};
     TRY(list_annotations(revisions->same.old, old, &a));
     TRY(list_annotations(revisions->same.now, now, &b));
     for (size_t i = 0, k = 0; i < a.n || k < b.n;) {

@@ -91,7 +91,7 @@ enum gz_err pdf_find_key_in_new_dict(struct pdf_deep_comparison *s, struct bytes
     struct pdf_value name;
     size_t           at = 0;
     enum gz_err      e;
-    TRY(pdf_file_charge_parse_budget(s->now->file, now));
+    TRY(pdf_file_count_bytes_against_parse_limit(s->now->file, now));
     while ((e = pdf_dict_next_entry(now, &at, &name, out)) == GZ_OK)
         if (pdf_value_equal(&name, key)) return GZ_OK;
     return e == GZ_MISSING ? GZ_MISMATCH : e;
@@ -125,9 +125,9 @@ static enum gz_err compare_objects(struct pdf_deep_comparison *s, const struct p
 }
 
 /* Compares a direct value in one revision with a reference in the other. */
-static enum gz_err compare_direct_with_reference(struct pdf_deep_comparison *s,
-                                                 const struct pdf_value     *old,
-                                                 const struct pdf_value     *now)
+static enum gz_err compare_inline_value_with_reference(struct pdf_deep_comparison *s,
+                                                       const struct pdf_value     *old,
+                                                       const struct pdf_value     *now)
 {
     struct pdf_object a, b;
     if (s->mixed_compare_depth == MIXED_MAX) return GZ_LIMIT;
@@ -145,7 +145,7 @@ static enum gz_err compare_values(struct pdf_deep_comparison *s, const struct pd
     if (old->type == PDF_REFERENCE && now->type == PDF_REFERENCE)
         return queue_objects_for_comparison(s, old->number, now->number);
     if (old->type == PDF_REFERENCE || now->type == PDF_REFERENCE)
-        return compare_direct_with_reference(s, old, now);
+        return compare_inline_value_with_reference(s, old, now);
     if (old->type != now->type) return GZ_MISMATCH;
     if (old->type == PDF_ARRAY) return compare_arrays(s, old->text, now->text);
     if (old->type == PDF_DICTIONARY) return compare_dictionaries(s, old->text, now->text, no_keys);
@@ -194,8 +194,8 @@ enum gz_err pdf_compare_dict_entry(struct pdf_deep_comparison *s, struct bytes o
                                    struct bytes now, const char *key)
 {
     struct pdf_value a, b;
-    TRY(pdf_file_charge_parse_budget(s->old->file, old));
-    TRY(pdf_file_charge_parse_budget(s->now->file, now));
+    TRY(pdf_file_count_bytes_against_parse_limit(s->old->file, old));
+    TRY(pdf_file_count_bytes_against_parse_limit(s->now->file, now));
     TRY(pdf_dict_get(old, key, &a));
     TRY(pdf_dict_get(now, key, &b));
     return pdf_compare_values(s, &a, &b);

@@ -14,7 +14,8 @@ struct pdf_deep_comparison {
     uint32_t               *new_number_by_old;
     struct pdf_object_pair *queue; /* The object pairs of the current comparison. */
     size_t                  n, cap;
-    /* How many comparisons of a direct value with a reference are currently nested. */
+    /* The current recursion depth of comparisons in which one PDF value is written inline and the
+     * other is a reference to an object. */
     unsigned                mixed_compare_depth;
 };
 enum gz_err pdf_deep_comparison_init(struct pdf_revision *old, struct pdf_revision *now,

@@ -1,6 +1,6 @@
 #include "document/signature/pdf_markup_annotation.h"
 
-#include "document/signature/pdf_appearance_classifier.h"
+#include "document/signature/pdf_annotation_drawing_risk.h"
 #include "document/signature/pdf_colour.h"
 
 /* The size range of a note icon, in thousandths of a point. Real viewers use 17 to 24 points. */
@@ -29,7 +29,8 @@ static enum gz_err read_number_array(struct pdf_revision *r, struct bytes annota
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err is_note_icon_sized(struct pdf_revision *r, struct bytes annotation, bool *out)
+static enum gz_err annotation_has_size_of_sticky_note_icon(struct pdf_revision *r,
+                                                           struct bytes annotation, bool *out)
 {
     struct pdf_value corners[4];
     int64_t          v[4];
@@ -85,20 +86,20 @@ static enum gz_err default_appearance_may_hide_text(struct pdf_revision *r, stru
 
 enum gz_err pdf_annotation_may_hide_text(struct pdf_revision *r, struct bytes annotation, bool *out)
 {
-    static const char *const     icons[] = {"Text", "FileAttachment", "Popup", NULL};
-    static const char *const     marks[] = {"Link",      "Highlight", "Underline", "Squiggly",
-                                            "StrikeOut", "Caret",     NULL};
-    struct pdf_object            subtype;
-    enum pdf_appearance_severity ink;
+    static const char *const           icons[] = {"Text", "FileAttachment", "Popup", NULL};
+    static const char *const           marks[] = {"Link",      "Highlight", "Underline", "Squiggly",
+                                                  "StrikeOut", "Caret",     NULL};
+    struct pdf_object                  subtype;
+    enum pdf_annotation_tampering_risk ink;
     TRY(pdf_revision_dict_get(r, annotation, "Subtype", &subtype));
-    TRY(pdf_appearance_classify(r, annotation, &ink));
+    TRY(pdf_annotation_rate_tampering_risk(r, annotation, &ink));
     const bool can_be_icon = is_name_in_list(&subtype.value, icons);
     *out = ink > PDF_INK_TINT || (!can_be_icon && !is_name_in_list(&subtype.value, marks));
     if (ink == PDF_INK_NONE && !*out && !can_be_icon)
         return default_appearance_may_hide_text(r, annotation,
                                                 pdf_name_is(&subtype.value, "Highlight"), out);
     if (ink != PDF_INK_DRAWING || !can_be_icon) return GZ_OK;
-    TRY(is_note_icon_sized(r, annotation, out));
+    TRY(annotation_has_size_of_sticky_note_icon(r, annotation, out));
     *out = !*out;
     return GZ_OK;
 }

@@ -36,7 +36,7 @@ void pdf_revision_close(struct pdf_revision *r)
     *r = (struct pdf_revision){0};
 }
 
-enum gz_err pdf_file_charge_parse_budget(struct pdf_file *f, struct bytes text)
+enum gz_err pdf_file_count_bytes_against_parse_limit(struct pdf_file *f, struct bytes text)
 {
     f->read += text.n + 1;
     return f->read > PDF_READ_MAX ? GZ_LIMIT : GZ_OK;
@@ -103,7 +103,7 @@ static enum gz_err read_stream_data(struct pdf_revision *r, size_t at, int lengt
     const uint8_t     *found = memmem(rest.p, rest.n, "endstream", strlen("endstream"));
     if (found == NULL) return GZ_MALFORMED;
     out->data = bytes_slice(rest, 0, (size_t)(found - rest.p));
-    return pdf_file_charge_parse_budget(r->file, out->data);
+    return pdf_file_count_bytes_against_parse_limit(r->file, out->data);
 }
 
 /* Parses an object header such as "12 0 obj", and moves *at past it. */
@@ -125,7 +125,7 @@ static enum gz_err read_object_at_offset(struct pdf_revision *r, size_t at, int 
     TRY(read_object_header(r, &at, number));
     const enum gz_err e = pdf_parse_next_value(r->bytes, &at, &out->value);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_MALFORMED : e;
-    TRY(pdf_file_charge_parse_budget(r->file, bytes_slice(r->bytes, from, at)));
+    TRY(pdf_file_count_bytes_against_parse_limit(r->file, bytes_slice(r->bytes, from, at)));
     if (out->value.type != PDF_DICTIONARY || !consume_keyword(r->bytes, &at, "stream"))
         return GZ_OK;
     return read_stream_data(r, at, length_mode, out);
@@ -178,7 +178,7 @@ static enum gz_err get_cached_object_stream(struct pdf_revision *r, size_t at,
         *out = &f->list[i - 1];
         if ((*out)->at == at) return (*out)->n > 0 ? GZ_OK : GZ_MALFORMED;
     }
-    TRY(pdf_file_charge_parse_budget(f, (struct bytes){NULL, f->n * sizeof *f->list}));
+    TRY(pdf_file_count_bytes_against_parse_limit(f, (struct bytes){NULL, f->n * sizeof *f->list}));
     struct pdf_object_stream *list = realloc(f->list, (f->n + 1) * sizeof *list);
     if (list == NULL) return GZ_MEMORY;
     f->list = list;
@@ -201,7 +201,8 @@ static enum gz_err read_from_object_stream(struct pdf_revision *r, uint32_t numb
     const size_t      from = at;
     const enum gz_err e = pdf_parse_next_value(buf_bytes(&u->content), &at, &out->value);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_MALFORMED : e;
-    return pdf_file_charge_parse_budget(r->file, bytes_slice(buf_bytes(&u->content), from, at));
+    return pdf_file_count_bytes_against_parse_limit(r->file,
+                                                    bytes_slice(buf_bytes(&u->content), from, at));
 }
 
 /* --- Looking up PDF objects by number or file offset ------------------------------------------ */
@@ -229,14 +230,14 @@ enum gz_err pdf_revision_object_offset(struct pdf_revision *r, uint32_t number, 
     TRY(read_object_header(r, &at, &found));
     if (found != number) return GZ_MALFORMED;
     *out = at;
-    return pdf_file_charge_parse_budget(r->file, bytes_slice(r->bytes, from, at));
+    return pdf_file_count_bytes_against_parse_limit(r->file, bytes_slice(r->bytes, from, at));
 }
 
 enum gz_err pdf_revision_read_object_at_offset(struct pdf_revision *r, size_t at,
                                                struct pdf_object *out)
 {
     uint32_t found = 0;
-    TRY(pdf_file_charge_parse_budget(r->file, (struct bytes){NULL, r->n}));
+    TRY(pdf_file_count_bytes_against_parse_limit(r->file, (struct bytes){NULL, r->n}));
     for (uint32_t i = 1; i < r->n; i++) {
         const struct pdf_object_location *place = &r->object_locations[i];
         if (place->kind == PDF_PLACE_FILE && place->offset_or_stream <= at &&
@@ -259,7 +260,7 @@ enum gz_err pdf_revision_dict_get(struct pdf_revision *r, struct bytes dictionar
                                   struct pdf_object *out)
 {
     struct pdf_value v;
-    TRY(pdf_file_charge_parse_budget(r->file, dictionary));
+    TRY(pdf_file_count_bytes_against_parse_limit(r->file, dictionary));
     TRY(pdf_dict_get(dictionary, key, &v));
     return pdf_revision_resolve_reference(r, &v, out);
 }
@@ -334,7 +335,7 @@ static enum gz_err read_xref_table(struct pdf_revision *r, size_t *at, int entry
                 TRY(record_object_location(r, i, (struct pdf_object_location){found, offset, 0}));
         }
     }
-    return pdf_file_charge_parse_budget(r->file, bytes_slice(r->bytes, from, *at));
+    return pdf_file_count_bytes_against_parse_limit(r->file, bytes_slice(r->bytes, from, *at));
 }
 
 struct xref_stream_rows {
@@ -399,7 +400,7 @@ static enum gz_err read_xref_stream(struct pdf_revision *r, size_t at, struct by
     if (!pdf_name_is(&type, "XRef") || !pdf_value_to_u32(&size, &count)) return GZ_MALFORMED;
     TRY(read_xref_field_widths(*trailer, &form));
     TRY(pdf_stream_decode(*trailer, o.data, PDF_UNPACKED_MAX, &rows));
-    TRY(pdf_file_charge_parse_budget(r->file, buf_bytes(&rows)));
+    TRY(pdf_file_count_bytes_against_parse_limit(r->file, buf_bytes(&rows)));
     form.rows = buf_bytes(&rows);
     if (index.type != PDF_ARRAY) return read_xref_stream_entries(r, first, count, &form);
     for (at = 0; read_next_integer(index.text, &at, &first) == GZ_OK;) {

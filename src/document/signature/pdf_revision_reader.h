@@ -74,4 +74,4 @@ bool        pdf_object_has_same_location(const struct pdf_revision *a, const str
                                          uint32_t number);
 /* Counts `text` against the file's parsing budget; call it before scanning any text. Returns
  * GZ_LIMIT once PDF_READ_MAX is exceeded. */
-enum gz_err pdf_file_charge_parse_budget(struct pdf_file *f, struct bytes text);
+enum gz_err pdf_file_count_bytes_against_parse_limit(struct pdf_file *f, struct bytes text);

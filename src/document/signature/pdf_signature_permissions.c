@@ -10,7 +10,7 @@ enum gz_err pdf_field_inherited_value(struct pdf_revision *r, struct bytes field
     for (unsigned depth = 0; depth < FIELD_DEPTH_MAX; depth++) {
         struct pdf_object parent;
         struct pdf_value  name;
-        TRY(pdf_file_charge_parse_budget(r->file, field));
+        TRY(pdf_file_count_bytes_against_parse_limit(r->file, field));
         TRY(pdf_dict_get(field, key, out));
         if (out->type != PDF_NOTHING) return GZ_OK;
         TRY(pdf_dict_get(field, "T", &name));
@@ -59,7 +59,7 @@ enum gz_err pdf_permission_locks_field(const struct pdf_signature_permissions *p
     DEFER(buf_fini) struct buf name = {0};
     *out = p->lock == PDF_LOCK_ALL;
     if (p->lock == PDF_LOCK_ALL || p->lock == PDF_LOCK_NONE) return GZ_OK;
-    TRY(pdf_file_charge_parse_budget(r->file, p->fields));
+    TRY(pdf_file_count_bytes_against_parse_limit(r->file, p->fields));
     TRY(append_qualified_field_name(r, field, 0, &name));
     TRY(is_field_or_ancestor_listed(p->fields, buf_bytes(&name), out));
     *out = *out == (p->lock == PDF_LOCK_LISTED);

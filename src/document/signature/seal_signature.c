@@ -124,8 +124,8 @@ static enum gz_err rebuild_gmt0031_signed_data(struct parsed_seal_signature *sea
 
 /* Reads the signed fields that the seal standards GB/T 38540 and GM/T 0031 have in common. *rest
  * receives the remaining signed fields. */
-static bool read_common_signed_fields(struct bytes *all, struct bytes *rest,
-                                      struct parsed_seal_signature *out)
+static bool read_fields_common_to_seal_standards(struct bytes *all, struct bytes *rest,
+                                                 struct parsed_seal_signature *out)
 {
     struct bytes version, seal, about;
     if (!take_der_with_header(all, V_ASN1_SEQUENCE, &out->document.body)) return false;
@@ -145,7 +145,7 @@ static bool parse_seal_signature(struct bytes der, struct parsed_seal_signature 
 {
     struct bytes all, rest, token;
     if (!der_take_universal(&der, V_ASN1_SEQUENCE, &all) ||
-        !read_common_signed_fields(&all, &rest, out))
+        !read_fields_common_to_seal_standards(&all, &rest, out))
         return false;
     if (take_der_bit_string(&all, &out->document.signature)) {
         /* Under the older seal standard GM/T 0031, the signer's certificate and the algorithm are
@@ -270,9 +270,9 @@ static bool verify_seal_signatures(const struct cms_question          *q,
 
 /* Finds the time by which the signature provably existed: the earliest valid timestamp, or else
  * now. */
-static enum gz_err find_proven_signing_time(const struct cms_question          *q,
-                                            const struct parsed_seal_signature *seal,
-                                            struct time                        *latest)
+static enum gz_err find_time_by_which_signature_existed(const struct cms_question          *q,
+                                                        const struct parsed_seal_signature *seal,
+                                                        struct time                        *latest)
 {
     struct timestamp t;
     *latest = q->now;
@@ -298,12 +298,13 @@ static struct certificate_answer check_certificate_trust(const struct cms_questi
     return signer_certificate_check(&about);
 }
 
-static enum gz_err check_seal_trust(const struct cms_question          *q,
-                                    const struct parsed_seal_signature *seal, X509 *holder,
-                                    X509 *maker, struct cms_answer *out)
+static enum gz_err check_seal_certificates_are_trusted(const struct cms_question          *q,
+                                                       const struct parsed_seal_signature *seal,
+                                                       X509 *holder, X509 *maker,
+                                                       struct cms_answer *out)
 {
     struct time latest, begin, end;
-    TRY(find_proven_signing_time(q, seal, &latest));
+    TRY(find_time_by_which_signature_existed(q, seal, &latest));
     TRY(signer_certificate_identify(holder, &out->identity));
     const struct certificate_answer by =
         check_certificate_trust(q, holder, latest, out->has_time, out->time);
@@ -352,5 +353,5 @@ enum gz_err seal_signature_check(const struct cms_question *q, struct cms_answer
     out->time = q->time;
     out->has_time = parse_asn1_time(seal.signing_time, &out->time) || q->has_time;
     if (!verify_seal_signatures(q, &seal, holder, maker, out)) return GZ_OK;
-    return check_seal_trust(q, &seal, holder, maker, out);
+    return check_seal_certificates_are_trusted(q, &seal, holder, maker, out);
 }

@@ -129,7 +129,7 @@ static void free_extended_key_usage(EXTENDED_KEY_USAGE **p)
 
 /* Returns true for an extended key usage meant for machines or software, and not for a person's
  * signature. */
-static bool is_machine_key_usage(int purpose)
+static bool is_key_usage_for_machines(int purpose)
 {
     static const int purposes[] = {
         NID_server_auth,    NID_code_sign,   NID_time_stamp,  NID_OCSP_sign,   NID_dvcs,
@@ -142,7 +142,7 @@ static bool is_machine_key_usage(int purpose)
 
 /* Returns true if the extended key usage suits a person. Many people sign with their login
  * certificate (clientAuth), but one that also has serverAuth belongs to a website. */
-static bool has_key_usage_for_persons(const X509 *x)
+static bool key_usage_allows_personal_signatures(const X509 *x)
 {
     DEFER(free_extended_key_usage)
     EXTENDED_KEY_USAGE *all = X509_get_ext_d2i(x, NID_ext_key_usage, NULL, NULL);
@@ -151,7 +151,7 @@ static bool has_key_usage_for_persons(const X509 *x)
         const int purpose = OBJ_obj2nid(sk_ASN1_OBJECT_value(all, i));
         is_client |= purpose == NID_client_auth;
         is_server |= purpose == NID_server_auth;
-        if (purpose != NID_client_auth && !is_machine_key_usage(purpose)) return true;
+        if (purpose != NID_client_auth && !is_key_usage_for_machines(purpose)) return true;
     }
     return is_client && !is_server;
 }
@@ -166,7 +166,7 @@ static const char *why_unfit_to_sign_contracts(X509 *x)
     if ((flags & EXFLAG_CA) != 0) return "所用的是签发证书的机构证书，不能用于签署合同";
     if ((X509_get_key_usage(x) & (KU_DIGITAL_SIGNATURE | KU_NON_REPUDIATION)) == 0)
         return "所用的不是签名证书（如加密证书，其私钥可能另有人持有），不能用于签署合同";
-    if ((flags & EXFLAG_XKUSAGE) != 0 && !has_key_usage_for_persons(x))
+    if ((flags & EXFLAG_XKUSAGE) != 0 && !key_usage_allows_personal_signatures(x))
         return "所用的是网站、软件等专用的证书，不能用于签署合同";
     return NULL;
 }

@@ -25,7 +25,7 @@ static int32_t day_of_docket_entry(const struct docket_entry *e)
     return days_since_1970_or_zero(docket_entry_event_date(e));
 }
 
-static bool passes_case_to_higher_court(const struct docket_entry *e)
+static bool entry_sends_case_to_appeal_court(const struct docket_entry *e)
 {
     return e->code == DOCKET_SENT_UP ||
            (e->code == DOCKET_APPEAL_ACCEPTED && e->actor == BY_CASE_SYSTEM);
@@ -39,7 +39,7 @@ const struct docket_entry *appeal_find_referral_to_higher_court(const struct doc
     const struct docket_entry *transfer = docket_find_last_entry(d, DOCKET_BIT(TRANSFERRED), 0),
                               *found = NULL;
     DOCKET_EACH(e, d)
-        if (passes_case_to_higher_court(e) &&
+        if (entry_sends_case_to_appeal_court(e) &&
             (transfer == NULL ||
              (transfer->index < e->index && docket_entry_precedes(transfer, e))))
             found = e;
@@ -77,8 +77,8 @@ static struct appeals_against_decision find_newest_appealed_decision(
     return round;
 }
 
-static bool entry_belongs_to_current_appeals(const struct appeals_against_decision *appeals,
-                                             const struct docket_entry             *e)
+static bool is_docket_entry_about_these_appeals(const struct appeals_against_decision *appeals,
+                                                const struct docket_entry             *e)
 {
     if (e->is_interlocutory != appeals->is_interlocutory) return false;
     if (appeals->preceding_entry == NULL) return true;
@@ -87,12 +87,12 @@ static bool entry_belongs_to_current_appeals(const struct appeals_against_decisi
                : day_of_docket_entry(e) >= day_of_docket_entry(appeals->preceding_entry);
 }
 
-static bool entry_decides_current_appeals(const struct appeals_against_decision *appeals,
-                                          const struct docket_entry             *e)
+static bool is_court_decision_on_these_appeals(const struct appeals_against_decision *appeals,
+                                               const struct docket_entry             *e)
 {
     if (!appeals->is_interlocutory)
         return docket_entry_has_code(e, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED)) &&
-               entry_belongs_to_current_appeals(appeals, e);
+               is_docket_entry_about_these_appeals(appeals, e);
     const bool is_after_appeal =
         appeals->preceding_entry == NULL || docket_entry_precedes(appeals->preceding_entry, e);
     return is_after_appeal && jurisdiction_ruling_is_final(e);
@@ -115,13 +115,15 @@ static bool is_party_opposed_to_appeal(const struct court_case_progress *c,
 
 /* Returns the day of the latest step of participant number `party_number` that has one of these
  * codes and is not before the day `first_day`. Year 0: there is none. */
-static struct date latest_entry_date_of_party(const struct appeals_against_decision *appeals,
-                                              uint64_t codes, int party_number, int32_t first_day)
+static struct date date_of_latest_appeal_step_by_party(
+    const struct appeals_against_decision *appeals, uint64_t codes, int party_number,
+    int32_t first_day)
 {
     struct date day = {0};
     DOCKET_EACH(e, &appeals->progress->docket)
         if (docket_entry_has_code(e, codes) && e->party == party_number &&
-            entry_belongs_to_current_appeals(appeals, e) && day_of_docket_entry(e) >= first_day &&
+            is_docket_entry_about_these_appeals(appeals, e) &&
+            day_of_docket_entry(e) >= first_day &&
             day_of_docket_entry(e) > days_since_1970_or_zero(day))
             day = docket_entry_event_date(e);
     return day;
@@ -134,7 +136,7 @@ static bool is_duplicate_appeal_entry(const struct appeals_against_decision *app
 {
     DOCKET_EACH(e, &appeals->progress->docket)
         if (e < appeal && e->code == DOCKET_APPEAL && e->party == appeal->party &&
-            entry_belongs_to_current_appeals(appeals, e))
+            is_docket_entry_about_these_appeals(appeals, e))
             return true;
     return false;
 }
@@ -151,11 +153,11 @@ static void set_appeal_response_dates(const struct appeals_against_decision *app
         period_end_moved_to_working_day(
             was_admitted ? appeal->recorded_on : docket_entry_event_date(appeal), SERVICE_DAYS)
             .date;
-    p->served_on = latest_entry_date_of_party(appeals, DOCKET_BIT(APPEAL_SERVED), party_number,
-                                              day_of_docket_entry(appeal));
-    p->answered_on =
-        latest_entry_date_of_party(appeals, DOCKET_BIT(APPEAL_ANSWERED) | DOCKET_BIT(DEFENCE),
-                                   party_number, day_of_docket_entry(appeal));
+    p->served_on = date_of_latest_appeal_step_by_party(appeals, DOCKET_BIT(APPEAL_SERVED),
+                                                       party_number, day_of_docket_entry(appeal));
+    p->answered_on = date_of_latest_appeal_step_by_party(
+        appeals, DOCKET_BIT(APPEAL_ANSWERED) | DOCKET_BIT(DEFENCE), party_number,
+        day_of_docket_entry(appeal));
     if (p->served_on.year != 0)
         p->answer_by = deadline_adjusted_for_domicile(&appeals->progress->docket, party_number,
                                                       LAST_DAY_APPEAL_ANSWER, p->served_on)
@@ -169,7 +171,7 @@ static struct party_appeal_status party_status_in_appeal(
     struct party_appeal_status        p = {0};
     if (!court_case_has_party(c, party_number)) return p;
     DOCKET_EACH(e, &c->docket) {
-        if (e->code != DOCKET_APPEAL || !entry_belongs_to_current_appeals(appeals, e) ||
+        if (e->code != DOCKET_APPEAL || !is_docket_entry_about_these_appeals(appeals, e) ||
             is_duplicate_appeal_entry(appeals, e))
             continue;
         const struct docket_entry *withdrawal = appeal_find_withdrawal(&c->docket, e);
@@ -178,10 +180,11 @@ static struct party_appeal_status party_status_in_appeal(
             p.withdrawal = withdrawal;
             continue;
         }
-        const bool responds = is_party_opposed_to_appeal(c, e, party_number) ||
-                              latest_entry_date_of_party(appeals, DOCKET_BIT(APPEAL_SERVED),
-                                                         party_number, day_of_docket_entry(e))
-                                      .year != 0;
+        const bool responds =
+            is_party_opposed_to_appeal(c, e, party_number) ||
+            date_of_latest_appeal_step_by_party(appeals, DOCKET_BIT(APPEAL_SERVED), party_number,
+                                                day_of_docket_entry(e))
+                    .year != 0;
         if (responds && withdrawal == NULL &&
             (p.responds_to == NULL || docket_entry_precedes(p.responds_to, e)))
             p.responds_to = e;
@@ -224,8 +227,8 @@ static struct working_day_date deadline_to_send_file_to_appeal_court(
 static enum appeal_stage appeal_stage_of_entry(const struct appeals_against_decision *appeals,
                                                const struct docket_entry             *e)
 {
-    if (entry_decides_current_appeals(appeals, e)) return APPEAL_STAGE_DECIDED;
-    if (!entry_belongs_to_current_appeals(appeals, e)) return APPEAL_STAGE_NONE;
+    if (is_court_decision_on_these_appeals(appeals, e)) return APPEAL_STAGE_DECIDED;
+    if (!is_docket_entry_about_these_appeals(appeals, e)) return APPEAL_STAGE_NONE;
     if (e->code == DOCKET_APPEAL_ACCEPTED) return APPEAL_STAGE_ACCEPTED;
     if (e->code == DOCKET_SENT_UP) return APPEAL_STAGE_SENT_UP;
     return e->code == DOCKET_APPEAL ? APPEAL_STAGE_LODGED : APPEAL_STAGE_NONE;
@@ -239,7 +242,7 @@ struct appeal_status appeal_status_of(const struct court_case_progress *c)
     DOCKET_EACH(e, &c->docket) {
         const enum appeal_stage stage = appeal_stage_of_entry(&round, e);
         if (stage > s.stage) s.stage = stage;
-        if (stage != APPEAL_STAGE_NONE && passes_case_to_higher_court(e)) s.sent_up = e;
+        if (stage != APPEAL_STAGE_NONE && entry_sends_case_to_appeal_court(e)) s.sent_up = e;
         if (stage != APPEAL_STAGE_LODGED) continue;
         const struct docket_entry *own = appeal_find_withdrawal(&c->docket, e);
         if (own == NULL) pending_appeal = e;

@@ -43,7 +43,7 @@ struct party_appeal_status {
 struct party_appeal_status appeal_status_of_party(const struct court_case_progress *c,
                                                   int                               party_number);
 
-/* Returns the newest docket entry that passes the case to the higher court: `sent_up`, or the case
- * system's `appeal_accepted`. Entries before a transfer to another court do not count. NULL: there
- * is none. */
+/* Returns the newest docket entry which shows that the case has gone to the appeal court, or NULL.
+ * It says that the file was sent, or that the court's case management system has accepted the
+ * appeal. Entries before a transfer to another court do not count. */
 const struct docket_entry *appeal_find_referral_to_higher_court(const struct docket *d);

@@ -118,8 +118,8 @@ static enum suit_stage stage_from_milestones(const struct case_milestones       
     return s->is_decided ? stage_after_decision(s, bank, day) : stage_before_decision(s, day);
 }
 
-static enum suit_substage suit_substage_for_bank(const struct case_status_known_to_bank *bank,
-                                                 enum suit_stage                         stage)
+static enum suit_substage suit_substage_shown_to_bank(const struct case_status_known_to_bank *bank,
+                                                      enum suit_stage                         stage)
 {
     if (stage == STAGE_ENFORCING && bank->milestones.enforcement == ENFORCEMENT_PAID)
         return DETAIL_AWAITING_MONEY;
@@ -139,7 +139,7 @@ enum gz_err case_status_compute_for_day(const struct case_status_input *f, struc
         f->bank_view != NULL ? f->bank_view->milestones
                              : case_milestones_from_docket(f->court_record, s.finality, day);
     s.stage = stage_from_milestones(&steps, f->bank_view, day);
-    if (f->bank_view != NULL) s.detail = suit_substage_for_bank(f->bank_view, s.stage);
+    if (f->bank_view != NULL) s.detail = suit_substage_shown_to_bank(f->bank_view, s.stage);
     *out = s;
     return GZ_OK;
 }

@@ -98,8 +98,8 @@ struct case_status_input {
      * not. */
     const struct court_case_progress *court_record;
     const struct case_status_known_to_bank
-        *bank_view; /* the bank's own facts; NULL for the court's view */
-    const struct defendant_participant_numbers
+        *bank_view; /* what the bank knows of the case; NULL for the court's view */
+    const struct participant_numbers_of_one_defendant
         *defendant; /* NULL unless the view is for a defendant */
 };
 struct case_status {

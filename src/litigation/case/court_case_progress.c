@@ -15,8 +15,8 @@ enum { LAST_YEAR = 9979 };
 
 const struct docket_entry *court_case_find_first_instance_end(const struct docket *d)
 {
-    const struct docket_entry  *found = NULL;
-    const struct remand_entries remand = remand_find_newest_in_docket(d);
+    const struct docket_entry                     *found = NULL;
+    const struct remand_and_retrial_docket_entries remand = remand_find_newest_in_docket(d);
     DOCKET_EACH(e, d)
         if (docket_entry_has_code(e, DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED) |
                                          DOCKET_BIT(REFUSED)) &&
@@ -75,7 +75,7 @@ static bool entry_has_outcome(const struct docket_entry *e, enum docket_entry_ou
 
 #define ENDED "所指案件已终结：请先查询案件状态"
 
-static bool is_paid_through_enforcement(const struct court_case_progress *c)
+static bool was_debt_paid_through_enforcement(const struct court_case_progress *c)
 {
     return entry_has_outcome(docket_find_last_entry(&c->docket, DOCKET_BIT(ENFORCEMENT_ENDED), 0),
                              RESULT_PAID);
@@ -103,8 +103,9 @@ static const char *why_evidence_is_barred(const struct court_case_progress *c)
  * the debt is paid. */
 static const char *why_preservation_is_barred(const struct court_case_progress *c)
 {
-    return court_filing_state_bars_new_suit(c->state) && !is_paid_through_enforcement(c) ? NULL
-                                                                                         : ENDED;
+    return court_filing_state_bars_new_suit(c->state) && !was_debt_paid_through_enforcement(c)
+               ? NULL
+               : ENDED;
 }
 
 /* Returns why the case accepts no appeal, or NULL. An appeal needs a decision. A case reported as
@@ -133,7 +134,7 @@ static const char *why_appeal_is_barred(const struct court_case_progress *c)
 static const char *why_enforcement_is_barred(const struct court_case_progress *c)
 {
     if (!court_filing_state_bars_new_suit(c->state)) return ENDED;
-    if (is_paid_through_enforcement(c)) return "所指案件已执行完毕";
+    if (was_debt_paid_through_enforcement(c)) return "所指案件已执行完毕";
     if (docket_entry_has_code(c->decision, DOCKET_BIT(DISMISSED)))
         return "起诉已被驳回，无可执行的裁判";
     return c->decision != NULL || c->state == COURT_CONCLUDED
@@ -148,7 +149,8 @@ static const char *why_settlement_is_barred(const struct court_case_progress *c)
     return c->state == COURT_ACCEPTED ? NULL : ENDED;
 }
 
-const char *court_case_why_filing_is_barred(const struct court_case_progress *c, const char *kind)
+const char *court_case_explain_why_filing_is_barred(const struct court_case_progress *c,
+                                                    const char                       *kind)
 {
     static const struct {
         const char *filing_kind;
@@ -282,7 +284,7 @@ static struct decision_finality compute_decision_finality(const struct court_cas
 int court_case_days_to_pay_judgment(const struct court_case_progress *c)
 {
     const struct docket_entry *part =
-        docket_find_current_decision(&c->docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&c->docket).judgment_orders_entry;
     if (part != NULL && (part->days >= 0 || part->first_instalment_due.year != 0))
         return part->days;
     return c->decision == NULL ? -1 : c->decision->days;
@@ -310,7 +312,7 @@ struct decision_finality court_case_decision_finality(const struct court_case_pr
     const struct docket_entry *effective =
         docket_find_last_entry(&c->docket, DOCKET_BIT(EFFECTIVE), 0);
     const struct docket_entry *part =
-        docket_find_current_decision(&c->docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&c->docket).judgment_orders_entry;
     struct decision_finality f = {.stage = FINALITY_CONFIRMED};
     if (effective == NULL) f = compute_decision_finality(c);
     else f.effective_on = docket_entry_event_date(effective);

@@ -36,8 +36,8 @@ struct date court_case_hearing_date(const struct court_case_progress *c);
 
 /* Returns a message for the filer that says why the case cannot accept this kind of filing now, or
  * NULL if it can. A missed deadline does not bar a filing, because the judge decides on that. */
-const char *court_case_why_filing_is_barred(const struct court_case_progress *c,
-                                            const char                       *filing_kind);
+const char *court_case_explain_why_filing_is_barred(const struct court_case_progress *c,
+                                                    const char                       *filing_kind);
 
 /* Whether participant number `party_number` is a party who has not been dropped from the case. */
 bool court_case_has_party(const struct court_case_progress *c, int party_number);

@@ -77,8 +77,8 @@ static struct working_day_date earliest_defence_deadline(
     return first.date.year != 0 ? first : deadline_of_duty_started_on(LAST_DAY_ANSWER, served_on);
 }
 
-static enum gz_err find_complaint_service(const struct docket                 *d,
-                                          struct defendant_participant_numbers person,
+static enum gz_err find_complaint_service(const struct docket                        *d,
+                                          struct participant_numbers_of_one_defendant person,
                                           struct date today, struct defendant_case_status *out)
 {
     struct service_date_range own = {0}, nameless = {0}, of_place[PARTY_PLACE_MAX + 1] = {0};
@@ -161,8 +161,8 @@ static void apply_decision_to_defendant_stage(struct defendant_stage_scan_state 
 
 /* Updates whether the defendant may see the newest decision, which is so once it was served on the
  * defendant. A decision that has taken effect counts as served on everybody. */
-static void update_decision_visibility(struct defendant_stage_scan_state *w,
-                                       const struct docket_entry         *entry)
+static void update_whether_defendant_may_see_decision(struct defendant_stage_scan_state *w,
+                                                      const struct docket_entry         *entry)
 {
     const bool is_final = docket_entry_has_code(w->status.judgment, DOCKET_BIT(APPEAL_DECISION));
     const bool has_come =
@@ -177,8 +177,8 @@ static void update_decision_visibility(struct defendant_stage_scan_state *w,
         w->status.may_see_decision = true;
 }
 
-static enum gz_err apply_entry_naming_defendant(struct defendant_stage_scan_state *w,
-                                                const struct docket_entry         *entry)
+static enum gz_err apply_docket_entry_about_defendant(struct defendant_stage_scan_state *w,
+                                                      const struct docket_entry         *entry)
 {
     if (entry->code == DOCKET_APPEAL) w->has_appealed = true;
     if (entry->code == DOCKET_DEFENCE) w->answered_mask |= party_mask_of_docket_entry(entry);
@@ -199,8 +199,8 @@ static enum gz_err apply_entry_naming_defendant(struct defendant_stage_scan_stat
 }
 
 /* Resets the stage of a defendant who was dropped from the suit and is now added to it again. */
-static void apply_rejoined_defendant(struct defendant_stage_scan_state *w,
-                                     const struct docket_entry         *entry)
+static void reset_stage_of_re_added_defendant(struct defendant_stage_scan_state *w,
+                                              const struct docket_entry         *entry)
 {
     if (entry->code != DOCKET_JOINED || !docket_entry_names_party_in_mask(entry, w->party_mask))
         return;
@@ -214,7 +214,7 @@ static void apply_rejoined_defendant(struct defendant_stage_scan_state *w,
 static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_state *w,
                                                   const struct docket_entry         *entry)
 {
-    apply_rejoined_defendant(w, entry);
+    reset_stage_of_re_added_defendant(w, entry);
     if (w->status.stage == PARTY_DROPPED || entry->is_interlocutory) return GZ_OK;
     /* The bank's application for enforcement is ignored until the court starts enforcing, so that
      * the defendant is not warned. */
@@ -236,9 +236,9 @@ static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_st
     default:
         if (docket_entry_decides_claim(entry)) apply_decision_to_defendant_stage(w, entry);
     }
-    update_decision_visibility(w, entry);
+    update_whether_defendant_may_see_decision(w, entry);
     return docket_entry_names_party_in_mask(entry, w->party_mask)
-               ? apply_entry_naming_defendant(w, entry)
+               ? apply_docket_entry_about_defendant(w, entry)
                : GZ_OK;
 }
 
@@ -293,15 +293,16 @@ static const struct docket_entry *find_suit_withdrawal_entry(const struct court_
     return own != NULL ? own : docket_find_last_entry(&c->docket, UINT64_MAX, 0);
 }
 
-enum gz_err defendant_case_status_on(const struct court_case_progress    *c,
-                                     struct defendant_participant_numbers person, struct date today,
-                                     struct defendant_case_status *out)
+enum gz_err defendant_case_status_on(const struct court_case_progress           *c,
+                                     struct participant_numbers_of_one_defendant person,
+                                     struct date today, struct defendant_case_status *out)
 {
     struct defendant_stage_scan_state w = {
         .status = {.stage = PARTY_SERVED}, .docket = &c->docket, .party_mask = person.party_mask};
     TRY(find_complaint_service(&c->docket, person, today, &w.status));
-    const bool                  is_void = settlement_is_void(c);
-    const struct remand_entries remand = remand_find_newest_in_docket(&c->docket);
+    const bool                                     is_void = settlement_is_void(c);
+    const struct remand_and_retrial_docket_entries remand =
+        remand_find_newest_in_docket(&c->docket);
     DOCKET_EACH(entry, &c->docket)
         if ((!is_void || entry->result != RESULT_MEDIATION) &&
             !remand_sets_aside_entry(remand, entry))

@@ -43,7 +43,7 @@ bool filed_suit_needs_documents(struct filed_suit_progress p)
     return p.stage == STAGE_SUPPLEMENT || p.filing_state == FILING_HELD;
 }
 
-enum filed_suit_api_stage filed_suit_api_stage_of(struct filed_suit_progress p)
+enum suit_stage_shown_in_api filed_suit_stage_as_shown_in_api(struct filed_suit_progress p)
 {
     if (filed_suit_is_being_sent(p)) return CASE_SENDING;
     if (p.filing_state == FILING_UNKNOWN) return CASE_UNKNOWN;
@@ -59,7 +59,7 @@ enum filed_suit_api_stage filed_suit_api_stage_of(struct filed_suit_progress p)
     }
 }
 
-const char *filed_suit_api_stage_name(enum filed_suit_api_stage s)
+const char *name_of_suit_stage_shown_in_api(enum suit_stage_shown_in_api s)
 {
     static const char *const names[] = {
 #define CASE_STAGE_NAME(constant, name) name,

@@ -13,10 +13,10 @@ struct filed_suit_stage_input {
     enum court_filing_state court_state;
     bool                    is_fee_unpaid, is_dismissed;
 };
-/* The progress of a suit, judged only by its filings' status at the court. The stage is STAGE_READY
- * until the latest filing reaches the court. That status shows no trial steps, so an accepted suit
- * stays at STAGE_SERVICE and a concluded one at STAGE_UNRECORDED. determine_suit_stage.h derives a
- * more exact stage from the loan's history. */
+/* A suit's progress as far as the status of its court filings shows it. That status has no trial
+ * steps: an accepted suit stays at STAGE_SERVICE, and a concluded one at STAGE_UNRECORDED. Until
+ * the latest filing reaches the court, the stage is STAGE_READY. For a more exact stage, see
+ * determine_suit_stage.h. */
 struct filed_suit_progress {
     enum filing_state filing_state; /* state of the latest filing; 0: the suit was never filed */
     enum suit_stage   stage;
@@ -44,12 +44,12 @@ bool                       filed_suit_needs_documents(struct filed_suit_progress
     X(CONCLUDED, "concluded")                                                                      \
     X(WITHDRAWN, "withdrawn")
 
-enum filed_suit_api_stage {
+enum suit_stage_shown_in_api {
 #define CASE_STAGE_ENUM(constant, name) CASE_##constant,
     CASE_STAGES(CASE_STAGE_ENUM)
 #undef CASE_STAGE_ENUM
         CASE_STAGES_N
 };
 
-enum filed_suit_api_stage filed_suit_api_stage_of(struct filed_suit_progress p);
-const char               *filed_suit_api_stage_name(enum filed_suit_api_stage s);
+enum suit_stage_shown_in_api filed_suit_stage_as_shown_in_api(struct filed_suit_progress p);
+const char                  *name_of_suit_stage_shown_in_api(enum suit_stage_shown_in_api s);

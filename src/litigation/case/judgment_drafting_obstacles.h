@@ -33,7 +33,7 @@ struct undecided_request {
 };
 /* What is still missing before the amount of a judgment can be fixed. All members are zero if
  * nothing is missing. */
-struct missing_award_inputs {
+struct inputs_missing_for_award_amount {
     /* The titles of the disputed issues that have neither a proposed finding nor the judge's
      * own. */
     const char *const *undecided_issues;
@@ -56,7 +56,7 @@ struct judgment_obstacle_input {
         struct undecided_request *all;
         size_t                    n;
     } requests;
-    struct missing_award_inputs missing_inputs;
+    struct inputs_missing_for_award_amount missing_inputs;
 };
 
 struct judgment_obstacle {

@@ -19,8 +19,8 @@ bool jurisdiction_challenge_awaits_ruling(const struct court_case_progress *c,
 
 /* Whether a ruling of the second instance or a transfer of the case has ended the dispute over
  * jurisdiction to which the docket entry `step` belongs. */
-static bool jurisdiction_dispute_ended_after(const struct docket       *d,
-                                             const struct docket_entry *step)
+static bool jurisdiction_dispute_ended_after_entry(const struct docket       *d,
+                                                   const struct docket_entry *step)
 {
     DOCKET_EACH(e, d)
         if ((jurisdiction_ruling_is_final(e) || e->code == DOCKET_TRANSFERRED) &&
@@ -36,7 +36,7 @@ static bool has_pending_jurisdiction_appeal(const struct court_case_progress *c)
     DOCKET_EACH(e, d)
         if (e->is_interlocutory &&
             docket_entry_has_code(e, DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_ACCEPTED)) &&
-            !jurisdiction_dispute_ended_after(d, e))
+            !jurisdiction_dispute_ended_after_entry(d, e))
             return true;
     return false;
 }
@@ -78,7 +78,7 @@ static enum jurisdiction_dispute_stage find_jurisdiction_stage(
     const struct docket *d = &c->docket;
     if (s->ruling == NULL || !case_awaits_decision(c)) return JURISDICTION_SETTLED;
     if (case_was_moved_to_off_platform_court(d)) return JURISDICTION_MOVED_OFF_PLATFORM;
-    if (jurisdiction_dispute_ended_after(d, s->ruling) &&
+    if (jurisdiction_dispute_ended_after_entry(d, s->ruling) &&
         case_was_transferred_after_ruling(d, s->ruling))
         return JURISDICTION_SETTLED;
     if (!jurisdiction_ruling_is_final(s->ruling) && has_pending_jurisdiction_appeal(c))
@@ -86,7 +86,7 @@ static enum jurisdiction_dispute_stage find_jurisdiction_stage(
     if (!jurisdiction_ruling_has_outcome(s->ruling)) return JURISDICTION_UNKNOWN;
     DOCKET_EACH(e, d)
         if (e->code == DOCKET_JURISDICTION_DECIDED && entry_is_jurisdiction_ruling(d, e) &&
-            !jurisdiction_dispute_ended_after(d, e))
+            !jurisdiction_dispute_ended_after_entry(d, e))
             update_ruling_service_status(c, e, s);
     if (s->unserved_party != 0) return JURISDICTION_UNSERVED;
     if (!docket_is_small_claim(d) &&

@@ -4,7 +4,7 @@
 
 enum domicile domicile_of_party(const struct docket *d, int party_number)
 {
-    const struct docket_entry *e = docket_newest_domicile_entry(d, party_number);
+    const struct docket_entry *e = docket_newest_entry_on_party_domicile(d, party_number);
     if (e == NULL) return DOMICILE_UNSTATED;
     return e->result == RESULT_ABROAD ? DOMICILE_ABROAD : DOMICILE_MAINLAND;
 }

@@ -23,8 +23,8 @@ const char *ruling_kind_name(enum ruling_kind kind)
 }
 
 /* Returns the docket entry with one of these codes that was recorded at the same moment as `other`,
- * or NULL. For example, a withdrawal has two such entries: the case system's ruling, and the change
- * of state that the platform adds. */
+ * or NULL. For example, a withdrawal has two such entries: the ruling from the court's case
+ * management system, and the change of state that the filing platform adds. */
 static const struct docket_entry *find_entry_recorded_at_same_time(const struct docket       *d,
                                                                    const struct docket_entry *other,
                                                                    uint64_t                   codes)
@@ -54,8 +54,9 @@ enum ruling_kind ruling_kind_of(const struct court_case_progress *c, const struc
 
 /* Whether `ruling` is the last ruling or decision before the docket entry `service`. Only then is
  * it certain that the served document was this ruling. */
-static bool is_last_ruling_before_service(const struct docket *d, const struct docket_entry *ruling,
-                                          const struct docket_entry *service)
+static bool is_last_ruling_before_document_was_served(const struct docket       *d,
+                                                      const struct docket_entry *ruling,
+                                                      const struct docket_entry *service)
 {
     DOCKET_EACH(e, d)
         if (docket_entry_has_code(e, DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED) | WITHDRAWALS) &&
@@ -75,9 +76,10 @@ static const struct docket_entry *find_ruling_service(const struct docket       
     DOCKET_EACH(e, d) {
         if (e->code != DOCKET_DECISION_SERVED || e->party != party_number || e->on.year == 0)
             continue;
-        const bool is_its = r->kind == RULING_OTHER ? is_last_ruling_before_service(d, r->entry, e)
-                                                    : days_since_1970_or_zero(e->on) >=
-                                                          days_since_1970_or_zero(r->entry->on);
+        const bool is_its =
+            r->kind == RULING_OTHER
+                ? is_last_ruling_before_document_was_served(d, r->entry, e)
+                : days_since_1970_or_zero(e->on) >= days_since_1970_or_zero(r->entry->on);
         if (is_its && (found == NULL || docket_entry_precedes(found, e))) found = e;
     }
     return found;

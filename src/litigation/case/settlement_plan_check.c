@@ -72,7 +72,8 @@ static enum gz_err check_principal_within_total(const struct filing_settlement_p
     return rest <= 0 ? GZ_OK : add_plan_field_error(d, "principal", "本金多于各期的合计：请核对");
 }
 
-static bool is_remaining_defendant(const struct court_case_progress *suit, uint64_t party_number)
+static bool is_still_defendant_in_suit(const struct court_case_progress *suit,
+                                       uint64_t                          party_number)
 {
     return court_case_has_party(suit, (int)party_number) &&
            suit->roles[party_number - 1] == CASE_DEFENDANT;
@@ -109,7 +110,7 @@ static enum gz_err check_liable_party(const struct filing_settlement_plan  *p,
     if (find_liable_party_index(p, party->party_number) != party->list_index)
         return add_plan_list_item_error(d, "liable", party->list_index, "party",
                                         "同一被告出现两次：请合并为一项");
-    if (suit == NULL || is_remaining_defendant(suit, party->party_number)) return GZ_OK;
+    if (suit == NULL || is_still_defendant_in_suit(suit, party->party_number)) return GZ_OK;
     return add_plan_list_item_error(d, "liable", party->list_index, "party",
                                     "该序号不是本案现有的被告：请按起诉的 participants 核对");
 }
@@ -128,7 +129,7 @@ static enum gz_err check_liable_party_list(const struct filing_settlement_plan *
     }
     for (uint64_t party_number = 1; suit != NULL && party_number <= (uint64_t)suit->participants_n;
          party_number++)
-        is_complete &= !is_remaining_defendant(suit, party_number) ||
+        is_complete &= !is_still_defendant_in_suit(suit, party_number) ||
                        find_liable_party_index(p, party_number) < p->liable_n;
     if (!is_complete)
         return add_plan_field_error(d, "liable", "须写明每一名被告的责任：不承担责任的写 none");

@@ -125,7 +125,8 @@ static bool is_settlement_refusal_in_effect(const struct court_case_progress *c,
                                : settlement_party_has_backed_out(c, e->party);
 }
 
-const struct docket_entry *settlement_find_standing_refusal(const struct court_case_progress *c)
+const struct docket_entry *settlement_find_refusal_still_in_effect(
+    const struct court_case_progress *c)
 {
     const struct docket_entry *found = NULL;
     DOCKET_EACH(e, &c->docket)

@@ -28,8 +28,9 @@ bool settlement_party_has_backed_out(const struct court_case_progress *c, int pa
  * effect and the case is still to be decided. */
 bool settlement_is_void(const struct court_case_progress *c);
 /* Returns the docket entry of the newest refusal by a defendant that still prevents a
- * court-approved settlement. c->roles may be unset. */
-const struct docket_entry *settlement_find_standing_refusal(const struct court_case_progress *c);
+ * court-approved settlement. The parties' roles in `c` need not be filled in. */
+const struct docket_entry *settlement_find_refusal_still_in_effect(
+    const struct court_case_progress *c);
 /* Whether the court has yet to act on the settlement request, and participant number `party_number`
  * has not replied to that request. */
 bool settlement_awaits_party_reply(const struct court_case_progress *c, int party_number);

@@ -46,14 +46,15 @@ struct deadline_list {
 };
 
 /* Calculates deadlines from a JSON request with the fields "day", "events" and optionally "years".
- * The resulting struct deadline_list points into the request and the arena of `refusals`.
- * GZ_MALFORMED: `refusals` lists every error. The signature suits json_calculation_run_in_arena. */
+ * The result, a struct deadline_list, points into the request and the arena of `refusals`.
+ * GZ_MALFORMED: `refusals` lists every error in the request. */
 enum gz_err deadline_list_calculate_from_json(struct bytes              request_json,
                                               struct json_input_errors *refusals,
                                               void                     *deadline_list);
 
-/* The input for calculating deadlines from the bank's own events. The limits on event count and
- * name length do not apply, because they must never remove a loan from the deadline list. */
+/* The input for calculating a loan's deadlines from the bank's own events. Unlike JSON input, it
+ * has no limit on the number of events or the length of names, because exceeding one would hide the
+ * loan's deadlines. */
 struct deadline_query {
     struct date                   day;
     const struct loan_event_list *events;

@@ -6,15 +6,15 @@
 
 /* One occurrence of the name of a party, loan note, suit or asset in an event. Names are replaced
  * by numbers, which are filled in once all names are known. */
-struct name_occurrence {
-    struct bytes            text;
-    uint32_t               *id_out;
-    struct name_occurrence *next;
+struct identifier_occurrence_in_event {
+    struct bytes                           text;
+    uint32_t                              *id_out;
+    struct identifier_occurrence_in_event *next;
 };
-struct entity_id_assigner {
-    struct arena           *arena;
-    struct name_occurrence *name_occurrences;
-    size_t                  name_occurrences_n;
+struct identifier_numbering_state {
+    struct arena                          *arena;
+    struct identifier_occurrence_in_event *name_occurrences;
+    size_t                                 name_occurrences_n;
 };
 
 /* --- converting loan events to the form that the deadline rules use --------------------------- */
@@ -24,32 +24,32 @@ static int32_t day_number_of_date(struct date d)
     return d.year == 0 ? NO_DAY : (int32_t)date_to_days(d);
 }
 
-static enum gz_err queue_name_for_id_assignment(struct entity_id_assigner *r, struct bytes name,
-                                                uint32_t *id_out)
+static enum gz_err collect_identifier_for_numbering(struct identifier_numbering_state *r,
+                                                    struct bytes name, uint32_t *id_out)
 {
     if (name.n == 0) return GZ_OK;
-    struct name_occurrence *m = arena_alloc(r->arena, sizeof *m);
+    struct identifier_occurrence_in_event *m = arena_alloc(r->arena, sizeof *m);
     if (m == NULL) return GZ_MEMORY;
-    *m = (struct name_occurrence){name, id_out, r->name_occurrences};
+    *m = (struct identifier_occurrence_in_event){name, id_out, r->name_occurrences};
     r->name_occurrences = m;
     r->name_occurrences_n++;
     return GZ_OK;
 }
 
-static enum gz_err queue_names_for_id_assignment(struct entity_id_assigner *r,
-                                                 struct identifier_list     names,
-                                                 struct entity_id_set      *out)
+static enum gz_err collect_identifier_list_for_numbering(struct identifier_numbering_state *r,
+                                                         struct identifier_list             names,
+                                                         struct entity_id_set              *out)
 {
     if (names.all == NULL) return GZ_OK;
     *out = (struct entity_id_set){arena_array(r->arena, names.n, sizeof *out->ids), names.n};
     if (out->ids == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < names.n; i++)
-        TRY(queue_name_for_id_assignment(r, names.all[i], &out->ids[i]));
+        TRY(collect_identifier_for_numbering(r, names.all[i], &out->ids[i]));
     return GZ_OK;
 }
 
-static enum gz_err add_event_to_input(struct entity_id_assigner *r, const struct loan_event *event,
-                                      struct deadline_input *in)
+static enum gz_err add_event_to_input(struct identifier_numbering_state *r,
+                                      const struct loan_event *event, struct deadline_input *in)
 {
     struct past_event *e = &in->events[in->events_n];
     *e = (struct past_event){.kind = event->kind,
@@ -62,18 +62,19 @@ static enum gz_err add_event_to_input(struct entity_id_assigner *r, const struct
                              .has_max_amount = event->has_max_amount,
                              .index = in->events_n++,
                              .text = event->code.n > 0 ? event->code : event->time};
-    TRY(queue_name_for_id_assignment(r, event->party, &e->party));
-    TRY(queue_name_for_id_assignment(r, event->note, &e->note));
-    TRY(queue_name_for_id_assignment(r, event->suit, &e->suit));
-    TRY(queue_name_for_id_assignment(r, event->asset, &e->asset));
-    TRY(queue_names_for_id_assignment(r, event->parties, &e->parties));
-    TRY(queue_names_for_id_assignment(r, event->notes, &e->notes));
-    return queue_names_for_id_assignment(r, event->assets, &e->assets);
+    TRY(collect_identifier_for_numbering(r, event->party, &e->party));
+    TRY(collect_identifier_for_numbering(r, event->note, &e->note));
+    TRY(collect_identifier_for_numbering(r, event->suit, &e->suit));
+    TRY(collect_identifier_for_numbering(r, event->asset, &e->asset));
+    TRY(collect_identifier_list_for_numbering(r, event->parties, &e->parties));
+    TRY(collect_identifier_list_for_numbering(r, event->notes, &e->notes));
+    return collect_identifier_list_for_numbering(r, event->assets, &e->assets);
 }
 
-static enum gz_err read_events_from_json(struct entity_id_assigner *r, const struct json_node *list,
-                                         struct json_input_errors *refusals,
-                                         struct deadline_input    *in)
+static enum gz_err read_events_from_json(struct identifier_numbering_state *r,
+                                         const struct json_node            *list,
+                                         struct json_input_errors          *refusals,
+                                         struct deadline_input             *in)
 {
     const struct json_location at = {.name = list->key};
     if (list->kind != JSON_ARRAY)
@@ -116,8 +117,8 @@ static enum gz_err read_holiday_years(const struct json_node        *list,
 
 static int compare_name_occurrences(const void *a, const void *b)
 {
-    return bytes_cmp(((const struct name_occurrence *)a)->text,
-                     ((const struct name_occurrence *)b)->text);
+    return bytes_cmp(((const struct identifier_occurrence_in_event *)a)->text,
+                     ((const struct identifier_occurrence_in_event *)b)->text);
 }
 
 static int compare_entity_ids(const void *a, const void *b)
@@ -136,18 +137,20 @@ static void sort_entity_id_set(struct entity_id_set set)
     if (set.n > 1) qsort(set.ids, set.n, sizeof *set.ids, compare_entity_ids);
 }
 
-static enum gz_err assign_ids_to_entity_names(const struct entity_id_assigner *r,
-                                              struct deadline_input           *in)
+static enum gz_err number_collected_identifiers(const struct identifier_numbering_state *r,
+                                                struct deadline_input                   *in)
 {
-    struct name_occurrence *all = arena_array(r->arena, r->name_occurrences_n, sizeof *all);
-    size_t                  n = 0;
+    struct identifier_occurrence_in_event *all =
+        arena_array(r->arena, r->name_occurrences_n, sizeof *all);
+    size_t n = 0;
     in->names = arena_array(r->arena, r->name_occurrences_n + 1, sizeof *in->names);
     if (all == NULL || in->names == NULL) return GZ_MEMORY;
-    for (const struct name_occurrence *m = r->name_occurrences; m != NULL; m = m->next)
+    for (const struct identifier_occurrence_in_event *m = r->name_occurrences; m != NULL;
+         m = m->next)
         all[n++] = *m;
     qsort(all, n, sizeof *all, compare_name_occurrences);
     in->names_n = 1;
-    for (const struct name_occurrence *m = all; m < all + n; m++) {
+    for (const struct identifier_occurrence_in_event *m = all; m < all + n; m++) {
         if (!bytes_eq(m->text, in->names[in->names_n - 1])) in->names[in->names_n++] = m->text;
         *m->id_out = (uint32_t)in->names_n - 1;
         if (bytes_equal_c_string(m->text, EVENT_BANK)) in->bank = *m->id_out;
@@ -177,22 +180,22 @@ static const struct json_struct_schema question_form = {
 enum gz_err deadline_input_read(struct bytes request_json, struct json_input_errors *refusals,
                                 struct deadline_input *out)
 {
-    struct entity_id_assigner      names = {.arena = refusals->arena};
-    struct parsed_deadline_request written = {0};
-    const struct json_node        *root = NULL;
+    struct identifier_numbering_state names = {.arena = refusals->arena};
+    struct parsed_deadline_request    written = {0};
+    const struct json_node           *root = NULL;
     TRY(json_input_parse_tree(request_json, refusals, &root));
     TRY(json_schema_read_struct(&question_form, root, NULL, refusals, &written));
     *out = (struct deadline_input){.day = day_number_of_date(written.day)};
     TRY(read_holiday_years(written.years, refusals, &out->years));
     if (written.events != NULL) TRY(read_events_from_json(&names, written.events, refusals, out));
-    return refusals->n > 0 ? GZ_MALFORMED : assign_ids_to_entity_names(&names, out);
+    return refusals->n > 0 ? GZ_MALFORMED : number_collected_identifiers(&names, out);
 }
 
 enum gz_err deadline_input_make(const struct deadline_query *q, struct arena *arena,
                                 struct deadline_input *out)
 {
-    struct entity_id_assigner names = {.arena = arena};
-    const size_t              n = q->events->n + (q->extra_event != NULL);
+    struct identifier_numbering_state names = {.arena = arena};
+    const size_t                      n = q->events->n + (q->extra_event != NULL);
     if (!input_date_is_in_accepted_years(q->day)) return GZ_MALFORMED;
     *out = (struct deadline_input){.day = day_number_of_date(q->day),
                                    .events = arena_array(arena, n, sizeof *out->events)};
@@ -203,5 +206,5 @@ enum gz_err deadline_input_make(const struct deadline_query *q, struct arena *ar
         if (q->suit != NULL && !bytes_equal_c_string(e->suit, q->suit)) continue;
         TRY(loan_event_is_valid(e) ? add_event_to_input(&names, e, out) : GZ_MALFORMED);
     }
-    return assign_ids_to_entity_names(&names, out);
+    return number_collected_identifiers(&names, out);
 }

@@ -7,7 +7,8 @@
 struct deadline_input {
     int32_t                       day;
     struct holiday_calendar_years years;
-    struct past_event            *events; /* in input order */
+    /* The loan's events, in the order in which they were given */
+    struct past_event            *events;
     size_t                        events_n;
     /* The text of each numbered party, note, suit or asset; entry 0 is empty. */
     struct bytes                 *names;
@@ -19,7 +20,7 @@ struct deadline_input {
  * GZ_MEMORY: the arena is full. */
 enum gz_err deadline_input_read(struct bytes request_json, struct json_input_errors *refusals,
                                 struct deadline_input *out);
-/* Builds the deadline rules' input from a query's events. GZ_MALFORMED: the day or an event is
- * invalid. GZ_MEMORY: the arena is full. */
+/* Converts a loan's events to the input of the deadline calculation. GZ_MALFORMED: the day or an
+ * event is invalid. GZ_MEMORY: the arena is full. */
 enum gz_err deadline_input_make(const struct deadline_query *q, struct arena *arena,
                                 struct deadline_input *out);

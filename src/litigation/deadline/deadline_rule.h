@@ -1,4 +1,5 @@
-/* The calculation rule for each entry of data/legal/deadlines.tbl. Private to this folder. Pure. */
+/* The types that describe how each legal deadline in data/legal/deadlines.tbl is calculated.
+ * Private to this folder. Pure. */
 #pragma once
 #include "litigation/deadline/deadline_types.h"
 
@@ -24,8 +25,8 @@ enum procedural_duty_period_kind {
 };
 enum expired_deadline_visibility { DUTY_STAYS, DUTY_GOES };
 
-/* How one kind of deadline is calculated. Procedural duties use all fields. Deadlines on which a
- * right expires use only `words` and months[0]. */
+/* The rule for calculating one kind of deadline. A rule for a procedural step uses all fields. A
+ * rule for the expiry of a right uses only its display texts and months[0]. */
 struct deadline_rule {
     struct deadline_wording              words;
     enum procedural_duty_holder          holder;

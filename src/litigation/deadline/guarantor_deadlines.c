@@ -28,7 +28,7 @@ struct note_guarantee_period {
 
 /* A summary of the suits on a loan note that were filed before the latest possible end of a
  * guarantor's guarantee period. */
-struct suits_in_guarantee_period_summary {
+struct summary_of_suits_within_guarantee_period {
     const struct timeline_suit *judged_suit; /* the latest suit with a judgment in force */
     /* A suit that led to a judgment was filed within the guarantee period, even under the strictest
      * interpretation of the law. */
@@ -52,7 +52,7 @@ static void collect_guarantor_history(const struct loan_timeline *c, struct guar
         g->last_maturity = later_day(g->last_maturity, g->maturity_by_note[c->notes.ids[i]]);
     for (size_t i = 0; i < c->suits.n; i++)
         g->defendant_status_by_suit[c->suits.ids[i]] =
-            timeline_party_defendant_status(timeline_suit_by_id(c, c->suits.ids[i]), party);
+            defendant_status_of_party_in_suit(timeline_suit_by_id(c, c->suits.ids[i]), party);
 }
 
 /* Calculates the guarantee period for one note.
@@ -95,10 +95,10 @@ static bool is_suit_against_guarantor(const struct note_guarantee_period *s, uin
 
 /* Summarises the suits on the note. Returns false if there is already a judgment against the
  * guarantor, so that no deadline remains. */
-static bool summarise_suits_on_note(const struct note_guarantee_period       *s,
-                                    struct suits_in_guarantee_period_summary *out)
+static bool summarise_suits_on_note(const struct note_guarantee_period              *s,
+                                    struct summary_of_suits_within_guarantee_period *out)
 {
-    *out = (struct suits_in_guarantee_period_summary){0};
+    *out = (struct summary_of_suits_within_guarantee_period){0};
     for (size_t i = 0; i < s->timeline->suits.n; i++) {
         const uint32_t              name = s->timeline->suits.ids[i];
         const struct timeline_suit *suit = timeline_suit_by_id(s->timeline, name);
@@ -141,12 +141,12 @@ static int32_t find_first_demand_day(const struct note_guarantee_period *s,
 
 /* LAW 担保解释#28: returns the day from which a general guarantor is liable because the borrower is
  * bankrupt or enforcement against the borrower has failed. NO_DAY: neither has happened. */
-static int32_t find_failed_enforcement_day(const struct loan_timeline *c,
-                                           const struct timeline_suit *judged)
+static int32_t find_day_general_guarantor_is_liable(const struct loan_timeline *c,
+                                                    const struct timeline_suit *judged)
 {
     int32_t day = NO_DAY;
     for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
-        if (e->kind == EVENT_BANKRUPTCY && timeline_is_borrower(c, e->party))
+        if (e->kind == EVENT_BANKRUPTCY && timeline_party_is_borrower(c, e->party))
             day = earlier_day(day, e->on);
         if (judged == NULL || e->suit != judged->filed->suit) continue;
         if (e->kind == EVENT_ENFORCEMENT_ENDED && e->choice == ENFORCEMENT_END_NO_ASSETS)
@@ -161,12 +161,12 @@ static void add_guarantor_limitation_deadline(struct loan_timeline              
                                               const struct note_guarantee_period *s, int32_t from)
 {
     if (from > c->day) return;
-    struct deadline_period row = restartable_period_compute(
-        c, (struct restartable_period_start){.code = LAST_DAY_GUARANTOR_LIMITATION,
-                                             .safe_start = from,
-                                             .latest_start = from,
-                                             .note = s->note,
-                                             .guarantor = s->party});
+    struct deadline_start_and_end_days row = restartable_period_compute(
+        c, (struct start_of_restartable_legal_period){.code = LAST_DAY_GUARANTOR_LIMITATION,
+                                                      .safe_start = from,
+                                                      .latest_start = from,
+                                                      .note = s->note,
+                                                      .guarantor = s->party});
     row.is_suspended_by_suit =
         row.is_suspended_by_suit && s->guarantor->defendant_status_by_suit[row.suit].is_defendant;
     if (!row.is_suspended_by_suit) row.suit = 0;
@@ -178,34 +178,35 @@ static void add_guarantor_limitation_deadline(struct loan_timeline              
  * demand or suit that would suffice for either type then counts as possibly preserving it. */
 static void add_guarantee_deadline(struct loan_timeline *c, const struct note_guarantee_period *s)
 {
-    const enum loan_event_choice_value       mode = s->guarantor->guarantee->choice;
-    struct suits_in_guarantee_period_summary suits;
-    bool                                     is_perhaps_kept = false;
+    const enum loan_event_multiple_choice_value     mode = s->guarantor->guarantee->choice;
+    struct summary_of_suits_within_guarantee_period suits;
+    bool                                            is_perhaps_kept = false;
     if (!summarise_suits_on_note(s, &suits)) return;
     const int32_t asked =
         mode == GUARANTEE_MODE_GENERAL ? NO_DAY : find_first_demand_day(s, &is_perhaps_kept);
     if (mode == GUARANTEE_MODE_JOINT ? asked != NO_DAY
                                      : mode == GUARANTEE_MODE_GENERAL && suits.was_filed_in_time) {
-        add_guarantor_limitation_deadline(c, s,
-                                          mode == GUARANTEE_MODE_JOINT
-                                              ? asked
-                                              : find_failed_enforcement_day(c, suits.judged_suit));
+        add_guarantor_limitation_deadline(
+            c, s,
+            mode == GUARANTEE_MODE_JOINT
+                ? asked
+                : find_day_general_guarantor_is_liable(c, suits.judged_suit));
         return;
     }
     const uint32_t holder =
         mode == GUARANTEE_MODE_GENERAL ? suits.pending_suit : suits.pending_vs_guarantor;
     if (mode != GUARANTEE_MODE_JOINT)
         is_perhaps_kept |= suits.judged_suit != NULL || suits.pending_suit != 0;
-    timeline_add_deadline(c, (struct deadline_period){.code = LAST_DAY_GUARANTEE,
-                                                      .note = s->note,
-                                                      .party = s->party,
-                                                      .suit = holder,
-                                                      .from = s->start,
-                                                      .safe_end = s->safe_end,
-                                                      .latest_end = is_perhaps_kept || holder != 0
-                                                                        ? NO_DAY
-                                                                        : s->latest_end,
-                                                      .is_suspended_by_suit = holder != 0});
+    timeline_add_deadline(c,
+                          (struct deadline_start_and_end_days){
+                              .code = LAST_DAY_GUARANTEE,
+                              .note = s->note,
+                              .party = s->party,
+                              .suit = holder,
+                              .from = s->start,
+                              .safe_end = s->safe_end,
+                              .latest_end = is_perhaps_kept || holder != 0 ? NO_DAY : s->latest_end,
+                              .is_suspended_by_suit = holder != 0});
 }
 
 enum gz_err guarantor_deadlines_add(struct loan_timeline *c)

@@ -10,8 +10,8 @@ enum party_name_restriction { ANY_NAME_ALLOWED, DEFENDANT_NAME_ONLY };
  * validated, but the names of its parties, notes, suit and assets are not. */
 struct partly_decoded_event {
     struct loan_event       checked;
-    /* `choice` is the index of the event's option among the allowed values. `number` is a period's
-     * length in months or days. */
+    /* `choice` is the index of the selected value in the event's multiple-choice field, such as the
+     * type of guarantee. `number` is a period's length in months or days. */
     int                     choice, number;
     const struct json_node *event, *note, *party, *suit, *asset, *code, *time;
     const struct json_node *parties, *agreed, *notes, *assets;
@@ -66,9 +66,11 @@ static bool is_hh_mm_time(struct bytes text)
     return memcmp(text.p, "24", 2) < 0 && text.p[3] < '6';
 }
 
-static enum gz_err read_entity_name(struct json_input_errors *refusals,
-                                    const struct json_node *node, const struct json_location *at,
-                                    enum party_name_restriction allowed, struct bytes *out)
+static enum gz_err read_party_note_suit_or_asset_name(struct json_input_errors   *refusals,
+                                                      const struct json_node     *node,
+                                                      const struct json_location *at,
+                                                      enum party_name_restriction allowed,
+                                                      struct bytes               *out)
 {
     size_t runes = 0;
     if (node->kind != JSON_STRING)
@@ -89,15 +91,15 @@ static enum gz_err read_optional_name_field(struct json_input_errors   *refusals
                                             enum party_name_restriction allowed, struct bytes *out)
 {
     if (node == NULL) return GZ_OK;
-    return read_entity_name(
+    return read_party_note_suit_or_asset_name(
         refusals, node, &(struct json_location){.parent = event, .name = node->key}, allowed, out);
 }
 
-static enum gz_err read_entity_name_list(struct json_input_errors   *refusals,
-                                         const struct json_node     *node,
-                                         const struct json_location *event,
-                                         enum party_name_restriction allowed,
-                                         struct identifier_list     *out)
+static enum gz_err read_party_note_or_asset_name_list(struct json_input_errors   *refusals,
+                                                      const struct json_node     *node,
+                                                      const struct json_location *event,
+                                                      enum party_name_restriction allowed,
+                                                      struct identifier_list     *out)
 {
     if (node == NULL) return GZ_OK;
     const struct json_location at = {.parent = event, .name = node->key};
@@ -108,8 +110,9 @@ static enum gz_err read_entity_name_list(struct json_input_errors   *refusals,
     out->all = arena_array(refusals->arena, node->count, sizeof *out->all);
     if (out->all == NULL) return GZ_MEMORY;
     for (const struct json_node *n = node->first; n != NULL; n = n->next, out->n++)
-        TRY(read_entity_name(refusals, n, &(struct json_location){.parent = &at, .index = out->n},
-                             allowed, &out->all[out->n]));
+        TRY(read_party_note_suit_or_asset_name(
+            refusals, n, &(struct json_location){.parent = &at, .index = out->n}, allowed,
+            &out->all[out->n]));
     return GZ_OK;
 }
 
@@ -124,10 +127,10 @@ static enum gz_err read_event_text_fields(struct json_input_errors          *r,
     TRY(read_optional_name_field(r, w->suit, at, ANY_NAME_ALLOWED, &e->suit));
     TRY(read_optional_name_field(r, w->asset, at, ANY_NAME_ALLOWED, &e->asset));
     TRY(read_optional_name_field(r, w->code, at, ANY_NAME_ALLOWED, &e->code));
-    TRY(read_entity_name_list(r, w->parties, at, DEFENDANT_NAME_ONLY, &e->parties));
-    TRY(read_entity_name_list(r, w->agreed, at, DEFENDANT_NAME_ONLY, &e->parties));
-    TRY(read_entity_name_list(r, w->notes, at, ANY_NAME_ALLOWED, &e->notes));
-    TRY(read_entity_name_list(r, w->assets, at, ANY_NAME_ALLOWED, &e->assets));
+    TRY(read_party_note_or_asset_name_list(r, w->parties, at, DEFENDANT_NAME_ONLY, &e->parties));
+    TRY(read_party_note_or_asset_name_list(r, w->agreed, at, DEFENDANT_NAME_ONLY, &e->parties));
+    TRY(read_party_note_or_asset_name_list(r, w->notes, at, ANY_NAME_ALLOWED, &e->notes));
+    TRY(read_party_note_or_asset_name_list(r, w->assets, at, ANY_NAME_ALLOWED, &e->assets));
     if (w->time == NULL) return GZ_OK;
     const struct json_location hour = {.parent = at, .name = w->time->key};
     if (w->time->kind != JSON_STRING)
@@ -138,7 +141,8 @@ static enum gz_err read_event_text_fields(struct json_input_errors          *r,
 
 /* --- decoding a whole event ------------------------------------------------------------------- */
 
-static enum loan_event_choice_value first_option_value_for_event_kind(enum loan_event_kind kind)
+static enum loan_event_multiple_choice_value first_enum_value_of_event_choice_field(
+    enum loan_event_kind kind)
 {
     return kind == EVENT_GUARANTEE   ? GUARANTEE_MODE_JOINT
            : kind == EVENT_ACCEPTED  ? PROCEDURE_TYPE_ORDINARY
@@ -188,6 +192,6 @@ enum gz_err deadline_event_decode(const struct json_node *node, const struct jso
     out->has_number = w.number != NOT_GIVEN;
     if (out->has_number) out->number = w.number;
     if (w.choice != NOT_GIVEN)
-        out->choice = first_option_value_for_event_kind(kind) + (unsigned)w.choice;
+        out->choice = first_enum_value_of_event_choice_field(kind) + (unsigned)w.choice;
     return read_event_text_fields(refusals, &w, at, out);
 }

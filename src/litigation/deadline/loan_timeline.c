@@ -42,7 +42,7 @@ static void apply_event_to_suit(struct timeline_suit *s, const struct past_event
         s->phase = e->kind == EVENT_IN_FORCE ? SUIT_IS_JUDGED : SUIT_IS_ENDED;
 }
 
-static void build_suit_states(struct loan_timeline *c)
+static void build_state_of_each_suit_from_events(struct loan_timeline *c)
 {
     for (size_t i = 0; i < c->names_n; i++)
         c->entities[i].suit =
@@ -63,13 +63,13 @@ static void insert_judgment_in_force_events(struct loan_timeline *c, size_t reco
     const size_t before = c->events_n;
     for (size_t i = 0; i < c->suits.n; i++) {
         struct past_event e =
-            timeline_make_judgment_in_force_event(c, timeline_suit_by_id(c, c->suits.ids[i]));
+            make_event_for_judgment_taking_effect(c, timeline_suit_by_id(c, c->suits.ids[i]));
         e.index = recorded_n + i;
         if (e.on <= c->day) c->events[c->events_n++] = e;
     }
     if (c->events_n == before) return;
     qsort(c->events, c->events_n, sizeof *c->events, compare_events_by_date);
-    build_suit_states(c);
+    build_state_of_each_suit_from_events(c);
 }
 
 /* --- deriving the state of loan notes, guarantors and collateral from events ------------------ */
@@ -85,7 +85,7 @@ static void apply_event_to_loan_note(struct timeline_loan_note *n, const struct 
     n->defaulted_on = n->is_settled ? NO_DAY : e->on;
 }
 
-static void build_note_and_security_states(struct loan_timeline *c)
+static void build_state_of_notes_guarantors_and_assets(struct loan_timeline *c)
 {
     for (uint32_t i = 0; i < c->names_n; i++)
         c->entities[i].note = (struct timeline_loan_note){
@@ -97,7 +97,7 @@ static void build_note_and_security_states(struct loan_timeline *c)
             apply_event_to_loan_note(&c->entities[e->note].note, e);
     }
     for (uint32_t i = 1; i < c->names_n; i++) {
-        const struct timeline_entity_state *n = &c->entities[i];
+        const struct state_of_note_suit_party_or_asset *n = &c->entities[i];
         if (n->note.belongs_to_loan) c->notes.ids[c->notes.n++] = i;
         if (n->note.defaulted_on != NO_DAY) c->defaulted_notes.ids[c->defaulted_notes.n++] = i;
         if (n->guarantee != NULL) c->guarantors.ids[c->guarantors.n++] = i;
@@ -114,7 +114,8 @@ static int32_t find_acceleration_day(const struct loan_timeline      *c,
     for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
         if (!event_applies_to_note(e, n->id)) continue;
         if (event_has_kind_in(e, ON(LENT) | ON(EXTENDED))) called = NO_DAY;
-        if (event_has_kind_in(e, ON(CALLED) | ON(BANKRUPTCY)) && timeline_is_borrower(c, e->party))
+        if (event_has_kind_in(e, ON(CALLED) | ON(BANKRUPTCY)) &&
+            timeline_party_is_borrower(c, e->party))
             called = earlier_day(called, e->on);
     }
     return called < n->maturity ? called : NO_DAY;
@@ -144,9 +145,9 @@ enum gz_err timeline_init(struct loan_timeline *c, struct deadline_input *in, st
         .arena = arena, .day = in->day, .bank = in->bank, .names_n = in->names_n};
     TRY(allocate_timeline(c, in));
     copy_past_events_to_timeline(c, in);
-    build_suit_states(c);
+    build_state_of_each_suit_from_events(c);
     insert_judgment_in_force_events(c, in->events_n);
-    build_note_and_security_states(c);
+    build_state_of_notes_guarantors_and_assets(c);
     const uint64_t pairs = (uint64_t)(c->guarantors.n + c->assets.n) * c->defaulted_notes.n;
     if (pairs * c->events_n > DEADLINE_WORK_MAX) return GZ_LIMIT;
     for (size_t i = 0; i < c->defaulted_notes.n; i++) {
@@ -159,7 +160,7 @@ enum gz_err timeline_init(struct loan_timeline *c, struct deadline_input *in, st
     return c->rows == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-void timeline_add_deadline(struct loan_timeline *c, struct deadline_period row)
+void timeline_add_deadline(struct loan_timeline *c, struct deadline_start_and_end_days row)
 {
     assert(c->rows_n < c->rows_max);
     const int32_t careful = row.safe_end;

@@ -6,8 +6,8 @@
 
 struct timeline_loan_note {
     uint32_t id;
-    /* True if a drawdown, default or payoff event names this loan note, which shows that it
-     * exists. */
+    /* True if a drawdown, default or payoff event names this loan note. Only then does the note
+     * count as part of the loan. */
     bool     belongs_to_loan;
     bool     is_settled;
     int32_t  defaulted_on; /* the day of default; NO_DAY: the note is not in default */
@@ -19,15 +19,15 @@ struct timeline_loan_note {
 enum suit_phase { SUIT_IS_UNFILED, SUIT_IS_PENDING, SUIT_IS_ENDED, SUIT_IS_JUDGED };
 struct timeline_suit {
     /* The head of the linked list of the suit's events, and the event of its filing. */
-    const struct past_event     *first_event, *filed;
-    const struct past_event     *in_force;
-    enum suit_phase              phase;
-    enum loan_event_choice_value procedure;
-    int32_t                      fee_paid_on; /* the day on which the fee was first paid */
+    const struct past_event              *first_event, *filed;
+    const struct past_event              *in_force;
+    enum suit_phase                       phase;
+    enum loan_event_multiple_choice_value procedure;
+    int32_t                               fee_paid_on; /* the day on which the fee was first paid */
 };
 
 /* The state of a loan note, suit, party or asset that the loan's events refer to by id. */
-struct timeline_entity_state {
+struct state_of_note_suit_party_or_asset {
     struct timeline_loan_note note;
     struct timeline_suit      suit;
     /* The party's latest guarantee event; NULL if the party is a borrower. */
@@ -35,8 +35,9 @@ struct timeline_entity_state {
     bool                      is_mortgaged;
 };
 
-/* A deadline row before its state and warning level are computed. */
-struct deadline_period {
+/* One calculated deadline of a loan, before it is compared with today's date to find whether it has
+ * expired and how urgent it is. */
+struct deadline_start_and_end_days {
     enum deadline_code  code;
     enum deadline_owner owner;
     uint32_t            note, party, suit, asset;
@@ -46,29 +47,29 @@ struct deadline_period {
 };
 
 struct loan_timeline {
-    struct arena                 *arena;
-    struct period_calendar        calendar;
-    int32_t                       day;
-    uint32_t                      bank;
+    struct arena                             *arena;
+    struct period_calendar                    calendar;
+    int32_t                                   day;
+    uint32_t                                  bank;
     /* The events up to the day of the calculation, without repeated filings, and with a derived
      * event for each judgment that has taken effect. */
-    struct past_event            *events;
-    size_t                        events_n;
+    struct past_event                        *events;
+    size_t                                    events_n;
     /* The state of each loan note, suit, party and asset, indexed by its id. */
-    struct timeline_entity_state *entities;
-    size_t                        names_n;
-    struct entity_id_set          notes, defaulted_notes, guarantors, assets;
+    struct state_of_note_suit_party_or_asset *entities;
+    size_t                                    names_n;
+    struct entity_id_set                      notes, defaulted_notes, guarantors, assets;
     /* The ids of the filed suits. Unlike other sets of this type, it is in filing order, not
      * sorted. */
-    struct entity_id_set          suits;
+    struct entity_id_set                      suits;
     /* The deadlines found so far, in an array that is allocated for the largest possible number. */
-    struct deadline_period       *rows;
-    size_t                        rows_n, rows_max;
+    struct deadline_start_and_end_days       *rows;
+    size_t                                    rows_n, rows_max;
 };
 /* Builds a loan's history from the input, and sorts the input's events in place. GZ_LIMIT: the loan
  * is too large to calculate (DEADLINE_WORK_MAX). GZ_MEMORY: the arena is full. */
 enum gz_err timeline_init(struct loan_timeline *c, struct deadline_input *in, struct arena *arena);
-void        timeline_add_deadline(struct loan_timeline *c, struct deadline_period row);
+void        timeline_add_deadline(struct loan_timeline *c, struct deadline_start_and_end_days row);
 
 static inline const struct timeline_suit *timeline_suit_by_id(const struct loan_timeline *c,
                                                               uint32_t                    suit_id)
@@ -77,7 +78,7 @@ static inline const struct timeline_suit *timeline_suit_by_id(const struct loan_
 }
 /* Whether the party is a borrower and not a guarantor. Also true for party 0, since an event
  * without a party concerns the borrower. */
-static inline bool timeline_is_borrower(const struct loan_timeline *c, uint32_t party)
+static inline bool timeline_party_is_borrower(const struct loan_timeline *c, uint32_t party)
 {
     return c->entities[party].guarantee == NULL;
 }
@@ -92,15 +93,15 @@ struct party_defendant_status {
     int32_t since; /* when the suit first named the party; NO_DAY: never */
     bool    is_defendant;
 };
-struct party_defendant_status timeline_party_defendant_status(const struct timeline_suit *s,
-                                                              uint32_t                    party);
+struct party_defendant_status defendant_status_of_party_in_suit(const struct timeline_suit *s,
+                                                                uint32_t                    party);
 /* Returns whether the party is domiciled in the mainland or abroad. The newest event on the
  * domicile applies, also to periods that began before that event. */
-enum domicile                 timeline_suit_domicile(const struct timeline_suit *s, uint32_t party);
+enum domicile     domicile_of_party_in_suit(const struct timeline_suit *s, uint32_t party);
 /* Returns an EVENT_IN_FORCE event for the judgment of a filed suit. Its day may be in the future,
  * and is NO_DAY if it cannot be determined yet. */
-struct past_event             timeline_make_judgment_in_force_event(const struct loan_timeline *c,
-                                                                    const struct timeline_suit *s);
+struct past_event make_event_for_judgment_taking_effect(const struct loan_timeline *c,
+                                                        const struct timeline_suit *s);
 
 /* Each of these functions appends one group of deadlines to c->rows: procedural duties, rights
  * against borrowers and collateral, or rights against guarantors. GZ_MEMORY: the arena is full. */

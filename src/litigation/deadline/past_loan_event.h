@@ -16,10 +16,10 @@ struct entity_id_set {
 bool entity_id_set_has(struct entity_id_set set, uint32_t id);
 
 struct past_event {
-    enum loan_event_kind         kind;
-    int32_t                      on, until;
-    uint32_t                     note, party, suit, asset;
-    enum loan_event_choice_value choice;
+    enum loan_event_kind                  kind;
+    int32_t                               on, until;
+    uint32_t                              note, party, suit, asset;
+    enum loan_event_multiple_choice_value choice;
     int                  period_length; /* a period's length in months or days; NO_NUMBER: absent */
     bool                 is_delivered, is_per_instalment, has_max_amount;
     size_t               index; /* the event's position in the input */

@@ -59,17 +59,18 @@ static bool is_procedural_duty_still_pending(const struct loan_timeline *c,
     return true;
 }
 
-int32_t asset_freeze_statutory_end_day(int32_t frozen_on, enum loan_event_choice_value asset_type)
+int32_t asset_freeze_statutory_end_day(int32_t                               frozen_on,
+                                       enum loan_event_multiple_choice_value asset_type)
 {
     const int *months = deadline_rules[LAST_DAY_RENEW].months;
     const bool is_known = asset_type >= FROZEN_DEPOSIT && asset_type <= FROZEN_OTHER;
     return period_add_months(frozen_on, months[is_known ? asset_type - FROZEN_DEPOSIT : 0]);
 }
 
-static void compute_procedural_deadline_dates(const struct loan_timeline *c,
-                                              const struct deadline_rule *rule,
-                                              const struct past_event    *e,
-                                              struct deadline_period     *row)
+static void compute_procedural_deadline_dates(const struct loan_timeline         *c,
+                                              const struct deadline_rule         *rule,
+                                              const struct past_event            *e,
+                                              struct deadline_start_and_end_days *row)
 {
     const struct period_calendar *calendar = &c->calendar;
     row->safe_end = row->latest_end = e->until;
@@ -86,7 +87,7 @@ static void compute_procedural_deadline_dates(const struct loan_timeline *c,
         row->latest_end = working_day_on_or_after(calendar, e->until);
     } else if (rule->months[0] == 0) {
         const enum domicile domicile =
-            timeline_suit_domicile(timeline_suit_by_id(c, e->suit), e->party);
+            domicile_of_party_in_suit(timeline_suit_by_id(c, e->suit), e->party);
         row->safe_end = row->latest_end =
             working_day_on_or_after(calendar, e->on + deadline_length_in_days(row->code, domicile));
     } else {
@@ -112,7 +113,7 @@ void procedural_deadlines_add(struct loan_timeline *c)
             if (!event_starts_procedural_duty(c, rule, e) ||
                 !is_procedural_duty_still_pending(c, rule, e))
                 continue;
-            struct deadline_period row = {
+            struct deadline_start_and_end_days row = {
                 .code = code,
                 .owner = party_responsible_for_deadline(c, rule->holder, e->party),
                 .party = rule->key & DUTY_BY_PARTY ? e->party : 0,

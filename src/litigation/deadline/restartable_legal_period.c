@@ -7,12 +7,12 @@ enum { MONTHS_AFTER_OBSTACLE = 6 };
 #define ON_RENEWAL (ON(DEMAND) | ON(PAID) | ON(PROMISED) | ON(APPLIED) | ON(CLAIMED))
 
 struct restartable_period_state {
-    const struct loan_timeline     *timeline;
-    struct restartable_period_start start;
-    int                             months;
-    int32_t                         restarted_on, safe_end, latest_possible_end;
+    const struct loan_timeline              *timeline;
+    struct start_of_restartable_legal_period start;
+    int                                      months;
+    int32_t                                  restarted_on, safe_end, latest_possible_end;
     /* The pending suit that may keep the period from ending; 0 if there is none. */
-    uint32_t                        pending_suit;
+    uint32_t                                 pending_suit;
 };
 
 static bool is_event_within_legal_period(const struct restartable_period_state *r,
@@ -21,8 +21,8 @@ static bool is_event_within_legal_period(const struct restartable_period_state *
     return r->pending_suit != 0 || e->on <= r->latest_possible_end;
 }
 
-static void extend_safe_end_of_period(struct restartable_period_state *r,
-                                      const struct past_event *e, int32_t restart_day)
+static void extend_period_end_as_all_courts_allow(struct restartable_period_state *r,
+                                                  const struct past_event *e, int32_t restart_day)
 {
     if (e->on > r->safe_end) return;
     const int32_t end = period_end_after_months(&r->timeline->calendar, restart_day, r->months);
@@ -31,48 +31,50 @@ static void extend_safe_end_of_period(struct restartable_period_state *r,
     r->restarted_on = restart_day;
 }
 
-static void extend_latest_possible_end(struct restartable_period_state *r, int32_t restart_day)
+static void extend_period_end_as_some_courts_allow(struct restartable_period_state *r,
+                                                   int32_t                          restart_day)
 {
     r->latest_possible_end =
         later_day(r->latest_possible_end,
                   period_end_after_months(&r->timeline->calendar, restart_day, r->months));
 }
 
-static bool does_period_concern_party(const struct restartable_period_state *r, uint32_t party)
+static bool legal_period_applies_to_party(const struct restartable_period_state *r, uint32_t party)
 {
     if (r->start.guarantor != 0) return party == r->start.guarantor;
-    return timeline_is_borrower(r->timeline, party);
+    return timeline_party_is_borrower(r->timeline, party);
 }
 
 /* LAW 民法典#195: a demand, payment, promise or application restarts the period. */
-static void apply_event_that_restarts_period(struct restartable_period_state *r,
+static void restart_legal_period_after_event(struct restartable_period_state *r,
                                              const struct past_event         *e)
 {
-    const bool is_own = does_period_concern_party(r, e->party),
+    const bool is_own = legal_period_applies_to_party(r, e->party),
                is_promise = e->kind == EVENT_PROMISED;
     const int32_t planned = is_promise && e->until != NO_DAY ? later_day(e->on, e->until) : e->on;
     if (is_own && (e->kind != EVENT_DEMAND || e->is_delivered))
-        extend_safe_end_of_period(r, e, r->start.code == LAST_DAY_ENFORCE ? planned : e->on);
+        extend_period_end_as_all_courts_allow(r, e,
+                                              r->start.code == LAST_DAY_ENFORCE ? planned : e->on);
     if (is_event_within_legal_period(r, e) || (is_own && is_promise))
-        extend_latest_possible_end(r, planned);
+        extend_period_end_as_some_courts_allow(r, planned);
 }
 
 static void apply_event_to_limitation_period(struct restartable_period_state *r,
                                              const struct past_event         *e)
 {
     if (event_has_kind_in(e, ON_RENEWAL)) {
-        if (event_applies_to_note(e, r->start.note)) apply_event_that_restarts_period(r, e);
+        if (event_applies_to_note(e, r->start.note)) restart_legal_period_after_event(r, e);
     } else if (event_has_kind_in(e, ON_END_OF_SUIT) && e->suit == r->pending_suit) {
         r->pending_suit = 0;
-        extend_latest_possible_end(r, e->on);
+        extend_period_end_as_some_courts_allow(r, e->on);
     } else if (event_has_kind_in(e, ON(SERVED) | ON(FILED) | ON(ACCEPTED)) &&
                timeline_suit_covers_note(timeline_suit_by_id(r->timeline, e->suit),
                                          r->start.note)) {
         const bool is_own_service =
-            e->kind == EVENT_SERVED && does_period_concern_party(r, e->party);
-        if (is_own_service) extend_safe_end_of_period(r, e, e->on);
+            e->kind == EVENT_SERVED && legal_period_applies_to_party(r, e->party);
+        if (is_own_service) extend_period_end_as_all_courts_allow(r, e, e->on);
         if (!is_event_within_legal_period(r, e)) return;
-        if (is_own_service) extend_latest_possible_end(r, e->on);
+        if (is_own_service) extend_period_end_as_some_courts_allow(r, e->on);
         if (e->kind != EVENT_SERVED) r->pending_suit = e->suit;
     }
 }
@@ -84,20 +86,20 @@ static void apply_event_to_enforcement_period(struct restartable_period_state *r
     if (event_has_kind_in(e, ON_RENEWAL) &&
         (e->note == 0 ||
          timeline_suit_covers_note(timeline_suit_by_id(r->timeline, r->start.suit), e->note)))
-        apply_event_that_restarts_period(r, e);
+        restart_legal_period_after_event(r, e);
     if (e->suit != r->start.suit) return;
     if (e->kind == EVENT_ENFORCEMENT) {
-        extend_safe_end_of_period(r, e, e->on);
+        extend_period_end_as_all_courts_allow(r, e, e->on);
         if (is_event_within_legal_period(r, e)) r->pending_suit = e->suit;
     } else if (e->kind == EVENT_ENFORCEMENT_ENDED) {
         if (e->choice == ENFORCEMENT_END_NO_ASSETS) r->safe_end = r->latest_possible_end = NO_DAY;
-        if (r->pending_suit != 0) extend_latest_possible_end(r, e->on);
+        if (r->pending_suit != 0) extend_period_end_as_some_courts_allow(r, e->on);
         r->pending_suit = 0;
     }
 }
 
-struct deadline_period restartable_period_compute(const struct loan_timeline     *c,
-                                                  struct restartable_period_start start)
+struct deadline_start_and_end_days restartable_period_compute(
+    const struct loan_timeline *c, struct start_of_restartable_legal_period start)
 {
     const int                       months = deadline_rules[start.code].months[0];
     struct restartable_period_state r = {
@@ -115,13 +117,13 @@ struct deadline_period restartable_period_compute(const struct loan_timeline    
         else if (start.code == LAST_DAY_ENFORCE) apply_event_to_enforcement_period(&r, e);
         else apply_event_to_limitation_period(&r, e);
     }
-    return (struct deadline_period){.code = start.code,
-                                    .note = start.note,
-                                    .party = start.guarantor,
-                                    .suit = start.suit != 0 ? start.suit : r.pending_suit,
-                                    .from = r.restarted_on,
-                                    .safe_end = r.safe_end,
-                                    .latest_end =
-                                        r.pending_suit != 0 ? NO_DAY : r.latest_possible_end,
-                                    .is_suspended_by_suit = r.pending_suit != 0};
+    return (struct deadline_start_and_end_days){
+        .code = start.code,
+        .note = start.note,
+        .party = start.guarantor,
+        .suit = start.suit != 0 ? start.suit : r.pending_suit,
+        .from = r.restarted_on,
+        .safe_end = r.safe_end,
+        .latest_end = r.pending_suit != 0 ? NO_DAY : r.latest_possible_end,
+        .is_suspended_by_suit = r.pending_suit != 0};
 }

@@ -4,7 +4,7 @@
 #pragma once
 #include "litigation/deadline/loan_timeline.h"
 
-struct restartable_period_start {
+struct start_of_restartable_legal_period {
     /* Which period this is: a limitation period or the period for enforcement */
     enum deadline_code code;
     int32_t            safe_start, latest_start;
@@ -16,5 +16,5 @@ struct restartable_period_start {
 };
 /* Returns the deadline of a right after all events that renew its period. If a suit or enforcement
  * is still pending after the last event, the deadline is marked as suspended by that suit. */
-struct deadline_period restartable_period_compute(const struct loan_timeline     *c,
-                                                  struct restartable_period_start start);
+struct deadline_start_and_end_days restartable_period_compute(
+    const struct loan_timeline *c, struct start_of_restartable_legal_period start);

@@ -1,8 +1,8 @@
 /* Determines a suit's defendants and the day on which its judgment takes effect. */
 #include "litigation/deadline/loan_timeline.h"
 
-struct party_defendant_status timeline_party_defendant_status(const struct timeline_suit *s,
-                                                              uint32_t                    party)
+struct party_defendant_status defendant_status_of_party_in_suit(const struct timeline_suit *s,
+                                                                uint32_t                    party)
 {
     struct party_defendant_status naming = {.since = NO_DAY};
     for (const struct past_event *e = s->first_event; e != NULL; e = e->next_of_suit) {
@@ -24,7 +24,7 @@ static int32_t day_of_service(const struct timeline_suit *s, enum loan_event_kin
     return day;
 }
 
-enum domicile timeline_suit_domicile(const struct timeline_suit *s, uint32_t party)
+enum domicile domicile_of_party_in_suit(const struct timeline_suit *s, uint32_t party)
 {
     enum domicile domicile = DOMICILE_UNSTATED;
     for (const struct past_event *e = s->first_event; e != NULL; e = e->next_of_suit)
@@ -43,7 +43,7 @@ static void update_latest_service_dates(const struct timeline_suit *s, enum loan
                                         uint32_t party, struct latest_service_dates *latest)
 {
     const int32_t day = day_of_service(s, kind, party);
-    const int     days = deadline_length_in_days(LAST_DAY_APPEAL, timeline_suit_domicile(s, party));
+    const int days = deadline_length_in_days(LAST_DAY_APPEAL, domicile_of_party_in_suit(s, party));
     latest->last_served_on = later_day(latest->last_served_on, day);
     latest->last_appeal_deadline =
         later_day(latest->last_appeal_deadline, day == NO_DAY ? NO_DAY : day + days);
@@ -59,7 +59,7 @@ static struct latest_service_dates latest_service_dates_of_all_parties(
         const uint32_t *parties = e->kind == EVENT_JOINED ? &e->party : e->parties.ids;
         const size_t    n = e->kind == EVENT_JOINED ? 1 : e->parties.n;
         for (size_t i = 0; i < n; i++)
-            if (timeline_party_defendant_status(s, parties[i]).is_defendant)
+            if (defendant_status_of_party_in_suit(s, parties[i]).is_defendant)
                 update_latest_service_dates(s, kind, parties[i], &latest);
     }
     return latest;
@@ -94,7 +94,7 @@ static int32_t compute_judgment_effective_day(const struct loan_timeline *c,
 
 /* Builds the event of the suit's judgment taking effect, with the payment deadline. The payment
  * period is taken from the decision's event, or else from the filing's event. */
-struct past_event timeline_make_judgment_in_force_event(const struct loan_timeline *c,
+struct past_event make_event_for_judgment_taking_effect(const struct loan_timeline *c,
                                                         const struct timeline_suit *s)
 {
     const struct past_event *reported = NULL;

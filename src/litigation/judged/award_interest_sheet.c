@@ -1,7 +1,7 @@
 #include "litigation/judged/award_interest_sheet.h"
 
 #include "base/chinese_date.h"
-#include "litigation/claim_calculation_rows.h"
+#include "litigation/claim_interest_table_rows.h"
 #include "litigation/court_document_generator.h"
 #include "litigation/suit_claim_amounts.h"
 

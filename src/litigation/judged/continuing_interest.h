@@ -29,7 +29,7 @@ bool continuing_interest_parse_rate(struct continuing_interest *a, const char *t
 int64_t awarded_principal_or_interest(enum interest_base_kind base_kind, struct awarded_sums sums);
 /* Looks in `list` for the interest that accrues on principal or on interest, as base_kind selects.
  * Returns it if it is the only such item and accrues on the full awarded sum; otherwise NULL. */
-const struct continuing_interest *find_only_interest_on_full_awarded_sum(
+const struct continuing_interest *find_sole_interest_accruing_on_whole_award(
     struct continuing_interest_list list, enum interest_base_kind base_kind,
     struct awarded_sums sums);
 /* Computes one average rate that gives the same interest on the whole awarded sum as the list does.

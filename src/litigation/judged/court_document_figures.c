@@ -44,7 +44,7 @@ static exact multiply_add_saturating(exact number, int64_t factor, exact more)
 
 /* Whether the text at `at` starts a separate figure, such as the next cell of a table. It does if
  * it has its own decimal point, or is a year. */
-static bool another_figure_starts_at(struct bytes text, size_t at)
+static bool text_starts_new_number_at(struct bytes text, size_t at)
 {
     const size_t digits = count_digits(text, at);
     if (digits == 4 && bytes_starts(bytes_slice(text, at + digits, text.n), BYTES_LIT("年")))
@@ -65,12 +65,12 @@ static exact parse_decimal_number(struct bytes *rest)
         if (is_digit_at(*rest, at + 2) && (rest->p[at + 1] == ',' || rest->p[at + 1] == ' ')) at++;
     }
     if (is_digit_at(*rest, at + 1) && rest->p[at] == '.' &&
-        (at > strlen("12") || !another_figure_starts_at(*rest, at + 1)))
+        (at > strlen("12") || !text_starts_new_number_at(*rest, at + 1)))
         for (at++; is_digit_at(*rest, at); at++) {
             place /= 10;
             number += (rest->p[at] - '0') * place;
             if (is_digit_at(*rest, at + 2) && rest->p[at + 1] == ' ' &&
-                !another_figure_starts_at(*rest, at + 2))
+                !text_starts_new_number_at(*rest, at + 2))
                 at++;
         }
     *rest = bytes_slice(*rest, at, rest->n);

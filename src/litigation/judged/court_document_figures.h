@@ -23,6 +23,6 @@ struct document_figures {
 };
 
 /* Lists the amounts, rates and dates in a text that pdf_pages_to_continuous_text has normalised.
- * The caller must call pool_check_allocations to detect a failed allocation. */
+ * The caller must call pool_check_for_failed_allocation to detect a failed allocation. */
 struct document_figures document_figures_in_text(struct bytes text, struct memory_pool *pool);
 bool document_figures_contain(struct document_figures list, struct document_figure sought);

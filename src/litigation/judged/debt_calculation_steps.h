@@ -7,7 +7,7 @@
 /* One period in an interest formula: base amount × rate × days. */
 struct debt_interest_period {
     int64_t base;
-    int64_t rate; /* annual, in 10⁻¹²; for delay interest daily, in ppm */
+    int64_t rate; /* annual, in 10⁻¹²; but statutory delay interest has a daily rate, in ppm */
     int32_t first, last;
 };
 struct debt_interest_periods {
@@ -26,7 +26,7 @@ struct debt_calculation_step {
     enum debt_step_kind          kind;
     /* The amount that the step adds to the debt, or that a payment deducts from it. */
     int64_t                      amount;
-    /* The periods of an interest step. Their sum is rounded once. */
+    /* If this step adds interest, the periods that it covers. Their total is rounded only once. */
     struct debt_interest_periods interest_periods;
     int32_t                      day;                  /* the date, if the step is a payment */
     int64_t                      split[OWED_BALANCES]; /* what a payment takes off each balance */
@@ -40,16 +40,17 @@ struct debt_calculation_steps {
                        pending_periods; /* the interest periods of the step being calculated */
     struct memory_pool pool;
 };
-void debt_steps_fini(struct debt_calculation_steps *s); /* Use with DEFER. */
+void debt_steps_fini(struct debt_calculation_steps *s); /* Frees the steps. Use with DEFER. */
 
 /* Deducts a payment from the debt, and returns a step with what it took off each balance. */
 struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt *debt,
                                                       struct dated_sum      payment);
 /* Returns the debt on `day`, and appends the calculation's steps to `steps` unless that is NULL.
- * The caller must call pool_check_allocations on steps->pool to detect a failed allocation. */
-struct judgment_debt         judgment_debt_with_steps(const struct judgment_debt_terms *t,
-                                                      struct dated_sums payments, int32_t day,
-                                                      struct debt_calculation_steps *steps);
+ * The caller must call pool_check_for_failed_allocation on steps->pool to detect a failed
+ * allocation. */
+struct judgment_debt judgment_debt_with_calculation_steps(const struct judgment_debt_terms *t,
+                                                          struct dated_sums payments, int32_t day,
+                                                          struct debt_calculation_steps *steps);
 
 /* Adds interest periods to the step being calculated: one for each stretch of days in which
  * term.rate plus `floating` stays the same. Does nothing if s is NULL. */

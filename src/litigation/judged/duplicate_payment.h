@@ -21,8 +21,7 @@ struct reported_payment {
     bool is_sent_by_payer;   /* known to have come directly from the payer, not through a court */
     bool is_marked_separate; /* for a repayment: a person has marked it as separate money */
 
-    int64_t duplicate_amount; /* output: the part reported both as a court transfer and as a
-                                 repayment */
+    int64_t duplicate_amount; /* output: how much of the amount was reported twice */
     size_t  transfer_index;   /* output, for a matched repayment: the index of its first transfer */
 };
 /* Matches court transfers with repayments, and fills in each payment's duplicate_amount and

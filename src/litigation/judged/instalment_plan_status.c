@@ -3,7 +3,8 @@
 #include "litigation/judged/judgment_debt.h"
 
 /* The day on which the payments reach the sum; OWED_NEVER if they do not. */
-static int32_t day_payments_reach_sum(const struct dated_sum *payments, size_t n, int64_t sum)
+static int32_t day_payments_add_up_to_amount(const struct dated_sum *payments, size_t n,
+                                             int64_t sum)
 {
     for (size_t i = 0; i < n; i++) {
         sum -= payments[i].amount;
@@ -48,7 +49,7 @@ struct instalment_plan_status instalment_plan_status_on_day(const struct judgmen
     for (size_t i = 0; i < t->instalments_n; i++) {
         const struct dated_sum due = t->instalments[i];
         s.total += due.amount;
-        paid_on = day_payments_reach_sum(payments, n, s.total);
+        paid_on = day_payments_add_up_to_amount(payments, n, s.total);
         const int64_t lacking = s.total > s.paid ? s.total - s.paid : 0;
         const int64_t left = lacking < due.amount ? lacking : due.amount;
         if (paid_on > due.day && s.first_missed_day == 0) s.first_missed_day = due.day;

@@ -28,7 +28,7 @@ static int compare_liability_with_claimed(const struct award_defendant *p)
 
 /* --- reasons why no amount can be awarded ----------------------------------------------------- */
 
-static const char *explain_uncalculable_claim(const struct recalculated_claim *claim)
+static const char *explain_why_claim_cannot_be_calculated(const struct recalculated_claim *claim)
 {
     if (claim->claimed.total <= 0 ||
         claim_payment_split_total(claim->claimed.parts) != claim->claimed.total)
@@ -48,7 +48,7 @@ static const char *explain_uncalculable_claim(const struct recalculated_claim *c
 /* Returns a Chinese explanation if the judge's findings prevent calculating an award, or NULL. This
  * applies, for example, if the judge rejected a figure of the plaintiff's without giving
  * another. */
-static const char *explain_unusable_findings(const struct award_decision_input *c)
+static const char *explain_why_findings_prevent_award(const struct award_decision_input *c)
 {
     const struct judge_findings_of_fact *facts = &c->claim->facts;
     if (finding_is_not_fully_proved(c->results.contract))
@@ -71,7 +71,7 @@ static const char *explain_unusable_findings(const struct award_decision_input *
     return NULL;
 }
 
-static const char *explain_missing_recalculation(const struct award_decision_input *c)
+static const char *explain_why_claim_was_not_recalculated(const struct award_decision_input *c)
 {
     if (c->has_omitted_repayments)
         return "计入起诉状未计入的还款后，按全部记录算不出逾期欠款。请责令原告说明，或自行拟写判项。";
@@ -88,9 +88,9 @@ static bool explain_why_no_award_amount(const struct award_decision_input *c,
                        date_in_chinese(c->claim->first_unpaid_day).text);
         return true;
     }
-    const char *why =
-        c->claim == NULL ? explain_missing_recalculation(c) : explain_unusable_findings(c);
-    if (why == NULL) why = explain_uncalculable_claim(c->claim);
+    const char *why = c->claim == NULL ? explain_why_claim_was_not_recalculated(c)
+                                       : explain_why_findings_prevent_award(c);
+    if (why == NULL) why = explain_why_claim_cannot_be_calculated(c->claim);
     if (why != NULL) (void)snprintf(out, AWARD_NO_SUM_SIZE, "%s", why);
     return why != NULL;
 }
@@ -113,8 +113,9 @@ static struct awarded_continuing_interest continuing_interest_of_note(
 
 /* Adds an amount that keeps bearing interest to `rows`, which stay sorted by rate. Amounts with the
  * same rate share a row. Returns the new number of rows. */
-static size_t merge_interest_row_by_rate(struct awarded_continuing_interest *rows, size_t n,
-                                         struct awarded_continuing_interest row)
+static size_t merge_interest_bearing_amount_by_rate(struct awarded_continuing_interest *rows,
+                                                    size_t                              n,
+                                                    struct awarded_continuing_interest  row)
 {
     size_t at = 0;
     while (at < n && rows[at].rate < row.rate) at++;
@@ -129,16 +130,17 @@ static size_t merge_interest_row_by_rate(struct awarded_continuing_interest *row
 
 /* Lists the awarded amounts that keep bearing interest after the judgment. If less is awarded than
  * was calculated, the amount with the highest rate is reduced first. */
-static void add_continuing_interest_rows(const struct recalculated_claim *claim,
-                                         enum interest_base_kind          base_kind,
-                                         struct judgment_award           *out)
+static void add_amounts_bearing_post_judgment_interest(const struct recalculated_claim *claim,
+                                                       enum interest_base_kind          base_kind,
+                                                       struct judgment_award           *out)
 {
     struct awarded_continuing_interest rows[CLAIM_NOTES_MAX];
     size_t                             n = 0;
     fen left = base_kind == ACCRUES_ON_PRINCIPAL ? out->amounts_by_component.principal
                                                  : out->amounts_by_component.interest;
     for (size_t i = 0; i < claim->calculated.notes_n; i++)
-        n = merge_interest_row_by_rate(rows, n, continuing_interest_of_note(claim, i, base_kind));
+        n = merge_interest_bearing_amount_by_rate(rows, n,
+                                                  continuing_interest_of_note(claim, i, base_kind));
     for (size_t i = 0; i < n; i++) {
         if (rows[i].base > left) rows[i].base = left;
         left -= rows[i].base;
@@ -152,8 +154,9 @@ static void add_all_continuing_interest_to_award(const struct recalculated_claim
     const struct claim_input *in = claim->calculated.input;
     const bool waives_compound = claim->excess.compound > 0 && claim->awarded.compound == 0;
     if (!claim->claimed.claims_interest_until_paid) return;
-    add_continuing_interest_rows(claim, ACCRUES_ON_PRINCIPAL, out);
-    if (!waives_compound) add_continuing_interest_rows(claim, ACCRUES_ON_INTEREST, out);
+    add_amounts_bearing_post_judgment_interest(claim, ACCRUES_ON_PRINCIPAL, out);
+    if (!waives_compound)
+        add_amounts_bearing_post_judgment_interest(claim, ACCRUES_ON_INTEREST, out);
     for (size_t i = 0; i < in->notes_n && out->accruals_n > 0; i++)
         out->is_rate_frozen |=
             in->notes[i].rate_steps_n > 0 && in->notes[i].penalty_rate_ppm == CLAIM_RATE_NONE;

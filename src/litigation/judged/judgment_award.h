@@ -13,9 +13,9 @@ struct award_defendant {
     fen            limit; /* the cap of a maximum-amount guarantee or security; 0: none */
     /* The limit covers principal only, and interest comes on top */
     bool           is_principal_limit;
-    bool           has_unread_limit; /* the complaint names a maximum that could not be read */
-    /* If the party has no collateral, LIABLE_COLLATERAL means liability limited to an
-     * inheritance. */
+    bool           has_unread_limit; /* the complaint's cap on the liability could not be parsed */
+    /* Whether the defendant gave collateral. If not, the liability LIABLE_COLLATERAL means that the
+     * defendant is liable only up to the value of an inheritance. */
     bool           has_collateral;
     bool           is_heir; /* the party is sued as an heir, with or without collateral */
 };
@@ -45,8 +45,8 @@ struct awarded_continuing_interest {
 
 enum { AWARD_NO_SUM_SIZE = 256 };
 struct judgment_award {
-    /* Explains in Chinese why no amount can be awarded; "" if one can. With an explanation, only
-     * the award's list of parties is set. */
+    /* A Chinese explanation of why no amount can be awarded, or "" if one can. If there is an
+     * explanation, the only other field set is the list of parties. */
     char why_no_amount[AWARD_NO_SUM_SIZE];
 
     struct claim_payment_split         amounts_by_component;
@@ -76,8 +76,8 @@ void award_decide(const struct award_decision_input *c, struct judgment_award *o
 struct judge_payment_and_fee_choices {
     bool are_chosen;
     int  days_to_pay; /* the number of days allowed for payment */
-    /* The defendants bear defendants_fee_share of court_fee, and the same proportion if the fee
-     * changes. If court_fee is 0, they bear the share that the calculation proposes. */
+    /* The defendants pay defendants_fee_share out of court_fee. If the fee changes, they pay the
+     * same fraction of the new fee. If court_fee is 0, the calculated share applies. */
     fen  defendants_fee_share, court_fee;
     bool is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
                                       plaintiff */
@@ -85,7 +85,7 @@ struct judge_payment_and_fee_choices {
 enum { JUDGMENT_USUAL_DAYS = 10 };
 /* Converts an award with an amount into a judgment's orders (operative part), leaving the text
  * field `other` empty. Defendants whose liability is undecided are left out. The caller must call
- * pool_check_allocations to detect a failed allocation. */
+ * pool_check_for_failed_allocation to detect a failed allocation. */
 struct judgment_orders award_to_judgment_orders(const struct judgment_award         *a,
                                                 struct judge_payment_and_fee_choices choices,
                                                 struct memory_pool                  *pool);

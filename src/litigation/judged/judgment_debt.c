@@ -93,9 +93,9 @@ static int64_t overdue_amount_of_component(const struct debt_calculation_state *
 
 /* Returns the unrounded interest at `rate` on the overdue part of one component of the debt, such
  * as the principal. It covers the days after interest was last counted, up to `day`. */
-static exact unrounded_interest_on_overdue(const struct debt_calculation_state *w,
-                                           enum judgment_debt_component         component,
-                                           const struct judgment_rate *rate, int32_t day)
+static exact unrounded_interest_on_overdue_amount(const struct debt_calculation_state *w,
+                                                  enum judgment_debt_component         component,
+                                                  const struct judgment_rate *rate, int32_t day)
 {
     const struct judgment_debt_terms *t = w->terms;
     exact                             sum = 0;
@@ -122,9 +122,9 @@ static int64_t statutory_delay_interest_until(const struct debt_calculation_stat
 {
     const struct judgment_rate daily = {.fixed_rate = LEGAL_DELAY_DAILY_PPM};
     if (!w->terms->has_delay) return 0;
-    const exact on_principal = unrounded_interest_on_overdue(w, OWED_PRINCIPAL, &daily, day);
+    const exact on_principal = unrounded_interest_on_overdue_amount(w, OWED_PRINCIPAL, &daily, day);
     return (int64_t)divide_round_half_up(
-        on_principal + unrounded_interest_on_overdue(w, OWED_COSTS, &daily, day), PPM);
+        on_principal + unrounded_interest_on_overdue_amount(w, OWED_COSTS, &daily, day), PPM);
 }
 
 static int64_t round_interest_sum_to_fen(const struct judgment_debt_terms *t, exact sum)
@@ -138,7 +138,7 @@ static int64_t late_payment_penalty_until(const struct debt_calculation_state *w
     const int32_t                     end = cap_day_at_eve_of_bankruptcy(t, day - 1) + 1;
     if (t->late.from == 0)
         return round_interest_sum_to_fen(
-            t, unrounded_interest_on_overdue(w, OWED_PRINCIPAL, &t->late.rate, day));
+            t, unrounded_interest_on_overdue_amount(w, OWED_PRINCIPAL, &t->late.rate, day));
     const struct debt_interest_period all = {w->debt.balances[OWED_PRINCIPAL], 0, w->penalty_day,
                                              end - 1};
     return round_interest_sum_to_fen(t, unrounded_interest_of_period(w, all, &t->late.rate));
@@ -286,9 +286,9 @@ struct judgment_debt judgment_debt_on_day(const struct judgment_debt_terms *t,
     return calculate_debt_under_judgment(t, payments, n, day, NULL);
 }
 
-struct judgment_debt judgment_debt_with_steps(const struct judgment_debt_terms *t,
-                                              struct dated_sums payments, int32_t day,
-                                              struct debt_calculation_steps *steps)
+struct judgment_debt judgment_debt_with_calculation_steps(const struct judgment_debt_terms *t,
+                                                          struct dated_sums payments, int32_t day,
+                                                          struct debt_calculation_steps *steps)
 {
     return calculate_debt_under_judgment(t, payments.all, payments.n, day, steps);
 }

@@ -50,12 +50,12 @@ struct judgment_debt_terms {
     int64_t              rate, compound_rate; /* annual rates in units of 10⁻¹², at most 200% */
     /* A floating rate that is added to the fixed rate on principal */
     struct judgment_rate floating;
-    /* A floating rate added to the fixed rate on unpaid interest */
+    /* A floating rate that is added to compound_rate, the fixed rate charged on unpaid interest. */
     struct judgment_rate compound_floating;
     int32_t interest_until; /* the last day of ordinary interest; 0: it runs until payment */
-    /* The number of entries in `bases`, which are sorted by day. Up to and including an entry's
-     * day, interest accrues on its amount instead of the awarded principal. This allows for
-     * repayments during the suit, and for loan notes whose interest starts later. */
+    /* The number of entries in `bases`, which are sorted by day. Each entry gives the principal
+     * that bears interest up to and including its day, in place of the awarded principal. This
+     * allows for repayments during the suit, and for loan notes whose interest starts later. */
     size_t  bases_n;
     const struct dated_sum     *bases;
     struct late_payment_penalty late;

@@ -30,7 +30,8 @@ struct prime_rate_announcements {
 /* An interest rate that a judgment states: a fixed annual rate plus a multiple of each day's loan
  * prime rate (LPR). */
 struct judgment_rate {
-    int64_t                         fixed_rate; /* annual, in 10⁻¹² */
+    /* The fixed part of the annual rate, in units of 10⁻¹² */
+    int64_t                         fixed_rate;
     enum prime_rate_term            term;
     int64_t                         lpr_multiple_ppm;
     /* The period, such as "月利率" (monthly rate), that was assumed because the rate's text names

@@ -84,7 +84,7 @@ int64_t awarded_principal_or_interest(enum interest_base_kind base_kind, struct 
     return base_kind == ACCRUES_ON_PRINCIPAL ? sums.principal : sums.interest;
 }
 
-const struct continuing_interest *find_only_interest_on_full_awarded_sum(
+const struct continuing_interest *find_sole_interest_accruing_on_whole_award(
     struct continuing_interest_list list, enum interest_base_kind base_kind,
     struct awarded_sums sums)
 {
@@ -102,7 +102,7 @@ bool continuing_interest_average_rate(struct continuing_interest_list list,
                                       struct judgment_rate *out)
 {
     const struct continuing_interest *single =
-        find_only_interest_on_full_awarded_sum(list, base_kind, sums);
+        find_sole_interest_accruing_on_whole_award(list, base_kind, sums);
     const int64_t whole = awarded_principal_or_interest(base_kind, sums);
     exact         fixed = 0, times = 0;
     *out = single != NULL ? single->rate : (struct judgment_rate){.assumed_period = ""};

@@ -1,5 +1,5 @@
 /* The orders (operative part, 判项) of a judgment or court settlement (调解书), as staff enter them
- * and the court sends them to the plaintiff (app/operative_part_json.h). Sums are fen. Days count
+ * and the court sends them to the plaintiff (app/judgment_orders_json.h). Sums are fen. Days count
  * from 1970; 0: none. Texts and lists are borrowed, and an absent text is "". Pure. */
 #pragma once
 #include "litigation/judged/awarded_sums.h"
@@ -72,8 +72,8 @@ struct judgment_orders {
         continuing_interest; /* empty if no interest accrues after the decision */
     enum interest_end_rule interest_end;
     int32_t                interest_until; /* the last day of interest, if the decision names one */
-    /* Up to each item's day, interest accrues on that item's amount instead of the awarded
-     * principal. */
+    /* The principal that bears interest in earlier periods. Each amount applies up to its day, in
+     * place of the awarded principal. */
     struct dated_sums      bases;
 
     /* Only a settlement has instalments and a penalty for late payment (struct

@@ -86,7 +86,7 @@ static enum gz_err check_payment_terms_are_in_pdf(const struct pdf_figure_check_
     if (awarded_sums_total(p->sums) > p->sums.costs)
         TRY(check_date_is_in_pdf(c, "计息截止日", p->counted_until));
     POOL_EACH(a, p->continuing_interest) {
-        const bool is_single = find_only_interest_on_full_awarded_sum(
+        const bool is_single = find_sole_interest_accruing_on_whole_award(
                                    p->continuing_interest, a->base_kind, p->sums) != NULL;
         const char *label = a->base_kind == ACCRUES_ON_PRINCIPAL ? "另定利率" : "欠息的利率";
         if (!is_single) TRY(check_amount_is_in_pdf(c, "分笔计息", a->base));
@@ -119,7 +119,7 @@ static struct bytes text_of_court_orders(struct bytes                text,
 /* Cuts off the calculation sheet appended to a draft judgment, because the sheet repeats figures
  * that the judge may have changed in the orders. The sheet's heading is sought in the normalised
  * form that pdf_pages_to_continuous_text produces. */
-static struct bytes text_before_interest_sheet(struct bytes text)
+static struct bytes cut_off_appended_interest_calculation(struct bytes text)
 {
     for (size_t at = 0; at < text.n; at++)
         if (bytes_starts(bytes_slice(text, at, text.n), BYTES_LIT("利息计算表(法院重算)案号")))
@@ -138,9 +138,9 @@ enum gz_err judgment_orders_check_against_pdf(const struct judgment_orders *p,
                                                                    : ORDERS_HEADING_NOT_IN_PDF};
     if (orders.p == NULL) return GZ_OK;
     const struct pdf_figure_check_state c = {
-        document_figures_in_text(text_before_interest_sheet(orders), pool), pool, out};
+        document_figures_in_text(cut_off_appended_interest_calculation(orders), pool), pool, out};
     TRY(check_awarded_sums_are_in_pdf(&c, p));
     TRY(check_payment_terms_are_in_pdf(&c, p));
     out->match = out->missing.n == 0 ? ORDERS_MATCH_PDF : ORDERS_DIFFER_FROM_PDF;
-    return pool_check_allocations(pool);
+    return pool_check_for_failed_allocation(pool);
 }

@@ -169,7 +169,7 @@ static bool line_may_end_inside_number(struct bytes line)
            contains_any_character(bytes_slice(line, line.n - unit, line.n), "年月万");
 }
 
-/* Skips the lines of a watermark that stands between the two halves of a figure. */
+/* Skips watermark lines that interrupt a number, such as an amount or date, in a PDF's text. */
 static struct bytes skip_watermark_lines(struct bytes rest)
 {
     struct bytes after = rest;

@@ -72,8 +72,8 @@ static enum gz_err add_loan_parties_json(const struct loan_calc_result *a, struc
     return GZ_OK;
 }
 
-static enum gz_err add_changes_since_draft_json(const struct loan_changes_since_draft *since,
-                                                struct buf                            *out)
+static enum gz_err add_changes_since_suit_draft_json(
+    const struct loan_changes_since_suit_draft *since, struct buf *out)
 {
     static const char *const names[] = {"settled", "stopped", "party", "recount", "paid"};
     const char              *join = "";
@@ -86,8 +86,9 @@ static enum gz_err add_changes_since_draft_json(const struct loan_changes_since_
     return add_prefixed_yuan_string("],\"paid\":", since->repaid_since, out);
 }
 
-enum gz_err loan_result_encode_json(const struct loan_calc_result         *a,
-                                    const struct loan_changes_since_draft *since, struct buf *out)
+enum gz_err loan_result_encode_json(const struct loan_calc_result              *a,
+                                    const struct loan_changes_since_suit_draft *since,
+                                    struct buf                                 *out)
 {
     char facts[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(a->records_digest.b), facts);
@@ -103,7 +104,7 @@ enum gz_err loan_result_encode_json(const struct loan_calc_result         *a,
     TRY(buf_add_str(out, ",\"parties\":["));
     TRY(add_loan_parties_json(a, out));
     TRY(buf_add_all(out, "],\"facts\":\"", facts, "\""));
-    if (since != NULL) TRY(add_changes_since_draft_json(since, out));
+    if (since != NULL) TRY(add_changes_since_suit_draft_json(since, out));
     return buf_add_byte(out, '}');
 }
 
@@ -119,11 +120,11 @@ static enum gz_err calculate_loan_and_encode_json(const struct loan_calculation_
                                                   struct buf *memory, struct buf *out,
                                                   const char **why)
 {
-    struct loan_calc_result         answer;
-    struct loan_changes_since_draft since;
+    struct loan_calc_result              answer;
+    struct loan_changes_since_suit_draft since;
     TRY(loan_calculate(&in->input, memory, &answer, why));
     if (in->suit != NULL)
-        TRY(loan_find_changes_since_draft(&in->input, &answer, in->suit, &since, why));
+        TRY(loan_find_changes_since_suit_was_drafted(&in->input, &answer, in->suit, &since, why));
     return loan_result_encode_json(&answer, in->suit == NULL ? NULL : &since, out);
 }
 

@@ -1,30 +1,33 @@
 /* The JSON input and output of a loan's calculation (docs/dev/claims.md). Pure. */
 #pragma once
-#include "litigation/loan/loan_changes_since_draft.h"
+#include "litigation/loan/loan_changes_since_suit_draft.h"
 #include "litigation/json_input_error.h"
 
 enum { LOAN_DOCUMENT_MAX = 32 * 1024 * 1024 };
 
 struct loan_calculation_request {
-    struct loan_calc_input                input;
-    /* The result when the suit was drafted; may be NULL */
-    const struct loan_result_at_drafting *suit;
+    struct loan_calc_input                          input;
+    /* The loan's calculation result as stored when its suit was drafted, for comparison; may be
+     * NULL. */
+    const struct loan_claim_snapshot_in_draft_suit *suit;
 };
-/* These two functions parse JSON, as callbacks for json_calculation_run_in_arena. Their output
- * points into `text` and the arena of `refusals`. GZ_MALFORMED: `refusals` lists every validation
- * error. */
+/* These two functions parse a loan calculation's input, and the result stored with a draft suit,
+ * from JSON. Their output points into `text` and the arena of `refusals`. GZ_MALFORMED: `refusals`
+ * lists every validation error. */
 enum gz_err loan_input_decode(struct bytes text, struct json_input_errors *refusals,
                               void *loan_input);
-enum gz_err loan_result_at_drafting_decode(struct bytes text, struct json_input_errors *refusals,
-                                           void *loan_earlier);
+enum gz_err loan_draft_suit_claim_snapshot_decode(struct bytes              text,
+                                                  struct json_input_errors *refusals,
+                                                  void                     *loan_earlier);
 
 /* Appends a loan calculation's result as JSON, with the changes since a suit's draft unless `since`
  * is NULL. */
-enum gz_err loan_result_encode_json(const struct loan_calc_result         *a,
-                                    const struct loan_changes_since_draft *since, struct buf *out);
+enum gz_err loan_result_encode_json(const struct loan_calc_result              *a,
+                                    const struct loan_changes_since_suit_draft *since,
+                                    struct buf                                 *out);
 
-/* Reusable scratch space for loan_calculate_json, which appends the JSON result for a JSON input.
- * For invalid input that function appends the errors and returns GZ_MALFORMED. */
+/* Buffers that loan_calculate_json reuses between calls. That function turns a JSON request into a
+ * JSON result, or appends the validation errors and returns GZ_MALFORMED. */
 struct loan_calculation_buffers {
     struct buf input, result;
 };

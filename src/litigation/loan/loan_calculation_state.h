@@ -12,7 +12,7 @@ struct loan_rate_change {
     const struct loan_entry *entry;
     int32_t                  from;
 };
-struct stored_screening_report;
+struct screening_problem_list_node;
 struct loan_calculation {
     const struct loan_calc_input  *input;
     int32_t                        day;
@@ -21,7 +21,7 @@ struct loan_calculation {
     /* Why the loan is too large to calculate (GZ_LIMIT) */
     const char                    *too_large;
     struct loan_entry             *entries;
-    struct parsed_loan_record_list entries_by_kind[LOAN_KINDS]; /* those that could be parsed */
+    struct parsed_loan_record_list entries_by_kind[LOAN_KINDS]; /* the valid records, by kind */
 
     struct loan_entry        contract; /* the terms in force; `record` is NULL without a contract */
     /* The contract's interest rate at the time when its penalty rate was set. */
@@ -37,10 +37,10 @@ struct loan_calculation {
     /* a note is in default, but no claim can be calculated for it */
     bool              is_undecided;
 
-    size_t                          reports_n;
-    struct stored_screening_report *reports;
+    size_t                              reports_n;
+    struct screening_problem_list_node *reports;
     /* A screening result or a text did not fit into the arena. */
-    bool                            is_full;
+    bool                                is_full;
 };
 
 /* One reported screening problem. Reports with the same code and loan note are merged: the first
@@ -62,12 +62,13 @@ struct bytes loan_format_yuan(struct loan_calculation *c, int64_t amount);
 struct bytes loan_format_day(struct loan_calculation *c, int32_t day);
 
 /* --- calculation steps for the whole loan ----------------------------------------------------- */
-/* Runs a loan's steps on a fresh state. It is rerun with more memory if the arena is too small. */
+/* A function that runs the steps of a loan's calculation. It is rerun if the arena was too
+ * small. */
 typedef enum gz_err (*loan_calculation_steps)(struct loan_calculation *c, void *out);
 enum gz_err  loan_calculate_in_growing_arena(const struct loan_calc_input *q, struct buf *memory,
                                              loan_calculation_steps steps, void *out,
                                              const char **why);
-enum gz_err  loan_parse_and_group_records(struct loan_calculation *c);
+enum gz_err  loan_parse_records_and_index_by_kind(struct loan_calculation *c);
 enum gz_err  loan_read_contract(struct loan_calculation *c);
 /* Whether a notice or status record names the borrower or nobody. If another party has the same
  * name, the record must also have the borrower's identity number or credit code. */
@@ -98,7 +99,8 @@ struct note_arrears {
     /* The day since which the arrears exceed the rounding tolerance, or LOAN_NEVER */
     int32_t since;
     int64_t principal, interest; /* the amounts that are due and unpaid */
-    /* The interest repaid since the last day without arrears, plus any overpaid on that day. */
+    /* The interest that was paid during these arrears, plus any that was overpaid before they
+     * began. */
     int64_t interest_repaid;
 };
 void                note_find_default(struct loan_calculation *c, struct loan_note *n);

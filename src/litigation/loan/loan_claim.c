@@ -16,7 +16,7 @@ static int compare_entries_by_day(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-enum gz_err loan_parse_and_group_records(struct loan_calculation *c)
+enum gz_err loan_parse_records_and_index_by_kind(struct loan_calculation *c)
 {
     TRY(loan_entries_from_records(c->input->records, c->input->records_n, c->arena, &c->entries));
     struct loan_entry *const end = c->entries + c->input->records_n;
@@ -140,10 +140,11 @@ static enum gz_err run_loan_calculation_steps(struct loan_calculation *c, void *
     const struct loan_calc_input *q = c->input;
     struct loan_entry            *contract = arena_alloc(c->arena, sizeof *contract);
     if (contract == NULL) return GZ_MEMORY;
-    TRY(loan_parse_and_group_records(c));
+    TRY(loan_parse_records_and_index_by_kind(c));
     *out =
         (struct loan_calc_result){.day = q->day, .entries_n = q->records_n, .entries = c->entries};
-    TRY(loan_entries_digest(c->entries, q->records_n, c->arena, &out->records_digest));
+    TRY(loan_hash_records_affecting_claim(c->entries, q->records_n, c->arena,
+                                          &out->records_digest));
     TRY(list_distinct_loan_parties(c, out));
     TRY(loan_read_contract(c));
     TRY(loan_create_notes_from_drawdowns(c, LOAN_NOTES_MAX));

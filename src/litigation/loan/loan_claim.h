@@ -6,7 +6,8 @@
 #include "litigation/prefiling_screening_results.h"
 #include "litigation/loan/loan_note.h"
 
-/* For scale: 100 loan notes with monthly plans and repayments produce 2,400 records a year. */
+/* Size limits for one loan. For comparison, 100 loan notes with monthly plans and repayments
+ * produce 2,400 records a year. */
 enum { LOAN_RECORDS_MAX = 20000, LOAN_NOTES_MAX = 200, LOAN_FILLS_MAX = 3 };
 
 struct loan_calc_input {
@@ -15,10 +16,10 @@ struct loan_calc_input {
     size_t                    records_n, settings_n;
     const struct loan_record *records; /* all of the loan's records, in recording order */
     /* The lender's defaults for fields that the contract's record lacks. A setting that fails
-     * loan_contract_fallback_value_is_valid is ignored. */
+     * loan_contract_term_default_is_valid is ignored. */
     const struct loan_field_name_and_value *settings;
 };
-bool              loan_contract_fallback_value_is_valid(struct loan_field_name_and_value setting);
+bool              loan_contract_term_default_is_valid(struct loan_field_name_and_value setting);
 extern const char loan_settings_hint[]; /* an error message that lists the valid settings */
 
 struct loan_screening_result {

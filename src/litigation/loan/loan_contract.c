@@ -28,7 +28,7 @@ const char loan_settings_hint[] =
     "allocation 是费用利息本金、先本后息或逾期90天后先本后息，compound_rule 是计收或不计收，"
     "day_base 是 360 或 365";
 
-bool loan_contract_fallback_value_is_valid(struct loan_field_name_and_value setting)
+bool loan_contract_term_default_is_valid(struct loan_field_name_and_value setting)
 {
     const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
     int64_t               number = 0;
@@ -44,12 +44,12 @@ bool loan_contract_fallback_value_is_valid(struct loan_field_name_and_value sett
     return loan_field_decode(field, setting.value, &number);
 }
 
-static void fill_contract_from_fallbacks(struct loan_calculation *c)
+static void fill_missing_contract_terms_with_defaults(struct loan_calculation *c)
 {
     for (size_t i = 0; i < c->input->settings_n; i++) {
         const struct loan_field_name_and_value setting = c->input->settings[i];
         const enum loan_field field = loan_field_from_name(LOAN_KIND_CONTRACT, setting.name);
-        if (loan_contract_fallback_value_is_valid(setting) &&
+        if (loan_contract_term_default_is_valid(setting) &&
             !loan_entry_has_field(&c->contract, field))
             (void)loan_entry_set_field(&c->contract, field, setting.value);
     }
@@ -88,8 +88,8 @@ static bool other_party_shares_borrower_name(struct loan_calculation *c)
     return false;
 }
 
-/* A firm's contract also has the identity number of the firm's head, so that number alone does not
- * identify the borrower. */
+/* A company's loan contract also holds the identity number of the company's head. A record that
+ * matches only that number is therefore not about the borrower. */
 bool loan_record_is_about_borrower(struct loan_calculation *c, const struct loan_entry *e)
 {
     const struct bytes name = loan_entry_text(e, LOAN_PARTY_NAME);
@@ -190,7 +190,7 @@ enum gz_err loan_read_contract(struct loan_calculation *c)
     if (c->changes == NULL || c->postponed_ends == NULL) return GZ_MEMORY;
     TRY(loan_entry_copy(contracts->list[0], c->arena, &c->contract));
     c->penalty_base_rate = loan_entry_numeric_value(&c->contract, LOAN_RATE);
-    fill_contract_from_fallbacks(c);
+    fill_missing_contract_terms_with_defaults(c);
     for (size_t i = 1; i < contracts->n; i++) apply_later_contract_record(c, contracts->list[i]);
     for (size_t i = 0; i < rates->n; i++)
         c->changes[c->changes_n++] =

@@ -3,21 +3,22 @@
 #include "litigation/loan/loan_calculation_state.h"
 #include "litigation/repayment_method_wording.h"
 
-struct event_deriver {
+struct loan_event_derivation_state {
     /* The loan's calculation. It is dated tomorrow, so that today's records are included. */
-    struct loan_calculation *calculation;
-    int32_t                  today;
-    struct bytes             contract_no;
-    size_t                   cap;
-    struct derived_events    derived;
+    struct loan_calculation   *calculation;
+    int32_t                    today;
+    struct bytes               contract_no;
+    size_t                     cap;
+    struct derived_loan_events derived;
 };
 
-static void add_derived_event(struct event_deriver *x, struct derived_event event)
+static void add_derived_event(struct loan_event_derivation_state *x,
+                              struct derived_loan_event           event)
 {
-    struct derived_events *derived = &x->derived;
+    struct derived_loan_events *derived = &x->derived;
     if (derived->n == x->cap) {
-        const size_t          cap = 2 * x->cap + 16;
-        struct derived_event *events = arena_array(x->calculation->arena, cap, sizeof *events);
+        const size_t               cap = 2 * x->cap + 16;
+        struct derived_loan_event *events = arena_array(x->calculation->arena, cap, sizeof *events);
         x->calculation->is_full |= events == NULL;
         if (events == NULL) return;
         if (derived->n > 0) memcpy(events, derived->events, derived->n * sizeof *events);
@@ -28,9 +29,9 @@ static void add_derived_event(struct event_deriver *x, struct derived_event even
 }
 #define ADD_DERIVED(x, constant, n, ...)                                                           \
     add_derived_event(                                                                             \
-        (x), (struct derived_event){.kind = EVENT_##constant, .note = (n)->no, __VA_ARGS__})
+        (x), (struct derived_loan_event){.kind = EVENT_##constant, .note = (n)->no, __VA_ARGS__})
 
-static void set_earliest_recheck_day(struct event_deriver *x, int32_t day)
+static void bring_recheck_day_forward(struct loan_event_derivation_state *x, int32_t day)
 {
     if (day > x->today && day < x->derived.recheck_on) x->derived.recheck_on = day;
 }
@@ -70,8 +71,9 @@ static int32_t maturity_under_plan(const struct loan_note *n, size_t plan_index)
 /* Adds an EVENT_EXTENDED for each supplementary agreement that extends the loan note and is dated
  * from `from` to the day before `to`. An agreement extends a note only if the note was due at the
  * end of the contract's term. */
-static void add_extension_agreement_events(struct event_deriver *x, const struct loan_note *n,
-                                           int32_t from, int32_t to, int32_t *maturity)
+static void add_extension_agreement_events(struct loan_event_derivation_state *x,
+                                           const struct loan_note *n, int32_t from, int32_t to,
+                                           int32_t *maturity)
 {
     const struct parsed_loan_record_list *all =
         &x->calculation->entries_by_kind[LOAN_KIND_CONTRACT];
@@ -91,7 +93,8 @@ static void add_extension_agreement_events(struct event_deriver *x, const struct
 /* Adds events for the note's drawdown and each change of its maturity, and returns the last
  * maturity. A plan that brings the maturity forward is included too; otherwise the limitation
  * period would be counted from too late a day. */
-static int32_t add_drawdown_and_maturity_events(struct event_deriver *x, const struct loan_note *n)
+static int32_t add_drawdown_and_maturity_events(struct loan_event_derivation_state *x,
+                                                const struct loan_note             *n)
 {
     int32_t maturity = n->plans_n > 0 ? maturity_under_plan(n, 0) : n->maturity, from = n->drawn_on;
     ADD_DERIVED(x, LENT, n, .on = n->drawn_on, .until = maturity);
@@ -107,10 +110,11 @@ static int32_t add_drawdown_and_maturity_events(struct event_deriver *x, const s
     return maturity;
 }
 
-/* Adds an event for every delivered acceleration notice, so that the deadline rules can choose the
- * one that counts. This is needed if the claim calculation does not know the loan note's real
- * maturity. */
-static void add_acceleration_notice_events(struct event_deriver *x, const struct loan_note *n)
+/* Adds an event for every delivered notice that declares the loan note due early. The deadline
+ * rules then choose the notice that counts, because the claim calculation may not know the note's
+ * real maturity. */
+static void add_acceleration_notice_events(struct loan_event_derivation_state *x,
+                                           const struct loan_note             *n)
 {
     const struct parsed_loan_record_list *notices =
         &x->calculation->entries_by_kind[LOAN_KIND_NOTICE];
@@ -153,13 +157,14 @@ static int32_t find_bank_stated_payoff_day(struct loan_calculation *c, const str
 
 /* Adds the events for a loan note's missed payment and its full repayment. An amount due today is
  * not missed yet. */
-static void add_default_and_payoff_events(struct event_deriver *x, const struct loan_note *n,
-                                          int32_t missed_on, int32_t repaid_on)
+static void add_default_and_payoff_events(struct loan_event_derivation_state *x,
+                                          const struct loan_note *n, int32_t missed_on,
+                                          int32_t repaid_on)
 {
     const int32_t recorded = find_bank_stated_payoff_day(x->calculation, n);
     const int32_t settled_on = recorded < repaid_on ? recorded : repaid_on;
     if (missed_on < x->today && missed_on <= settled_on) ADD_DERIVED(x, MISSED, n, .on = missed_on);
-    if (missed_on != LOAN_NEVER) set_earliest_recheck_day(x, missed_on + 1);
+    if (missed_on != LOAN_NEVER) bring_recheck_day_forward(x, missed_on + 1);
     if (settled_on != LOAN_NEVER) ADD_DERIVED(x, SETTLED, n, .on = settled_on);
 }
 
@@ -212,7 +217,8 @@ static bool lacks_needed_repayment_plan(const struct loan_calculation *c, const 
                      BYTES_LIT(REPAID_AT_ONCE));
 }
 
-static enum gz_err add_events_of_loan_note(struct event_deriver *x, struct loan_note *n)
+static enum gz_err add_events_of_loan_note(struct loan_event_derivation_state *x,
+                                           struct loan_note                   *n)
 {
     int32_t missed_on = LOAN_NEVER;
     TRY(note_load_repayments(x->calculation, n));
@@ -226,7 +232,7 @@ static enum gz_err add_events_of_loan_note(struct event_deriver *x, struct loan_
         if (recorded < missed_on) missed_on = recorded;
     }
     if (missed_on == LOAN_NEVER)
-        set_earliest_recheck_day(x, note_next_possible_default_day(x->calculation, n));
+        bring_recheck_day_forward(x, note_next_possible_default_day(x->calculation, n));
     add_default_and_payoff_events(x, n, missed_on, repaid_on);
     return GZ_OK;
 }
@@ -235,8 +241,9 @@ static enum gz_err add_events_of_loan_note(struct event_deriver *x, struct loan_
 
 /* Adds the events of a loan note that cannot be calculated. They are taken from the single record
  * `e`: an unreadable drawdown, or the contract of a loan without drawdowns. */
-static void add_note_events_from_single_record(struct event_deriver *x, const struct loan_entry *e,
-                                               struct bytes note_number)
+static void add_events_of_uncalculable_loan_note(struct loan_event_derivation_state *x,
+                                                 const struct loan_entry            *e,
+                                                 struct bytes                        note_number)
 {
     const int32_t          end = (int32_t)loan_entry_numeric_value(e, LOAN_TERM_END);
     const struct loan_note n = {.no = note_number,
@@ -252,11 +259,12 @@ static void add_note_events_from_single_record(struct event_deriver *x, const st
         x, &n, recorded == LOAN_NEVER && maturity > 0 ? maturity : recorded, LOAN_NEVER);
 }
 
-static bool has_drawdown_event_for_note(const struct event_deriver *x, struct bytes no)
+static bool has_drawdown_event_for_note(const struct loan_event_derivation_state *x,
+                                        struct bytes                              no)
 {
     const struct bytes folded = loan_normalise_document_number(x->calculation, no);
     for (size_t i = 0; i < x->derived.n; i++) {
-        const struct derived_event *t = &x->derived.events[i];
+        const struct derived_loan_event *t = &x->derived.events[i];
         if (t->kind == EVENT_LENT &&
             bytes_eq(loan_normalise_document_number(x->calculation, t->note), folded))
             return true;
@@ -264,7 +272,7 @@ static bool has_drawdown_event_for_note(const struct event_deriver *x, struct by
     return false;
 }
 
-static void add_events_of_unreadable_drawdowns(struct event_deriver *x)
+static void add_events_of_unreadable_drawdowns(struct loan_event_derivation_state *x)
 {
     const struct parsed_loan_record_list *contracts =
         &x->calculation->entries_by_kind[LOAN_KIND_CONTRACT];
@@ -275,22 +283,23 @@ static void add_events_of_unreadable_drawdowns(struct event_deriver *x)
         if (e->use != LOAN_USE_UNREADABLE) continue;
         if (e->kind == LOAN_KIND_CONTRACT && contract == NULL) contract = e;
         if (e->kind == LOAN_KIND_DRAWDOWN && !has_drawdown_event_for_note(x, no))
-            add_note_events_from_single_record(x, e, no);
+            add_events_of_uncalculable_loan_note(x, e, no);
     }
     if (x->derived.n == 0 && contract != NULL)
-        add_note_events_from_single_record(x, contract, x->contract_no);
+        add_events_of_uncalculable_loan_note(x, contract, x->contract_no);
 }
 
 /* --- adding events for payment demands and repayments ----------------------------------------- */
 
-/* Adds the event for a demand for payment. A notice that names an unknown loan note counts as an
- * unproved demand on all notes. */
-static void add_payment_demand_event(struct event_deriver *x, const struct loan_entry *e)
+/* Adds the event for a demand for payment. If the notice names an unknown loan note, it applies to
+ * all notes, and its delivery counts as not proved. */
+static void add_payment_demand_event(struct loan_event_derivation_state *x,
+                                     const struct loan_entry            *e)
 {
     const int32_t day = loan_entry_day(e, LOAN_DELIVERED_AT);
     if (loan_entry_text_is(e, LOAN_DELIVERY, "无人接听")) return;
-    if (loan_entry_is_acceleration(e)) set_earliest_recheck_day(x, day);
-    add_derived_event(x, (struct derived_event){
+    if (loan_entry_is_acceleration(e)) bring_recheck_day_forward(x, day);
+    add_derived_event(x, (struct derived_loan_event){
                              .kind = EVENT_DEMAND,
                              .on = day,
                              .note = e->note != NULL ? e->note->no : (struct bytes){0},
@@ -300,21 +309,21 @@ static void add_payment_demand_event(struct event_deriver *x, const struct loan_
 
 /* Adds the event for a repayment. A waiver by the bank (减免) is skipped: it is not a debtor's
  * payment, so it restarts no limitation period. */
-static void add_repayment_event(struct event_deriver *x, const struct loan_entry *e)
+static void add_repayment_event(struct loan_event_derivation_state *x, const struct loan_entry *e)
 {
-    if (e->use == LOAN_USE_AFTER_CALCULATION_DATE) set_earliest_recheck_day(x, e->day);
+    if (e->use == LOAN_USE_AFTER_CALCULATION_DATE) bring_recheck_day_forward(x, e->day);
     if (e->use != LOAN_USE_COUNTS || loan_entry_has_field(e, LOAN_REVERSES) ||
         loan_entry_text_is(e, LOAN_CHANNEL, "减免") ||
         loan_sums_total(loan_sums_of_repayment(e)) == 0)
         return;
     add_derived_event(
-        x, (struct derived_event){.kind = EVENT_PAID,
-                                  .on = e->day,
-                                  .note = e->note != NULL ? e->note->no : (struct bytes){0},
-                                  .entry = e});
+        x, (struct derived_loan_event){.kind = EVENT_PAID,
+                                       .on = e->day,
+                                       .note = e->note != NULL ? e->note->no : (struct bytes){0},
+                                       .entry = e});
 }
 
-static void add_demand_repayment_bankruptcy_events(struct event_deriver *x)
+static void add_events_not_tied_to_one_note(struct loan_event_derivation_state *x)
 {
     for (size_t i = 0; i < x->calculation->input->records_n; i++) {
         const struct loan_entry *e = &x->calculation->entries[i];
@@ -323,20 +332,20 @@ static void add_demand_repayment_bankruptcy_events(struct event_deriver *x)
         if (e->kind == LOAN_KIND_REPAYMENT) add_repayment_event(x, e);
         if (loan_entry_text_is(e, LOAN_STATUS, "破产受理"))
             add_derived_event(
-                x, (struct derived_event){.kind = EVENT_BANKRUPTCY, .on = e->day, .entry = e});
+                x, (struct derived_loan_event){.kind = EVENT_BANKRUPTCY, .on = e->day, .entry = e});
     }
 }
 
 /* --- deriving all events of a loan ------------------------------------------------------------ */
 
-static enum gz_err derive_events(struct loan_calculation *c, void *deriver)
+static enum gz_err derive_all_loan_events(struct loan_calculation *c, void *deriver)
 {
-    struct event_deriver *x = deriver;
-    *x = (struct event_deriver){.calculation = c,
-                                .today = c->day++,
-                                .contract_no = x->contract_no,
-                                .derived.recheck_on = LOAN_NEVER};
-    TRY(loan_parse_and_group_records(c));
+    struct loan_event_derivation_state *x = deriver;
+    *x = (struct loan_event_derivation_state){.calculation = c,
+                                              .today = c->day++,
+                                              .contract_no = x->contract_no,
+                                              .derived.recheck_on = LOAN_NEVER};
+    TRY(loan_parse_records_and_index_by_kind(c));
     TRY(loan_read_contract(c));
     /* If the loan has no contract, give the empty c->contract a record kind without fields, so that
      * every contract term reads as absent. */
@@ -346,16 +355,17 @@ static enum gz_err derive_events(struct loan_calculation *c, void *deriver)
     loan_apply_status_records(c);
     for (size_t i = 0; i < c->notes_n; i++) TRY(add_events_of_loan_note(x, &c->notes[i]));
     add_events_of_unreadable_drawdowns(x);
-    add_demand_repayment_bankruptcy_events(x);
+    add_events_not_tied_to_one_note(x);
     return GZ_OK;
 }
 
-enum gz_err derived_events_find(const struct loan_calc_input *q, struct bytes contract_no,
-                                struct buf *memory, struct derived_events *out)
+enum gz_err loan_derive_events_from_records(const struct loan_calc_input *q,
+                                            struct bytes contract_no, struct buf *memory,
+                                            struct derived_loan_events *out)
 {
-    struct event_deriver x = {.contract_no = contract_no};
-    const char          *why;
-    TRY(loan_calculate_in_growing_arena(q, memory, derive_events, &x, &why));
+    struct loan_event_derivation_state x = {.contract_no = contract_no};
+    const char                        *why;
+    TRY(loan_calculate_in_growing_arena(q, memory, derive_all_loan_events, &x, &why));
     *out = x.derived;
     return GZ_OK;
 }

@@ -146,7 +146,7 @@ static enum gz_err read_json_list_member(const struct loan_json_reader *object, 
 
 static enum gz_err read_screening_result_json(const struct loan_json_reader *g, void *out)
 {
-    struct screening_result_at_drafting *f = out;
+    struct screening_result_in_draft_suit *f = out;
     TRY(expect_json_object(g, NULL));
     TRY(read_json_string_member(g, "code", &f->code));
     if (reader_for_object_field(g, "note").node != NULL)
@@ -197,10 +197,10 @@ static enum gz_err read_sums_claimed_in_draft_suit(const struct loan_json_reader
     return read_money_member(&g, "compound", &out->compound);
 }
 
-static enum gz_err read_result_at_drafting_json(const struct loan_json_reader  *g,
-                                                struct loan_result_at_drafting *out)
+static enum gz_err read_draft_suit_claim_snapshot_json(
+    const struct loan_json_reader *g, struct loan_claim_snapshot_in_draft_suit *out)
 {
-    *out = (struct loan_result_at_drafting){0};
+    *out = (struct loan_claim_snapshot_in_draft_suit){0};
     TRY(expect_json_object(g, NULL));
     TRY(ignore_malformed_error(read_calculation_day_json(g, &out->day)));
     TRY(ignore_malformed_error(read_sums_claimed_in_draft_suit(g, &out->claimed)));
@@ -251,26 +251,28 @@ static enum gz_err read_loan_record_json(const struct loan_json_reader *g, void 
         (void *)&r->fields, &r->fields_n);
 }
 
-static enum gz_err read_contract_fallback_value(const struct loan_json_reader *g, void *out)
+static enum gz_err read_default_for_missing_contract_term(const struct loan_json_reader *g,
+                                                          void                          *out)
 {
     struct loan_field_name_and_value *setting = out;
     setting->name = g->node->key;
-    if (!loan_contract_fallback_value_is_valid(*setting))
+    if (!loan_contract_term_default_is_valid(*setting))
         return add_json_value_error(g, REFUSAL_UNKNOWN_MEMBER, NULL);
     if (g->node->kind != JSON_NULL) TRY(read_json_string(g, &setting->value));
-    return loan_contract_fallback_value_is_valid(*setting)
+    return loan_contract_term_default_is_valid(*setting)
                ? GZ_OK
                : add_json_value_error(g, REFUSAL_ENUM, loan_settings_hint);
 }
 
-static enum gz_err read_contract_fallback_values(const struct loan_json_reader *root,
-                                                 struct loan_calc_input        *q)
+static enum gz_err read_defaults_for_missing_contract_terms(const struct loan_json_reader *root,
+                                                            struct loan_calc_input        *q)
 {
     const struct loan_json_reader g = reader_for_object_field(root, "settings");
     if (g.node == NULL) return GZ_OK;
     TRY(expect_json_object(&g, NULL));
     return read_child_nodes_into_array(
-        &g, (struct json_list_item_reader){sizeof *q->settings, read_contract_fallback_value},
+        &g,
+        (struct json_list_item_reader){sizeof *q->settings, read_default_for_missing_contract_term},
         (void *)&q->settings, &q->settings_n);
 }
 
@@ -285,12 +287,13 @@ static enum gz_err read_loan_calculation_input(const struct loan_json_reader   *
     TRY(read_json_list_member(
         root, "records", (struct json_list_item_reader){sizeof *q->records, read_loan_record_json},
         (void *)&q->records, &q->records_n));
-    TRY(ignore_malformed_error(read_contract_fallback_values(root, q)));
+    TRY(ignore_malformed_error(read_defaults_for_missing_contract_terms(root, q)));
     const struct loan_json_reader suit = reader_for_object_field(root, "suit");
     if (suit.node == NULL) return GZ_OK;
-    struct loan_result_at_drafting *earlier = arena_alloc(root->refusals->arena, sizeof *earlier);
+    struct loan_claim_snapshot_in_draft_suit *earlier =
+        arena_alloc(root->refusals->arena, sizeof *earlier);
     out->suit = earlier;
-    return earlier == NULL ? GZ_MEMORY : read_result_at_drafting_json(&suit, earlier);
+    return earlier == NULL ? GZ_MEMORY : read_draft_suit_claim_snapshot_json(&suit, earlier);
 }
 
 static enum gz_err parse_loan_input_json(struct bytes text, struct json_input_errors *refusals,
@@ -318,11 +321,12 @@ enum gz_err loan_input_decode(struct bytes text, struct json_input_errors *refus
     return refusals->n > 0 ? GZ_MALFORMED : GZ_OK;
 }
 
-enum gz_err loan_result_at_drafting_decode(struct bytes text, struct json_input_errors *refusals,
-                                           void *loan_earlier)
+enum gz_err loan_draft_suit_claim_snapshot_decode(struct bytes              text,
+                                                  struct json_input_errors *refusals,
+                                                  void                     *loan_earlier)
 {
     struct loan_json_reader root;
     TRY(parse_loan_input_json(text, refusals, &root));
-    TRY(read_result_at_drafting_json(&root, loan_earlier));
+    TRY(read_draft_suit_claim_snapshot_json(&root, loan_earlier));
     return refusals->n > 0 ? GZ_MALFORMED : GZ_OK;
 }

@@ -1,12 +1,12 @@
 /* A loan note (借据) as derived from its records (docs/dev/claims.md). Days are counted since
  * 1970-01-01, money is in fen, and rates are in ppm. Pure. */
 #pragma once
-#include "litigation/claim_input.h"
+#include "litigation/loan_claim_calculation_input.h"
 #include "litigation/value_timeline.h"
 #include "litigation/loan/parsed_loan_record.h"
 
 enum {
-    LOAN_NEVER = INT32_MAX, /* no such day */
+    LOAN_NEVER = INT32_MAX, /* stands for a date that never occurs */
     /* The difference, in fen, that is tolerated as another system's rounding */
     LOAN_LITTLE_FEN = 100,
 };

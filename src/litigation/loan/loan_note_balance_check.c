@@ -2,7 +2,8 @@
  * program calculates for the same day. */
 #include "litigation/loan/loan_calculation_state.h"
 
-/* Systems that ignore rest days typically count penalty interest for this many more days. */
+/* A payment due on a weekend or holiday is deferred to the next working day. Banking systems that
+ * ignore this typically charge penalty interest for this many more days. */
 enum { REST_DAYS_USUAL = 3 };
 
 static const struct loan_entry *find_last_record_with_balance(const struct loan_note *n)

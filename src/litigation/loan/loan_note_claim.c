@@ -7,7 +7,8 @@ enum {
     /* If the bank's own balance for a loan note is zero, no suit is filed for a claim below this
      * amount. */
     REST_OF_SETTLED_FEN = 100 * 100,
-    SURCHARGE_ROUNDING_PPM = 50, /* the rounding error of a penalty rate with two decimals */
+    /* How far a penalty rate may be off, in millionths, after rounding to 0.01 % */
+    SURCHARGE_ROUNDING_PPM = 50,
     PER_CENT = 100,
 };
 
@@ -97,9 +98,9 @@ static enum gz_err list_interest_due_days(struct loan_calculation *c, struct loa
     return GZ_OK;
 }
 
-/* Lists the instalments for the claim. Principal repaid early counts towards the next instalments,
- * and a small earlier shortfall is added to the first. Instalments after the calculation date are
- * listed too, because a suit shows them. */
+/* Lists the principal instalments to show in the claim, including those after the calculation date.
+ * Principal that was repaid early reduces the next instalments. A small shortfall from before the
+ * default is added to the first listed instalment. */
 static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loan_note *n)
 {
     struct claim_instalment *list = arena_array(c->arena, n->rows_n, sizeof *list);
@@ -112,8 +113,8 @@ static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loa
         if (row->adjusted_due < n->overdue_since || row->adjusted_due == row[1].adjusted_due ||
             due <= listed)
             continue;
-        /* After an acceleration, future instalments never fall due, so their dates are not moved
-         * off rest days. */
+        /* After an acceleration, future instalments never fall due, so their dates are not deferred
+         * past weekends and holidays. */
         const bool is_overtaken = n->accelerated_on != LOAN_NEVER && row->due > c->day &&
                                   (row == n->rows || row->due > row[-1].adjusted_due);
         list[n->instalments_n++] = (struct claim_instalment){

@@ -44,7 +44,7 @@ static bool repayment_record_seems_missing(const struct loan_note *n)
 
 /* Whether the default began with a small shortfall of interest alone, which suggests an unrecorded
  * rate cut. */
-static bool default_began_with_small_interest_gap(const struct loan_note *n)
+static bool default_began_with_small_unpaid_interest(const struct loan_note *n)
 {
     const struct note_arrears first = note_arrears_on(n, n->accelerated_on, n->overdue_since);
     int64_t                   due = 0;
@@ -132,7 +132,7 @@ void note_report_data_warnings(struct loan_calculation *c, const struct loan_not
 {
     if (repayment_record_seems_missing(n))
         report_problem_citing_default_date(c, SCREENING_LOAN_GAP, n);
-    if (default_began_with_small_interest_gap(n))
+    if (default_began_with_small_unpaid_interest(n))
         report_problem_citing_default_date(c, SCREENING_LOAN_INTEREST_SHORT, n);
     if (is_maturity_postponed(c, n))
         LOAN_REPORT(c, EXTENDED_WITHOUT_PLAN, .note = n, .message_args = {n->no});

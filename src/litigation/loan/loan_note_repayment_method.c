@@ -86,7 +86,7 @@ static enum gz_err infer_repayment_method_from_due_days(struct loan_calculation 
  * to NULL if the plan is inconclusive. */
 static enum gz_err infer_repayment_method_from_plans(
     struct loan_calculation *c, const struct loan_note *n,
-    const struct repayment_method_form_wording *recorded, const char **out)
+    const struct repayment_method_as_shown_in_complaint *recorded, const char **out)
 {
     const struct loan_repayment_plan *plan = n->plans;
     bool                              has_instalments = false;
@@ -101,7 +101,7 @@ static enum gz_err infer_repayment_method_from_plans(
 
 enum gz_err note_infer_repayment_method(struct loan_calculation *c, struct loan_note *n)
 {
-    const struct repayment_method_form_wording recorded =
+    const struct repayment_method_as_shown_in_complaint recorded =
         repayment_method_from_bank_text(note_recorded_repayment_method(c, n));
     const char *planned = NULL;
     if (n->plans_n > 0 && !bytes_eq(recorded.court_form_label, BYTES_LIT(REPAID_AT_WILL)))

@@ -129,9 +129,9 @@ static enum gz_err drop_superseded_instalments(struct loan_calculation *c, struc
     return GZ_OK;
 }
 
-/* Reconciles the remaining old instalments and the new plan with the amount drawn. If they add up
- * to less principal, the rest was repaid early. If they add up to more, arrears were rolled into
- * the new plan. */
+/* When a new repayment plan replaces an old one, compares the principal in the earlier instalments
+ * plus the new plan with the amount drawn. A smaller sum means that the rest was repaid early. A
+ * larger sum means that arrears were rolled into the new plan. */
 static void reconcile_plan_with_drawn_amount(struct loan_calculation *c, struct loan_note *n,
                                              const struct loan_repayment_plan *plan)
 {

@@ -24,7 +24,8 @@ struct repayment_for_duplicate_check {
     /* The payment's normalised transaction number; for a reversal, that of the reversed payment. */
     struct bytes       transaction_no;
     struct loan_sums   sums;
-    int64_t            balance; /* negative if the record has no balance */
+    /* The balance after the payment; negative if the record states none */
+    int64_t            balance;
 };
 struct repayments_for_duplicate_check {
     struct repayment_for_duplicate_check *list;
@@ -148,7 +149,7 @@ struct duplicate_repayment_candidate_count {
 };
 
 /* Counts the repayments at the start of the list that state this remaining balance. */
-static struct duplicate_repayment_candidate_count count_first_repayments_with_balance(
+static struct duplicate_repayment_candidate_count count_leading_payments_with_same_balance(
     const struct repayment_for_duplicate_check *list, size_t n, int64_t balance)
 {
     struct duplicate_repayment_candidate_count count = {0};
@@ -160,16 +161,17 @@ static struct duplicate_repayment_candidate_count count_first_repayments_with_ba
 /* Reports possible duplicates among repayments with the same day and amounts. The list is sorted by
  * remaining balance. Two repayments are not duplicates if both have a transaction number or if
  * their balances differ. */
-static void report_duplicates_in_group(struct loan_calculation                    *c,
-                                       const struct repayment_for_duplicate_check *list, size_t n)
+static void report_duplicates_among_equal_payments(struct loan_calculation                    *c,
+                                                   const struct repayment_for_duplicate_check *list,
+                                                   size_t                                      n)
 {
     const struct duplicate_repayment_candidate_count without =
-        count_first_repayments_with_balance(list, n, -1);
+        count_leading_payments_with_same_balance(list, n, -1);
     struct duplicate_repayment_candidate_count any = {.all = n};
     for (size_t i = 0; i < n; i++) any.without_transaction_no += list[i].transaction_no.n == 0;
     for (size_t i = 0; i < n;) {
         const struct duplicate_repayment_candidate_count same =
-            count_first_repayments_with_balance(list + i, n - i, list[i].balance);
+            count_leading_payments_with_same_balance(list + i, n - i, list[i].balance);
         struct duplicate_repayment_candidate_count like = {
             same.all + without.all, same.without_transaction_no + without.without_transaction_no};
         if (list[i].balance < 0) like = any;
@@ -185,7 +187,7 @@ static void report_possible_duplicate_payments(struct loan_calculation          
     sort_payments(p, compare_by_day_sums_balance);
     for (size_t first = 0, end = 0; first < p->n; first = end) {
         while (end < p->n && compare_day_and_sums(&p->list[first], &p->list[end]) == 0) end++;
-        report_duplicates_in_group(c, p->list + first, end - first);
+        report_duplicates_among_equal_payments(c, p->list + first, end - first);
     }
 }
 
@@ -244,8 +246,8 @@ static void add_payment_to_list(struct loan_calculation *c, struct loan_entry *e
             loan_entry_has_field(e, LOAN_BALANCE) ? loan_entry_numeric_value(e, LOAN_BALANCE) : -1};
 }
 
-static enum gz_err select_valid_payments(struct loan_calculation              *c,
-                                         const struct parsed_loan_record_list *own)
+static enum gz_err filter_out_duplicate_and_reversed_payments(
+    struct loan_calculation *c, const struct parsed_loan_record_list *own)
 {
     struct repayments_for_duplicate_check p = {.list =
                                                    arena_array(c->arena, own->n, sizeof *p.list)};
@@ -272,7 +274,7 @@ enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n
     struct parsed_loan_record_list own;
     int64_t                        repaid = 0;
     TRY(loan_select_entries_for_note(c, LOAN_KIND_REPAYMENT, n, &own));
-    TRY(select_valid_payments(c, &own));
+    TRY(filter_out_duplicate_and_reversed_payments(c, &own));
     n->payments = arena_array(c->arena, own.n, sizeof(void *));
     if (n->payments == NULL || !value_timeline_init(&n->repaid, own.n + 1, c->arena))
         return GZ_MEMORY;

@@ -68,8 +68,8 @@ static int compare_entries_for_digest(const void *a, const void *b)
     return order != 0 ? order : (x > y) - (x < y);
 }
 
-enum gz_err loan_entries_digest(const struct loan_entry *entries, size_t n, struct arena *arena,
-                                struct hash *out)
+enum gz_err loan_hash_records_affecting_claim(const struct loan_entry *entries, size_t n,
+                                              struct arena *arena, struct hash *out)
 {
     const struct loan_entry **sorted = arena_array(arena, n, sizeof(void *));
     size_t                    sorted_n = 0;

@@ -5,20 +5,20 @@
 #include "base/chinese_date.h"
 #include "litigation/loan/loan_calculation_state.h"
 
-struct stored_screening_report {
-    const struct stored_screening_report *previous;
-    size_t                                index;
-    enum screening_finding_code           code;
-    struct reported_screening_problem     problem;
+struct screening_problem_list_node {
+    const struct screening_problem_list_node *previous;
+    size_t                                    index;
+    enum screening_finding_code               code;
+    struct reported_screening_problem         problem;
 };
 
 void loan_report_screening_problem(struct loan_calculation *c, enum screening_finding_code code,
                                    const struct reported_screening_problem *problem)
 {
-    struct stored_screening_report *report = arena_alloc(c->arena, sizeof *report);
+    struct screening_problem_list_node *report = arena_alloc(c->arena, sizeof *report);
     c->is_full |= report == NULL;
     if (report == NULL) return;
-    *report = (struct stored_screening_report){c->reports, c->reports_n++, code, *problem};
+    *report = (struct screening_problem_list_node){c->reports, c->reports_n++, code, *problem};
     c->reports = report;
 }
 
@@ -49,16 +49,16 @@ struct bytes loan_format_day(struct loan_calculation *c, int32_t day)
 
 /* --- merging reports into screening results --------------------------------------------------- */
 
-static struct bytes note_number_of_report(const struct stored_screening_report *t)
+static struct bytes loan_note_number_of_problem(const struct screening_problem_list_node *t)
 {
     return t->problem.note == NULL ? (struct bytes){0} : t->problem.note->no;
 }
 
-static int compare_screening_reports(const void *a, const void *b)
+static int compare_screening_problems(const void *a, const void *b)
 {
-    const struct stored_screening_report *x = a, *y = b;
+    const struct screening_problem_list_node *x = a, *y = b;
     if (x->code != y->code) return x->code < y->code ? -1 : 1;
-    const int order = bytes_cmp(note_number_of_report(x), note_number_of_report(y));
+    const int order = bytes_cmp(loan_note_number_of_problem(x), loan_note_number_of_problem(y));
     return order != 0 ? order : (x->index > y->index) - (x->index < y->index);
 }
 
@@ -72,9 +72,9 @@ static int compare_records_by_event_id(const void *a, const void *b)
 
 /* Merges the reports at the start of the list that share a code and loan note into one screening
  * result. Returns how many were merged. */
-static size_t merge_reports_into_result(const struct stored_screening_report *report, size_t n,
-                                        const struct loan_entry     **records,
-                                        struct loan_screening_result *out)
+static size_t merge_problems_into_screening_result(const struct screening_problem_list_node *report,
+                                                   size_t n, const struct loan_entry **records,
+                                                   struct loan_screening_result *out)
 {
     size_t end = 0, found = 0;
     *out = (struct loan_screening_result){
@@ -90,18 +90,18 @@ static size_t merge_reports_into_result(const struct stored_screening_report *re
 
 enum gz_err loan_list_screening_results(struct loan_calculation *c, struct loan_calc_result *out)
 {
-    const size_t                    n = c->reports_n;
-    struct stored_screening_report *report = arena_array(c->arena, n, sizeof *report);
-    struct loan_screening_result   *findings = arena_array(c->arena, n, sizeof *findings);
-    const struct loan_entry       **records = arena_array(c->arena, n, sizeof(void *));
+    const size_t                        n = c->reports_n;
+    struct screening_problem_list_node *report = arena_array(c->arena, n, sizeof *report);
+    struct loan_screening_result       *findings = arena_array(c->arena, n, sizeof *findings);
+    const struct loan_entry           **records = arena_array(c->arena, n, sizeof(void *));
     if (report == NULL || findings == NULL || records == NULL || c->is_full) return GZ_MEMORY;
-    for (const struct stored_screening_report *t = c->reports; t != NULL; t = t->previous)
+    for (const struct screening_problem_list_node *t = c->reports; t != NULL; t = t->previous)
         report[t->index] = *t;
-    qsort(report, n, sizeof *report, compare_screening_reports);
+    qsort(report, n, sizeof *report, compare_screening_problems);
     out->findings = findings;
     for (size_t at = 0; at < n;)
-        at += merge_reports_into_result(report + at, n - at, records + at,
-                                        &findings[out->findings_n++]);
+        at += merge_problems_into_screening_result(report + at, n - at, records + at,
+                                                   &findings[out->findings_n++]);
     return GZ_OK;
 }
 

@@ -94,8 +94,8 @@ static int compare_entries_by_event_id(const void *a, const void *b)
     return compare_source_and_event_id(*x, (*y)->record->source, (*y)->record->event_id);
 }
 
-/* Applies correction `correction` to the records it names, unless a later correction has set that
- * field. */
+/* Applies a correction record, which changes one field of the records that it names. A field that a
+ * later correction has already set is left alone. */
 static void apply_correction_to_records(const struct loan_entry  *correction,
                                         struct loan_entry *const *sorted_records, size_t n)
 {

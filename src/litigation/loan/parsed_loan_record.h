@@ -49,7 +49,8 @@ enum gz_err loan_entries_from_records(const struct loan_record *records, size_t 
 /* Copies an entry together with its `values` array. GZ_MEMORY: the arena is full. */
 enum gz_err loan_entry_copy(const struct loan_entry *e, struct arena *arena,
                             struct loan_entry *out);
-/* Sets a field, which the entry's kind must have. Returns false if the text cannot be parsed. */
+/* Sets a field of a loan record; the field must exist for that kind of record. Returns false if the
+ * text cannot be parsed. */
 bool        loan_entry_set_field(struct loan_entry *e, enum loan_field field, struct bytes text);
 
 /* Returns a field's text, or an empty text if the field is absent. */
@@ -67,5 +68,5 @@ bool loan_entry_is_payment_reminder(const struct loan_entry *e);
 
 /* Computes the SM3 digest of all data that a claim can depend on, as docs/dev/claims.md specifies.
  * GZ_MEMORY: the arena is full. */
-enum gz_err loan_entries_digest(const struct loan_entry *entries, size_t n, struct arena *arena,
-                                struct hash *out);
+enum gz_err loan_hash_records_affecting_claim(const struct loan_entry *entries, size_t n,
+                                              struct arena *arena, struct hash *out);

@@ -4,10 +4,10 @@
 
 #include "base/heap_cleanup.h"
 
-/* --- finding the groups of loan records that belong to a suit --------------------------------- */
+/* --- finding the sued loan's records, which may be split into several groups ------------------ */
 
-/* Returns the index of the group of loan records whose ID is `handle`, or m->n if it is not
- * listed. */
+/* A loan's records may be split into several groups. Returns the index of the group with the given
+ * ID, or m->n if it is not listed. */
 static size_t find_record_group_index(const struct loan_record_groups *m, struct bytes handle)
 {
     size_t i = 0;
@@ -31,27 +31,27 @@ static void add_record_group(struct loan_record_groups *m, struct bytes handle, 
     memcpy(m->all[m->n++].handle, handle.p, handle.n);
 }
 
-static bool last_records_list_covers_group(const struct loan_record_at_court *last_records_list,
-                                           const struct loan_record_group    *group)
+static bool declares_last_record_of_group(const struct loan_record_at_court *last_records_list,
+                                          const struct loan_record_group    *group)
 {
-    struct record_group_newest_record named;
+    struct newest_loan_record_id_and_hash named;
     for (struct bytes rest = last_records_list->listed_groups;
-         record_group_newest_record_decode(&rest, &named) == GZ_OK;)
+         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;)
         if (strcmp(named.group_id, group->handle) == 0) return true;
     return bytes_eq(last_records_list->group_handle, bytes_str(group->handle));
 }
 
-static void add_groups_from_last_records_list(struct loan_record_groups         *groups,
-                                              const struct loan_record_at_court *last_records_list)
+static void add_record_groups_declared_by_bank(struct loan_record_groups         *groups,
+                                               const struct loan_record_at_court *last_records_list)
 {
-    struct record_group_newest_record named;
-    bool                              is_of_suit = false;
+    struct newest_loan_record_id_and_hash named;
+    bool                                  is_of_suit = false;
     for (size_t i = 0; i < groups->n && groups->all[i].is_in_evidence && !is_of_suit; i++)
-        is_of_suit = last_records_list_covers_group(last_records_list, &groups->all[i]);
+        is_of_suit = declares_last_record_of_group(last_records_list, &groups->all[i]);
     if (!is_of_suit) return;
     add_record_group(groups, last_records_list->group_handle, false);
     for (struct bytes rest = last_records_list->listed_groups;
-         record_group_newest_record_decode(&rest, &named) == GZ_OK;)
+         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;)
         add_record_group(groups, bytes_str(named.group_id), false);
 }
 
@@ -67,7 +67,7 @@ void loan_record_groups_of_suit(const struct loan_record_at_court *records, size
     }
     if (!has_contract) out->n = 0;
     for (const struct loan_record_at_court *l = records; l < records + n; l++)
-        if (l->role == COURT_RECORD_LAST_RECORDS_LIST) add_groups_from_last_records_list(out, l);
+        if (l->role == COURT_RECORD_LAST_RECORDS_LIST) add_record_groups_declared_by_bank(out, l);
 }
 
 /* --- sorting the suit's records --------------------------------------------------------------- */
@@ -81,24 +81,26 @@ struct record_with_group_number {
 struct completeness_check_state {
     const struct completeness_check_input *input;
     struct loan_record_groups             *groups;
-    /* The newest record in which the bank lists the last record of each group (tally), among those
-     * delivered to the court; NULL if there is none. */
+    /* From time to time the bank writes a record that declares which of the loan's records are the
+     * newest. This is the latest such declaration that the court has received, or NULL. */
     const struct loan_record_at_court     *last_records_list;
-    size_t main_group_index; /* the index of the loan's main record group */
-    size_t n;
-    /* The suit's records, sorted by record group and sequence number. */
-    struct record_with_group_number  *sorted_records;
-    struct loan_records_completeness *out;
+    /* A loan's records may be split into several groups; this is the index of the main one */
+    size_t                                 main_group_index;
+    size_t                                 n;
+    /* The records of the sued loan, sorted by group (if they are split into several) and then by
+     * sequence number. */
+    struct record_with_group_number       *sorted_records;
+    struct loan_records_completeness      *out;
 };
 
-static size_t reported_number_of_record_group(const struct completeness_check_state *c,
-                                              size_t                                 index)
+static size_t number_record_group_with_main_as_zero(const struct completeness_check_state *c,
+                                                    size_t                                 index)
 {
     return index == c->main_group_index ? 0 : index + (index < c->main_group_index);
 }
 
-static int compare_position_with_record(size_t group_number, uint64_t seq,
-                                        const struct record_with_group_number *record)
+static int compare_group_and_seq_with_record(size_t group_number, uint64_t seq,
+                                             const struct record_with_group_number *record)
 {
     if (group_number != record->group_number) return group_number < record->group_number ? -1 : 1;
     return (seq > record->record->item.seq) - (seq < record->record->item.seq);
@@ -107,7 +109,7 @@ static int compare_position_with_record(size_t group_number, uint64_t seq,
 static int compare_records_by_group_seq(const void *a, const void *b)
 {
     const struct record_with_group_number *x = a;
-    return compare_position_with_record(x->group_number, x->record->item.seq, b);
+    return compare_group_and_seq_with_record(x->group_number, x->record->item.seq, b);
 }
 
 static void sort_suit_records_by_group(struct completeness_check_state *c)
@@ -123,31 +125,31 @@ static void sort_suit_records_by_group(struct completeness_check_state *c)
     for (const struct loan_record_at_court *l = c->input->records; l < end; l++) {
         const size_t position = find_record_group_index(c->groups, l->group_handle);
         if (position < c->groups->n)
-            c->sorted_records[c->n++] =
-                (struct record_with_group_number){reported_number_of_record_group(c, position), l};
+            c->sorted_records[c->n++] = (struct record_with_group_number){
+                number_record_group_with_main_as_zero(c, position), l};
     }
     qsort(c->sorted_records, c->n, sizeof *c->sorted_records, compare_records_by_group_seq);
 }
 
-/* Returns the index in the sorted records of the first record at or after sequence number `seq` in
- * the given record group. */
+/* Binary-searches the sorted loan records. Returns the index of the first record whose group number
+ * and sequence number are not less than the given ones. */
 static size_t first_record_at_or_after(const struct completeness_check_state *c,
                                        size_t group_number, uint64_t seq)
 {
     size_t low = 0;
     for (size_t high = c->n; low < high;) {
         const size_t middle = low + (high - low) / 2;
-        if (compare_position_with_record(group_number, seq, &c->sorted_records[middle]) > 0)
+        if (compare_group_and_seq_with_record(group_number, seq, &c->sorted_records[middle]) > 0)
             low = middle + 1;
         else high = middle;
     }
     return low;
 }
 
-static void find_end_of_gapless_delivery_per_group(const struct completeness_check_state *c)
+static void find_last_record_received_without_gap(const struct completeness_check_state *c)
 {
     for (size_t m = 0; m < c->groups->n; m++) {
-        const size_t joined = reported_number_of_record_group(c, m);
+        const size_t joined = number_record_group_with_main_as_zero(c, m);
         uint64_t    *last = &c->groups->all[m].delivered_until_seq;
         for (size_t i = first_record_at_or_after(c, joined, 0);
              i < c->n && c->sorted_records[i].group_number == joined; i++)
@@ -174,9 +176,10 @@ static enum gz_err detect_conflicting_records(const struct completeness_check_st
 
 /* --- finding records that are missing or hide required fields --------------------------------- */
 
-/* Adds a range of record numbers to the result. Ranges must be added in ascending order. */
-static void add_record_number_range(struct loan_records_completeness *s,
-                                    struct record_number_range        span)
+/* Adds a range of loan record numbers that the completeness check objects to, such as missing
+ * records, to its result. Ranges must be added in ascending order. */
+static void add_affected_record_range_to_result(struct loan_records_completeness *s,
+                                                struct record_number_range        span)
 {
     struct record_number_range *last =
         s->ranges_n == 0 ? NULL : &s->affected_ranges[s->ranges_n - 1];
@@ -188,9 +191,9 @@ static void add_record_number_range(struct loan_records_completeness *s,
 
 /* What the bank has declared to be the last record in one group of a loan's records. */
 struct last_record_declared_by_bank {
-    uint64_t last_seq; /* the highest record number that the bank has declared */
-    /* The sequence number of a record whose hash at the court differs from the one that the bank
-     * lists */
+    uint64_t last_seq; /* the number that the bank has declared for the loan's last record */
+    /* The number of a loan record whose copy at the court has another hash than the bank has
+     * declared for it. */
     uint64_t mismatched_seq;
 };
 
@@ -198,24 +201,25 @@ static void collect_last_records_declared_by_bank(
     const struct completeness_check_state *c, const struct loan_record_at_court *last_records_list,
     struct last_record_declared_by_bank *last_record_by_group)
 {
-    struct record_group_newest_record named;
+    struct newest_loan_record_id_and_hash named;
     for (struct bytes rest = last_records_list->listed_groups;
-         record_group_newest_record_decode(&rest, &named) == GZ_OK;) {
+         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;) {
         const size_t position = find_record_group_index(c->groups, bytes_str(named.group_id));
         if (position == c->groups->n) continue;
-        const size_t joined = reported_number_of_record_group(c, position),
+        const size_t joined = number_record_group_with_main_as_zero(c, position),
                      at = first_record_at_or_after(c, joined, named.seq);
         if (named.seq > last_record_by_group[joined].last_seq)
             last_record_by_group[joined].last_seq = named.seq;
         if (at < c->n &&
-            compare_position_with_record(joined, named.seq, &c->sorted_records[at]) == 0 &&
+            compare_group_and_seq_with_record(joined, named.seq, &c->sorted_records[at]) == 0 &&
             !hash_eq(c->sorted_records[at].record->item.fingerprint, named.fingerprint))
             last_record_by_group[joined].mismatched_seq = named.seq;
     }
 }
 
-/* Lists the missing record numbers. Gaps in the sequence cannot reveal that a record group's last
- * records are missing, so the bank's lists of last records (tallies) are used too. */
+/* Lists the numbers of the loan records that the court lacks. Gaps in the numbering cannot reveal
+ * that the newest records are missing, so the bank's declarations of its last record numbers are
+ * checked too. */
 static void list_missing_record_numbers(const struct completeness_check_state *c)
 {
     struct last_record_declared_by_bank ends[CHAIN_MATTERS_MAX] = {0};
@@ -229,43 +233,46 @@ static void list_missing_record_numbers(const struct completeness_check_state *c
             const uint64_t seq = c->sorted_records[i].record->item.seq;
             if (seq == ends[joined].mismatched_seq) continue;
             if (seq > next)
-                add_record_number_range(c->out,
-                                        (struct record_number_range){joined, next, seq - 1});
+                add_affected_record_range_to_result(
+                    c->out, (struct record_number_range){joined, next, seq - 1});
             next = seq + 1;
         }
         if (ends[joined].last_seq >= next)
-            add_record_number_range(
+            add_affected_record_range_to_result(
                 c->out, (struct record_number_range){joined, next, ends[joined].last_seq});
     }
 }
 
-static bool last_records_list_is_readable(const struct loan_record_at_court *last_records_list)
+static bool can_read_bank_list_of_newest_record_ids(
+    const struct loan_record_at_court *last_records_list)
 {
-    struct record_group_newest_record named;
-    struct bytes                      rest = last_records_list->listed_groups;
-    enum gz_err                       e = GZ_OK;
-    while (e == GZ_OK) e = record_group_newest_record_decode(&rest, &named);
+    struct newest_loan_record_id_and_hash named;
+    struct bytes                          rest = last_records_list->listed_groups;
+    enum gz_err                           e = GZ_OK;
+    while (e == GZ_OK) e = pop_newest_record_id_and_hash_from_text(&rest, &named);
     return e == GZ_MISSING && !last_records_list->hides_listed_groups;
 }
 
-/* Whether the bank's newest list of last records (tally) is missing or omits one of the suit's
- * record groups. Also true if the suit has reached the maximum number of groups, because further
- * groups may then have been left out. */
-static bool lacks_last_records_list_of_all_groups(const struct completeness_check_state *c)
+/* Whether the bank has failed to declare where the loan's records end. The records may be split
+ * into separately numbered groups, and its newest declaration must name the last record of each.
+ * Also true if the maximum number of groups is reached, because further groups may have been left
+ * out. */
+static bool bank_did_not_declare_where_records_end(const struct completeness_check_state *c)
 {
     if (c->last_records_list == NULL || c->groups->n == CHAIN_MATTERS_MAX) return true;
     for (size_t i = 0; i < c->groups->n; i++)
-        if (!last_records_list_covers_group(c->last_records_list, &c->groups->all[i]))
-            return last_records_list_is_readable(c->last_records_list);
+        if (!declares_last_record_of_group(c->last_records_list, &c->groups->all[i]))
+            return can_read_bank_list_of_newest_record_ids(c->last_records_list);
     return false;
 }
 
-/* Whether the record hides a field that the court needs. A record that lists the last record of
- * each group (tally) must be fully readable even if it is outdated, because it may name a record
- * that the bank has since omitted. */
+/* Whether the bank has withheld a field of this record that the court needs. A record in which the
+ * bank declares the IDs of the loan's newest records must be fully readable even if it is outdated,
+ * because it may name a record that the bank has since omitted. */
 static bool record_hides_required_field(const struct loan_record_at_court *l)
 {
-    if (l->role == COURT_RECORD_LAST_RECORDS_LIST) return !last_records_list_is_readable(l);
+    if (l->role == COURT_RECORD_LAST_RECORDS_LIST)
+        return !can_read_bank_list_of_newest_record_ids(l);
     if (l->role != COURT_RECORD_AFFECTS_CLAIM) return false;
     const uint64_t needed = loan_kinds[l->kind].required_fields |
                             (l->must_disclose_new_value ? LOAN_FIELD_BIT(LOAN_VALUE) : 0);
@@ -277,9 +284,9 @@ static void list_records_with_undisclosed_fields(const struct completeness_check
     for (const struct record_with_group_number *p = c->sorted_records; p < c->sorted_records + c->n;
          p++)
         if (record_hides_required_field(p->record))
-            add_record_number_range(c->out, (struct record_number_range){p->group_number,
-                                                                         p->record->item.seq,
-                                                                         p->record->item.seq});
+            add_affected_record_range_to_result(
+                c->out, (struct record_number_range){p->group_number, p->record->item.seq,
+                                                     p->record->item.seq});
 }
 
 /* --- detecting outdated records, and periods without any records ------------------------------ */
@@ -304,24 +311,25 @@ static void add_period_without_records(struct loan_records_completeness *s, stru
 /* A loan's records may be split over several groups, and the main group must list the other groups.
  * This tracks which groups have a contract or drawdown in evidence, and which of those the main
  * group has listed so far. */
-struct main_group_coverage_state {
+struct main_record_group_coverage_state {
     enum { GROUP_NOT_SEEN, GROUP_UNLISTED, GROUP_LISTED } group_listing[CHAIN_MATTERS_MAX];
     size_t unlisted_groups_n;
     bool   has_contract_or_drawdown;
 };
 
-/* Whether this record proves that the bank has omitted no earlier record. A loan's records may be
- * split over several groups, and only records of the main group can prove this. That group must
- * first contain, or list the groups that contain, the loan's contract and drawdowns. Otherwise the
- * bank could later declare any group with many records to be the main one. Call this for each
- * record of the suit's groups, in log order. */
-static bool record_proves_none_omitted_earlier(const struct completeness_check_state *c,
-                                               const struct loan_record_at_court     *l,
-                                               size_t                                 group_index,
-                                               struct main_group_coverage_state      *t)
+/* Whether this record proves that the bank has omitted no earlier record of the loan. Call this for
+ * each record, oldest first.
+ * A loan's records may be split into several groups, and only the main group's records give this
+ * proof. They do so only once that group contains the contract and drawdowns, or names the groups
+ * that do. Otherwise the bank could later declare any group with many records to be the main
+ * one. */
+static bool record_proves_none_omitted_earlier(const struct completeness_check_state   *c,
+                                               const struct loan_record_at_court       *l,
+                                               size_t                                   group_index,
+                                               struct main_record_group_coverage_state *t)
 {
-    struct record_group_newest_record named;
-    const bool                        is_loan =
+    struct newest_loan_record_id_and_hash named;
+    const bool                            is_loan =
         l->is_evidence && (l->kind == LOAN_KIND_CONTRACT || l->kind == LOAN_KIND_DRAWDOWN);
     t->has_contract_or_drawdown |= is_loan;
     if (group_index != c->main_group_index) {
@@ -331,7 +339,7 @@ static bool record_proves_none_omitted_earlier(const struct completeness_check_s
         return false;
     }
     for (struct bytes rest = l->listed_groups;
-         record_group_newest_record_decode(&rest, &named) == GZ_OK;) {
+         pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;) {
         const size_t other = find_record_group_index(c->groups, bytes_str(named.group_id));
         if (other == c->groups->n) continue;
         t->unlisted_groups_n -= t->group_listing[other] == GROUP_UNLISTED;
@@ -340,12 +348,13 @@ static bool record_proves_none_omitted_earlier(const struct completeness_check_s
     return l == c->last_records_list || (t->has_contract_or_drawdown && t->unlisted_groups_n == 0);
 }
 
-/* Lists the periods in which the loan has no records, so that omissions cannot be ruled out. The
- * input is in log order, which is also the order of the records' proven dates. */
+/* Lists the periods in which the loan has no records, because the court cannot rule out that the
+ * bank omitted some there. The input records are sorted by their position in the evidence log, and
+ * so by date. */
 static void list_periods_without_records(const struct completeness_check_state *c)
 {
-    struct main_group_coverage_state ties = {0};
-    struct date                      before = c->out->default_on = c->input->default_on;
+    struct main_record_group_coverage_state ties = {0};
+    struct date                             before = c->out->default_on = c->input->default_on;
     for (const struct loan_record_at_court *l = c->input->records;
          l < c->input->records + c->input->records_n; l++) {
         const size_t position = find_record_group_index(c->groups, l->group_handle);
@@ -365,7 +374,7 @@ static enum loan_records_completeness_verdict classify_record_completeness(
     const struct completeness_check_state *c)
 {
     list_missing_record_numbers(c);
-    if (c->out->records_in_ranges_n > 0 || lacks_last_records_list_of_all_groups(c))
+    if (c->out->records_in_ranges_n > 0 || bank_did_not_declare_where_records_end(c))
         return CHAIN_GAP;
     list_records_with_undisclosed_fields(c);
     if (c->out->records_in_ranges_n > 0) return CHAIN_WITHHELD;
@@ -390,7 +399,7 @@ enum gz_err record_completeness_check(const struct completeness_check_input *q,
     out->entries_n = c.n;
     for (size_t i = 0; i < c.n; i++)
         out->non_claim_entries_n += placed[i].record->role != COURT_RECORD_AFFECTS_CLAIM;
-    find_end_of_gapless_delivery_per_group(&c);
+    find_last_record_received_without_gap(&c);
     if (c.last_records_list != NULL) {
         out->as_of = c.last_records_list->proven_on;
         list_periods_without_records(&c);

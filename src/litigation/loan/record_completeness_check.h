@@ -1,6 +1,6 @@
 /* Checks whether a court has all records of a loan in a suit. The caller must have verified the
- * records, and they must come from one organisation. A loan's records may be split over several
- * groups (matters), each with its own sequence numbers. Pure. */
+ * records, and they must come from one organisation. A loan's records may be split into several
+ * groups, each numbered separately. Does no I/O. */
 #pragma once
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/loan_chain.h"
@@ -13,8 +13,8 @@ enum record_role_in_completeness_check {
                                  */
     COURT_RECORD_LAST_RECORDS_LIST,
 };
-/* One of a loan's records as the court knows it: with the fields that its evidence certificates
- * disclose. */
+/* One of a loan's records as the court sees it, with only the fields that the bank has
+ * disclosed. */
 struct loan_record_at_court {
     struct set_item                        item;
     struct bytes                           group_handle;
@@ -29,29 +29,30 @@ struct loan_record_at_court {
     bool         is_delivered; /* the bank has delivered the record to the court */
     bool         is_evidence;  /* a party has submitted the record as evidence */
     bool         has_undelivered_correction;
-    /* Set only if this record is the bank's list of last records (tally): the loan's other record
-     * groups, each with its last record. */
+    /* Set only in a record that declares where the loan's records end. If they are split into
+     * several separately numbered groups, it lists each other group's last record. */
     struct bytes listed_groups;
-    /* This record is the bank's list of last records (tally), and may hide which groups it
-     * lists. */
+    /* This record declares where the loan's records end, but the bank may have withheld part of
+     * that declaration from the court. */
     bool         hides_listed_groups;
 };
 
 struct loan_record_group {
     char     handle[ENTRY_MATTER_SIZE + 1];
-    /* A record of this group that affects the claim was submitted as evidence */
+    /* This group of the loan's records has one that affects the claim and is in evidence. */
     bool     is_in_evidence;
-    uint64_t delivered_until_seq; /* the court has all of the group's records up to this sequence
-                                     number */
+    /* The court has these loan records without a gap up to this sequence number */
+    uint64_t delivered_until_seq;
 };
-/* The groups of loan records that belong to a suit. A group belongs to it if one of its records
- * affects the claim and was submitted as evidence. So does a group that the bank lists together
- * with such a group. There are no groups unless a contract is in evidence. */
+/* A loan's records may be split into separately numbered groups. These are the groups of the sued
+ * loan: those with a record in evidence that affects the claim, and those that the bank has
+ * declared to belong with them. Empty unless a contract is in evidence. */
 struct loan_record_groups {
     size_t                   n;
     struct loan_record_group all[CHAIN_MATTERS_MAX];
 };
-/* Finds the record groups that belong to the suit. Their delivered_until_seq fields stay 0. */
+/* Finds the groups into which the sued loan's records are split, normally just one. Their
+ * delivered_until_seq fields stay 0. */
 void loan_record_groups_of_suit(const struct loan_record_at_court *records, size_t n,
                                 struct loan_record_groups *out);
 bool loan_record_groups_contain(const struct loan_record_groups *m, struct bytes handle);
@@ -66,8 +67,9 @@ struct completeness_check_input {
      * delivering. */
     struct date                        day;
 };
-/* Checks whether the suit's records are complete, and fills *groups with the suit's record groups.
- * Records of other groups are ignored. The only error is GZ_MEMORY. */
+/* Checks whether the court has all records of the sued loan; records of other loans are ignored.
+ * *groups receives the groups into which the loan's records are split. The only error is
+ * GZ_MEMORY. */
 enum gz_err record_completeness_check(const struct completeness_check_input *q,
                                       struct loan_record_groups             *groups,
                                       struct loan_records_completeness      *out);

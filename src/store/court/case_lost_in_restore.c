@@ -20,8 +20,8 @@ static enum gz_err visit_lost_case_rows(struct statement *q, lost_case_visitor v
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err lost_case_each_at_court(struct db *db, struct bytes court, lost_case_visitor visit,
-                                    void *ctx)
+enum gz_err lost_case_visit_all_at_court(struct db *db, struct bytes court, lost_case_visitor visit,
+                                         void *ctx)
 {
     DB_QUERY(q, db, SELECT_CASES OF_COURT " ORDER BY seq", court);
     return visit_lost_case_rows(&q, visit, ctx);
@@ -29,15 +29,16 @@ enum gz_err lost_case_each_at_court(struct db *db, struct bytes court, lost_case
 
 /* Receipt IDs are UUIDv7 and grow with time, so comparing them excludes cases that were submitted
  * after this suit. */
-enum gz_err lost_case_each_possible_match(struct db *db, const struct filing_row *suit,
-                                          lost_case_visitor visit, void *ctx)
+enum gz_err lost_case_visit_possible_matches_for_suit(struct db *db, const struct filing_row *suit,
+                                                      lost_case_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, SELECT_CASES OF_COURT " AND receipt_id < ? ORDER BY seq", suit->court,
              suit->receipt_id);
     return visit_lost_case_rows(&q, visit, ctx);
 }
 
-static enum gz_err clear_queued_case_number(struct db *db, const struct case_lost_in_restore *c)
+static enum gz_err clear_case_number_in_queued_events(struct db                         *db,
+                                                      const struct case_lost_in_restore *c)
 {
     return DB_RUN(db, "UPDATE case_event SET number = NULL WHERE receipt_id = ?", c->receipt_id);
 }
@@ -45,13 +46,13 @@ static enum gz_err clear_queued_case_number(struct db *db, const struct case_los
 enum gz_err lost_case_link_to_suit(struct db *db, const struct case_lost_in_restore *c,
                                    int64_t filed_id)
 {
-    TRY(clear_queued_case_number(db, c));
+    TRY(clear_case_number_in_queued_events(db, c));
     return DB_RUN(db, "INSERT INTO adopted_case (receipt_id, filed_id) VALUES (?, ?)",
                   c->receipt_id, filed_id);
 }
 
-enum gz_err lost_case_original_receipt_id(struct db *db, int64_t filed_id,
-                                          char receipt_id[ENTRY_ID_SIZE + 1])
+enum gz_err lost_case_get_original_receipt_id(struct db *db, int64_t filed_id,
+                                              char receipt_id[ENTRY_ID_SIZE + 1])
 {
     DB_QUERY(q, db, "SELECT receipt_id FROM adopted_case WHERE filed_id = ?", filed_id);
     DB_EACH_ROW(q) TRY(column_text(&q, 0, receipt_id, ENTRY_ID_SIZE + 1));

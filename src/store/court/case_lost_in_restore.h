@@ -18,17 +18,17 @@ struct case_lost_in_restore {
 typedef enum gz_err (*lost_case_visitor)(void *ctx, const struct case_lost_in_restore *c);
 /* Visits a court's registered cases whose suit was lost in a restore, in the order in which their
  * case numbers were assigned. */
-enum gz_err lost_case_each_at_court(struct db *db, struct bytes court, lost_case_visitor visit,
-                                    void *ctx);
+enum gz_err lost_case_visit_all_at_court(struct db *db, struct bytes court, lost_case_visitor visit,
+                                         void *ctx);
 /* Visits the cases lost in a restore that this suit may be a resubmission of: those at its court
  * that were submitted before it. */
-enum gz_err lost_case_each_possible_match(struct db *db, const struct filing_row *suit,
-                                          lost_case_visitor visit, void *ctx);
+enum gz_err lost_case_visit_possible_matches_for_suit(struct db *db, const struct filing_row *suit,
+                                                      lost_case_visitor visit, void *ctx);
 /* Assigns a case whose suit was lost in a restore, with all its past and future events, to the suit
  * filed_id. Requires a transaction. */
 enum gz_err lost_case_link_to_suit(struct db *db, const struct case_lost_in_restore *c,
                                    int64_t filed_id);
 /* If the suit filed_id replaces one that was lost in a restore, overwrites receipt_id with the lost
  * suit's receipt ID, by which the case system still knows the case. */
-enum gz_err lost_case_original_receipt_id(struct db *db, int64_t filed_id,
-                                          char receipt_id[ENTRY_ID_SIZE + 1]);
+enum gz_err lost_case_get_original_receipt_id(struct db *db, int64_t filed_id,
+                                              char receipt_id[ENTRY_ID_SIZE + 1]);

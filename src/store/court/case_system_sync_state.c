@@ -11,7 +11,7 @@
     " FROM case_update u CROSS JOIN case_link l ON l.filed_id = u.filed_id"                        \
     " WHERE u.next_ms > 0 AND l.state = 2"
 
-enum gz_err case_system_sync_schedule(struct db *db, int64_t filed_id, int64_t now_ms)
+enum gz_err case_system_schedule_suit_update(struct db *db, int64_t filed_id, int64_t now_ms)
 {
     static const char sql[] =
         "INSERT INTO case_update (filed_id, changes, mark, is_clerks, next_ms, since_ms)"
@@ -61,7 +61,7 @@ enum gz_err case_system_sync_next_due_suit(struct db *db, int64_t now_ms,
     return case_system_sync_get_state(db, filed_id, out);
 }
 
-enum gz_err case_system_sync_retry_failed(struct db *db, int64_t now_ms)
+enum gz_err case_system_retry_failed_suit_updates(struct db *db, int64_t now_ms)
 {
     return DB_RUN(db, "UPDATE case_update SET next_ms = ? WHERE is_clerks = 1", now_ms);
 }

@@ -16,7 +16,7 @@ struct case_system_sync_state {
 };
 /* Records that a suit's parties or details may have changed, and makes an update of the case system
  * due. Requires a transaction. */
-enum gz_err case_system_sync_schedule(struct db *db, int64_t filed_id, int64_t now_ms);
+enum gz_err case_system_schedule_suit_update(struct db *db, int64_t filed_id, int64_t now_ms);
 /* Reads how far a suit's changes have been sent to the case system. A suit without a stored row
  * gets zeros. */
 enum gz_err case_system_sync_get_state(struct db *db, int64_t filed_id,
@@ -30,7 +30,7 @@ enum gz_err case_system_sync_next_due_suit(struct db *db, int64_t now_ms,
                                            struct case_system_sync_state *out);
 /* Schedules another automatic attempt for all suit changes that were waiting for a clerk to enter
  * them into the case system by hand. Requires a transaction. */
-enum gz_err case_system_sync_retry_failed(struct db *db, int64_t now_ms);
+enum gz_err case_system_retry_failed_suit_updates(struct db *db, int64_t now_ms);
 /* Reports whether a change to a suit, made before before_ms, is still waiting: it has neither been
  * sent to the courts' case system nor been assigned to a clerk to enter by hand. */
 enum gz_err case_system_has_unsent_change_before(struct db *db, int64_t before_ms, bool *out);

@@ -65,7 +65,7 @@ enum gz_err clerk_downloads_list_not_imported(struct db *db, const char *account
     return GZ_OK;
 }
 
-enum gz_err clerk_download_sum_per_suit(struct db *db, int64_t download_id, struct buf *out)
+enum gz_err clerk_download_list_totals_per_suit(struct db *db, int64_t download_id, struct buf *out)
 {
     static const char sql[] =
         "SELECT x.filed_id, count(*), CAST(sum(u.size) AS INTEGER) FROM file_download_item x"
@@ -89,8 +89,9 @@ enum gz_err clerk_download_has_document(struct db *db, int64_t download_id, int6
     return DB_HAS_ROW(out, db, sql, download_id, filed_id, document_number);
 }
 
-enum gz_err clerk_download_mark_imported(struct db *db, int64_t download_id, int64_t filed_id,
-                                         int64_t now_ms, uint64_t *marked_count)
+enum gz_err clerk_download_mark_imported_to_case_system(struct db *db, int64_t download_id,
+                                                        int64_t filed_id, int64_t now_ms,
+                                                        uint64_t *marked_count)
 {
     static const char sql[] =
         "UPDATE file_item SET state = 5, changed_ms = ?1, note = NULL WHERE filed_id = ?2"

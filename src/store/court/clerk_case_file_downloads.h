@@ -44,10 +44,12 @@ struct clerk_download_totals_per_suit {
 };
 /* Appends a struct clerk_download_totals_per_suit for each suit with documents in the download
  * `download_id`. */
-enum gz_err clerk_download_sum_per_suit(struct db *db, int64_t download_id, struct buf *out);
+enum gz_err clerk_download_list_totals_per_suit(struct db *db, int64_t download_id,
+                                                struct buf *out);
 enum gz_err clerk_download_has_document(struct db *db, int64_t download_id, int64_t filed_id,
                                         int document_number, bool *out);
 /* Marks the download's documents of one suit as imported into the case system, unless they are
  * already there or struck out. *marked_count receives the number marked. */
-enum gz_err clerk_download_mark_imported(struct db *db, int64_t download_id, int64_t filed_id,
-                                         int64_t now_ms, uint64_t *marked_count);
+enum gz_err clerk_download_mark_imported_to_case_system(struct db *db, int64_t download_id,
+                                                        int64_t filed_id, int64_t now_ms,
+                                                        uint64_t *marked_count);

@@ -12,7 +12,8 @@ static struct date read_date_column(const struct statement *q, int column)
     return column_i64(q, column) == 0 ? (struct date){0} : date_of_days(column_i64(q, column));
 }
 
-enum gz_err defendant_state_get(struct db *db, struct defendant_row_key key, struct defendant *out)
+enum gz_err defendant_state_get(struct db *db, struct defendant_row_key key,
+                                struct defendant_litigation_status *out)
 {
     DB_FIRST_ROW(q, db, "SELECT proof_by, ways, begun FROM party_state" OF_PARTY, key.filed_id,
                  key.participant_position);
@@ -26,7 +27,7 @@ enum gz_err defendant_state_get(struct db *db, struct defendant_row_key key, str
 }
 
 enum gz_err defendant_state_set(struct db *db, struct defendant_row_key key,
-                                const struct defendant *d)
+                                const struct defendant_litigation_status *d)
 {
     static const char sql[] =
         "INSERT INTO party_state (filed_id, place, proof_by, ways, begun, changes)"
@@ -47,7 +48,7 @@ enum gz_err defendant_set_evidence_deadline(struct db *db, struct defendant_row_
                   key.filed_id, key.participant_position);
 }
 
-enum gz_err defendant_change_count_of_suit(struct db *db, int64_t filed_id, int64_t *out)
+enum gz_err count_changes_to_defendants_of_suit(struct db *db, int64_t filed_id, int64_t *out)
 {
     DB_QUERY(q, db, "SELECT changes FROM party_state WHERE filed_id = ?", filed_id);
     *out = 0;
@@ -55,7 +56,8 @@ enum gz_err defendant_change_count_of_suit(struct db *db, int64_t filed_id, int6
     return GZ_OK;
 }
 
-enum gz_err defendant_change_count_list(struct db *db, struct bytes court, struct buf *out)
+enum gz_err list_change_counts_of_defendants_in_court(struct db *db, struct bytes court,
+                                                      struct buf *out)
 {
     static const char sql[] =
         "SELECT p.filed_id, p.changes FROM filed f INDEXED BY filed_listed CROSS JOIN party_state p"
@@ -63,7 +65,8 @@ enum gz_err defendant_change_count_list(struct db *db, struct bytes court, struc
         " AND p.filed_id = f.id ORDER BY f.id, p.place";
     DB_QUERY(q, db, sql, court, COURT_ACCEPTED, COURT_CONCLUDED);
     DB_EACH_ROW(q) {
-        const struct defendant_change_count one = {column_i64(&q, 0), column_i64(&q, 1)};
+        const struct count_of_changes_to_suit_defendant one = {column_i64(&q, 0),
+                                                               column_i64(&q, 1)};
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     return GZ_OK;
@@ -130,8 +133,8 @@ enum gz_err defendant_document_list(struct db *db, struct defendant_row_key key,
     return GZ_OK;
 }
 
-enum gz_err plaintiff_certificate_queue_add(struct db                                  *db,
-                                            const struct certificate_owed_to_plaintiff *due)
+enum gz_err queue_evidence_certificate_for_plaintiff(
+    struct db *db, const struct evidence_certificate_owed_to_plaintiff *due)
 {
     static const char sql[] =
         "INSERT INTO party_certificate_due (record, filed_id, place, number) VALUES (?, ?, ?, ?)";
@@ -139,20 +142,20 @@ enum gz_err plaintiff_certificate_queue_add(struct db                           
                   due->defendant.participant_position, due->document_number);
 }
 
-enum gz_err plaintiff_certificate_queue_next(struct db                            *db,
-                                             struct certificate_owed_to_plaintiff *due)
+enum gz_err next_evidence_certificate_owed_to_plaintiff(
+    struct db *db, struct evidence_certificate_owed_to_plaintiff *due)
 {
     static const char sql[] = "SELECT record, filed_id, place, number FROM party_certificate_due"
                               " WHERE record > ? ORDER BY record LIMIT 1";
-    const struct certificate_owed_to_plaintiff after = *due;
+    const struct evidence_certificate_owed_to_plaintiff after = *due;
     DB_FIRST_ROW(q, db, sql, after.evidence_number);
     due->defendant = (struct defendant_row_key){column_i64(&q, 1), (int)column_i64(&q, 2)};
     due->document_number = column_i64(&q, 3);
     return column_text(&q, 0, due->evidence_number, sizeof due->evidence_number);
 }
 
-enum gz_err plaintiff_certificate_queue_remove(struct db                                  *db,
-                                               const struct certificate_owed_to_plaintiff *due)
+enum gz_err dequeue_evidence_certificate_for_plaintiff(
+    struct db *db, const struct evidence_certificate_owed_to_plaintiff *due)
 {
     return DB_RUN(db, "DELETE FROM party_certificate_due WHERE record = ?", due->evidence_number);
 }
@@ -204,8 +207,8 @@ enum gz_err defendant_agent_list(struct db *db, struct defendant_row_key key,
     return GZ_OK;
 }
 
-enum gz_err defendant_reset_for_replacement(struct db *db, struct defendant_row_key key,
-                                            int64_t at_ms)
+enum gz_err defendant_reset_data_when_person_replaced(struct db *db, struct defendant_row_key key,
+                                                      int64_t at_ms)
 {
     static const struct {
         const char *sql;

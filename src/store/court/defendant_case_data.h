@@ -1,6 +1,6 @@
 /* Stores each defendant's state, documents, draft and agents (store/db/schema_defendant_tables.c).
  * A defendant is identified by the suit and by the position among its participants. Every function
- * that writes requires a transaction. `sealed` is encrypted data and is borrowed. */
+ * that writes requires a transaction. Encrypted data is borrowed, not copied. */
 #pragma once
 #include "base/buf.h"
 #include "compliance/defendant_state_machine.h"
@@ -15,24 +15,26 @@ struct defendant_row_key {
 /* Reads a defendant's state: any extended evidence deadline, the procedural steps that the
  * defendant agrees to do online, and the steps that have begun. GZ_MISSING: nothing is stored for
  * this defendant, not even documents or agents. */
-enum gz_err defendant_state_get(struct db *db, struct defendant_row_key key, struct defendant *out);
+enum gz_err defendant_state_get(struct db *db, struct defendant_row_key key,
+                                struct defendant_litigation_status *out);
 /* Stores which procedural steps the defendant agrees to do online and which steps have begun. Also
  * increments the defendant's change count. */
 enum gz_err defendant_state_set(struct db *db, struct defendant_row_key key,
-                                const struct defendant *d);
+                                const struct defendant_litigation_status *d);
 /* Stores an evidence deadline that a judge has set. Call defendant_state_set first. */
 enum gz_err defendant_set_evidence_deadline(struct db *db, struct defendant_row_key key,
                                             struct date until);
 /* Returns a counter, initially 0, that grows with every change to the suit's defendants and their
  * agents. */
-enum gz_err defendant_change_count_of_suit(struct db *db, int64_t filed_id, int64_t *out);
-struct defendant_change_count {
+enum gz_err count_changes_to_defendants_of_suit(struct db *db, int64_t filed_id, int64_t *out);
+struct count_of_changes_to_suit_defendant {
     int64_t filed_id, changes;
 };
-/* Appends to `out` one struct defendant_change_count for each defendant whose data has changed, in
- * all registered suits of the court, ordered by suit ID. The filings' large JSON columns are not
- * read. */
-enum gz_err defendant_change_count_list(struct db *db, struct bytes court, struct buf *out);
+/* Appends to `out` one struct count_of_changes_to_suit_defendant for each defendant whose data has
+ * changed, in all registered suits of the court, ordered by suit ID. The filings' large JSON
+ * columns are not read. */
+enum gz_err list_change_counts_of_defendants_in_court(struct db *db, struct bytes court,
+                                                      struct buf *out);
 
 struct defendant_document_row {
     /* The document's SM3 digest is stored with its upload and not in this row. document.is_sent is
@@ -52,19 +54,19 @@ enum gz_err defendant_document_list(struct db *db, struct defendant_row_key key,
 
 /* A defendant's evidence that was forwarded to the plaintiff, who has not yet received the evidence
  * certificate for it. */
-struct certificate_owed_to_plaintiff {
+struct evidence_certificate_owed_to_plaintiff {
     char                     evidence_number[ENTRY_ID_SIZE + 1];
     struct defendant_row_key defendant;
     int64_t                  document_number;
 };
-enum gz_err plaintiff_certificate_queue_add(struct db                                  *db,
-                                            const struct certificate_owed_to_plaintiff *due);
+enum gz_err queue_evidence_certificate_for_plaintiff(
+    struct db *db, const struct evidence_certificate_owed_to_plaintiff *due);
 /* Advances *due to the next evidence whose certificate the plaintiff lacks, in the order of the
  * evidence numbers. Begin with {0}. GZ_MISSING: none is left. */
-enum gz_err plaintiff_certificate_queue_next(struct db                            *db,
-                                             struct certificate_owed_to_plaintiff *due);
-enum gz_err plaintiff_certificate_queue_remove(struct db                                  *db,
-                                               const struct certificate_owed_to_plaintiff *due);
+enum gz_err next_evidence_certificate_owed_to_plaintiff(
+    struct db *db, struct evidence_certificate_owed_to_plaintiff *due);
+enum gz_err dequeue_evidence_certificate_for_plaintiff(
+    struct db *db, const struct evidence_certificate_owed_to_plaintiff *due);
 
 /* Appends the defendant's encrypted draft. GZ_MISSING: there is none. */
 enum gz_err defendant_draft_get(struct db *db, struct defendant_row_key key,
@@ -84,5 +86,5 @@ enum gz_err defendant_agent_list(struct db *db, struct defendant_row_key key,
 
 /* Resets a defendant's data when another person replaces that defendant. Deletes the draft, hides
  * the documents, revokes the agents, and resets the consents and the extended evidence deadline. */
-enum gz_err defendant_reset_for_replacement(struct db *db, struct defendant_row_key key,
-                                            int64_t at_ms);
+enum gz_err defendant_reset_data_when_person_replaced(struct db *db, struct defendant_row_key key,
+                                                      int64_t at_ms);

@@ -29,10 +29,10 @@ enum gz_err duplicate_suit_hashes_replace(struct db *db, int64_t filed_id,
 
 /* Reports whether the suit has any of the given keyed hashes in this role: plaintiff, defendant or
  * subject of the dispute. */
-static enum gz_err suit_has_any_hash_in_role(struct db *db, int64_t filed_id,
-                                             enum duplicate_suit_hash_role     role,
-                                             const struct duplicate_suit_hash *hashes, size_t n,
-                                             bool *found)
+static enum gz_err suit_matches_any_party_or_subject_hash(struct db *db, int64_t filed_id,
+                                                          enum duplicate_suit_hash_role     role,
+                                                          const struct duplicate_suit_hash *hashes,
+                                                          size_t n, bool *found)
 {
     *found = false;
     for (size_t i = 0; i < n && !*found; i++) {
@@ -50,10 +50,11 @@ static enum gz_err suit_has_matching_parties(struct db *db, int64_t filed_id,
                                              const struct duplicate_suit_hash *hashes, size_t n,
                                              bool *matches)
 {
-    TRY(suit_has_any_hash_in_role(db, filed_id, HASH_ROLE_PLAINTIFF, hashes, n, matches));
-    return *matches
-               ? suit_has_any_hash_in_role(db, filed_id, HASH_ROLE_DEFENDANT, hashes, n, matches)
-               : GZ_OK;
+    TRY(suit_matches_any_party_or_subject_hash(db, filed_id, HASH_ROLE_PLAINTIFF, hashes, n,
+                                               matches));
+    return *matches ? suit_matches_any_party_or_subject_hash(db, filed_id, HASH_ROLE_DEFENDANT,
+                                                             hashes, n, matches)
+                    : GZ_OK;
 }
 
 /* Searches by the subject of the dispute first, because it is the most selective: a bank is the

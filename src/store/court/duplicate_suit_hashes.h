@@ -4,7 +4,8 @@
 #include "core/crypto/hash.h"
 #include "store/db/db.h"
 
-/* These numbers are stored in the database. */
+/* What a hash for detecting duplicate suits stands for. These numbers are stored in the
+ * database. */
 enum duplicate_suit_hash_role {
     HASH_ROLE_DISPUTE_SUBJECT = 0,
     HASH_ROLE_PLAINTIFF = 1,

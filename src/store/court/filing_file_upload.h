@@ -11,7 +11,7 @@ struct upload {
     struct hash sm3, sha256; /* sha256 is valid only once the upload is complete. */
     uint64_t    size, received_bytes;
     char        media_type[UPLOAD_TYPE_MAX + 1]; /* Detected from the content. "" if unknown. */
-    /* The file's name in the vault. "" until the upload is complete. */
+    /* The file's name in the encrypted file store. "" until the upload is complete. */
     char        vault_file_name[UPLOAD_BLOB_SIZE + 1];
     int64_t     last_activity_ms;
 };
@@ -31,7 +31,7 @@ enum gz_err upload_find_in_filing(struct db *db, int64_t filed_id, const struct 
 enum gz_err upload_put(struct db *db, struct upload *u);
 /* Links the upload to a filing, so that it never expires. Requires a transaction. */
 enum gz_err upload_link_to_filing(struct db *db, int64_t upload_id, int64_t filed_id);
-/* Reports whether any upload uses this vault file, for the clean-up of orphaned files. */
+/* Reports whether any upload uses this encrypted file, for the clean-up of orphaned files. */
 enum gz_err upload_uses_vault_file(struct db *db, const char *file_name, bool *is_used);
 /* Deletes and returns one upload that belongs to no filing and was last touched before before_ms.
  * GZ_MISSING: none is left. Requires a transaction. */

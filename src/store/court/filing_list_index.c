@@ -107,9 +107,10 @@ enum { ROWS_COPIED_AT_ONCE = 256 };
 
 /* Copies the next index rows of this court and these states into `out`, starting at filing *id. The
  * caller can then visit them without holding the index's lock. */
-static size_t copy_matching_rows(struct filing_list_index *index, struct bytes court,
-                                 struct filing_state_range states, size_t *id,
-                                 struct filing_list_row *out)
+static size_t copy_rows_matching_court_and_states(struct filing_list_index *index,
+                                                  struct bytes              court,
+                                                  struct filing_state_range states, size_t *id,
+                                                  struct filing_list_row *out)
 {
     TURN_TAKE(index->update_lock);
     const struct filing_list_index_entry *rows = (const void *)index->rows.p;
@@ -129,7 +130,8 @@ enum gz_err filing_list_index_each(struct filing_list_index *index, struct db *d
 {
     struct filing_list_row rows[ROWS_COPIED_AT_ONCE];
     TRY(filing_list_index_update(index, db));
-    for (size_t id = 0, n; (n = copy_matching_rows(index, court, states, &id, rows)) > 0;)
+    for (size_t id = 0, n;
+         (n = copy_rows_matching_court_and_states(index, court, states, &id, rows)) > 0;)
         for (size_t i = 0; i < n; i++) TRY(visit(ctx, &rows[i]));
     return GZ_OK;
 }

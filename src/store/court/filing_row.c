@@ -1,6 +1,6 @@
 #include "store/court/filing_row.h"
 
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 #include "store/db/row_sum.h"
 #include "store/db/sql_query_helpers.h"
 
@@ -120,8 +120,7 @@ enum gz_err filing_row_update(struct db *db, struct filing_row *f)
     bind_i64(&q, f->id);
     TRY(statement_run(&q, &changed));
     if (changed != 1) return GZ_MISSING;
-    return case_file_list_row_mark_outdated(db,
-                                            f->parent_filing_id != 0 ? f->parent_filing_id : f->id);
+    return case_file_list_mark_outdated(db, f->parent_filing_id != 0 ? f->parent_filing_id : f->id);
 }
 
 enum gz_err filing_row_get_by_reference(struct db *db, int64_t filer_id, struct bytes reference,
@@ -252,8 +251,8 @@ enum gz_err filing_row_newest_before(struct db *db, int64_t before_ms, struct fi
 
 /* The query's instr() condition must repeat that of the partial index filed_pending exactly, or the
  * index is not used. */
-enum gz_err filing_row_next_with_unverified_evidence(struct db *db, int64_t after,
-                                                     struct filing_row *out)
+enum gz_err filing_row_next_with_evidence_to_verify(struct db *db, int64_t after,
+                                                    struct filing_row *out)
 {
     static const char sql[] =
         "SELECT " COLUMNS " FROM filed WHERE instr(status, '\"result\":\"pending\"') > 0 AND id > ?"

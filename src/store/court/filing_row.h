@@ -83,5 +83,5 @@ enum gz_err filing_row_oldest_pending_follow_up(struct db *db, int64_t parent_fi
                                                 struct bytes kind, struct filing_row *out);
 /* Returns the first filing with an ID above `after` that has unverified evidence. GZ_MISSING: there
  * is none. */
-enum gz_err filing_row_next_with_unverified_evidence(struct db *db, int64_t after,
-                                                     struct filing_row *out);
+enum gz_err filing_row_next_with_evidence_to_verify(struct db *db, int64_t after,
+                                                    struct filing_row *out);

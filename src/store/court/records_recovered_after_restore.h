@@ -3,8 +3,8 @@
 #pragma once
 #include "store/db/db.h"
 
-enum gz_err recovered_record_count_get(struct db *db, uint64_t *records);
-enum gz_err recovered_record_count_add(struct db *db,
-                                       /* Adds to the count of recovered records. Requires a
-                                        * transaction. */
-                                       uint64_t   records);
+enum gz_err get_count_of_records_recovered_after_restore(struct db *db, uint64_t *records);
+enum gz_err add_to_count_of_recovered_records(struct db *db,
+                                              /* The number to add to the count of recovered
+                                               * records. Call this in a transaction. */
+                                              uint64_t   records);

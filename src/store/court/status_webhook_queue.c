@@ -38,7 +38,8 @@ enum gz_err status_webhook_postpone(struct db *db, const struct status_webhook *
     return DB_RUN(db, sql, c->tries, c->next_ms, c->filed_id, c->version);
 }
 
-enum gz_err status_webhook_queue_now(struct db *db, const struct filing_row *f, struct time now)
+enum gz_err status_webhook_enqueue_for_filing(struct db *db, const struct filing_row *f,
+                                              struct time now)
 {
     const struct status_webhook c = {.filed_id = f->id,
                                      .filer_id = f->filer_id,

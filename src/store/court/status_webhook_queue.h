@@ -17,4 +17,5 @@ enum gz_err status_webhook_remove(struct db *db, const struct status_webhook *c)
  * a transaction. */
 enum gz_err status_webhook_postpone(struct db *db, const struct status_webhook *c);
 /* Queues an immediate callback for the filing's current version. Requires a transaction. */
-enum gz_err status_webhook_queue_now(struct db *db, const struct filing_row *f, struct time now);
+enum gz_err status_webhook_enqueue_for_filing(struct db *db, const struct filing_row *f,
+                                              struct time now);

@@ -35,7 +35,8 @@ enum gz_err suit_evidence_get_discrepancies(struct db *db, int64_t filed_id, int
     return buf_add(discrepancies, column_bytes(&q, 0));
 }
 
-enum gz_err next_changed_suit_to_compare(struct db *db, uint64_t *change_number, int64_t *filed_id)
+enum gz_err next_suit_changed_after_change_number(struct db *db, uint64_t *change_number,
+                                                  int64_t *filed_id)
 {
     static const char sql[] =
         "SELECT id, place FROM filed WHERE place > ? AND about_id IS NULL ORDER BY place LIMIT 1";
@@ -86,8 +87,8 @@ enum gz_err suit_evidence_comparison_cache_key(struct db *db, int64_t filed_id, 
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err duplicate_search_why_inconclusive(struct db *db, int64_t filed_id,
-                                              enum duplicate_search_inconclusive_reason *out)
+enum gz_err explain_inconclusive_duplicate_suit_check(
+    struct db *db, int64_t filed_id, enum why_duplicate_suit_check_is_inconclusive *out)
 {
     static const char sql[] =
         "SELECT EXISTS (SELECT 1 FROM loan_mark WHERE filed_id = ?1)"

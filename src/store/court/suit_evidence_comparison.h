@@ -6,7 +6,8 @@
 
 struct suit_evidence_comparison_row {
     int64_t      filed_id;
-    int64_t      change_count; /* How often the suit had been changed when it was compared. */
+    /* How often the suit had changed when it was compared with its evidence. */
+    int64_t      change_count;
     /* The unresolved discrepancies between the suit and its evidence, as JSON without personal
      * data. */
     struct bytes discrepancies;
@@ -24,7 +25,8 @@ enum gz_err suit_evidence_get_discrepancies(struct db *db, int64_t filed_id, int
                                             struct buf *discrepancies);
 /* Returns the next suit whose change number (a counter over all filings) is above *change_number,
  * and stores that suit's number there. GZ_MISSING: there is none. */
-enum gz_err next_changed_suit_to_compare(struct db *db, uint64_t *change_number, int64_t *filed_id);
+enum gz_err next_suit_changed_after_change_number(struct db *db, uint64_t *change_number,
+                                                  int64_t *filed_id);
 
 /* A possible duplicate: another pending or decided suit that shares a plaintiff, a defendant and a
  * contract or loan note with this suit. */
@@ -38,13 +40,13 @@ enum gz_err find_duplicate_suit_for_same_loan(struct db *db, int64_t filed_id,
                                               struct duplicate_suit          *out);
 /* Why the search for a suit's duplicates is inconclusive: this suit lacks the hashes of its loan or
  * parties, or another suit between the same parties lacks the hash of its loan. */
-enum duplicate_search_inconclusive_reason {
+enum why_duplicate_suit_check_is_inconclusive {
     DUPLICATE_DOUBT_NONE,
     DUPLICATE_DOUBT_THIS_SUIT,
     DUPLICATE_DOUBT_OTHER_SUIT
 };
-enum gz_err duplicate_search_why_inconclusive(struct db *db, int64_t filed_id,
-                                              enum duplicate_search_inconclusive_reason *out);
+enum gz_err explain_inconclusive_duplicate_suit_check(
+    struct db *db, int64_t filed_id, enum why_duplicate_suit_check_is_inconclusive *out);
 /* Appends a cache key that changes whenever the suit's stored comparison with its evidence changes,
  * or another earlier suit is found to be its duplicate. */
 enum gz_err suit_evidence_comparison_cache_key(struct db *db, int64_t filed_id, struct buf *out);

@@ -3,16 +3,16 @@
 #include "store/db/statement.h"
 #include "store/db/wal.h"
 
-static void attach_backup_follower_to_databases(struct db *db, struct db_follower *f)
+static void attach_backup_copier_to_databases(struct db *db, struct db_follower *f)
 {
     *write_turn_follower(db->turn) = f;
     if (db->identity != NULL) *write_turn_follower(db->identity->turn) = f;
 }
 
-void db_set_backup_follower(struct db *db, struct db_follower *f)
+void db_set_backup_copier(struct db *db, struct db_follower *f)
 {
     assert(db->pool == NULL && db_follower(db) == NULL);
-    attach_backup_follower_to_databases(db, f);
+    attach_backup_copier_to_databases(db, f);
     db->owns_follower = true;
 }
 
@@ -48,7 +48,7 @@ void db_close_follower(struct db *db)
         disable_wal_checkpoint_on_close(db);
         disable_wal_checkpoint_on_close(db->identity);
     }
-    attach_backup_follower_to_databases(db, NULL);
+    attach_backup_copier_to_databases(db, NULL);
     db->owns_follower = false;
     f->close(f);
 }

@@ -15,15 +15,15 @@ struct db_follower {
     /* Waits until all commits so far are on the backup disk. */
     enum gz_err (*await)(struct db_follower *f);
     enum gz_err (*note_file)(struct db_follower *f, const char *path);
-    /* Returns whether this process has used the backup copier, by calling its `admit` or `await`
-     * callback. */
+    /* Returns whether this process has used the component that copies commits to the backup disk,
+     * that is, has called its `admit` or `await` callback. */
     bool (*is_used)(struct db_follower *f);
     void (*close)(struct db_follower *f);
 };
 /* Sets the component that copies committed data to a backup disk, for all of this process's
  * connections to the business and identity databases. Call it before other threads use the
  * database. Closing db closes the component too. */
-void                db_set_backup_follower(struct db *db, struct db_follower *f);
+void                db_set_backup_copier(struct db *db, struct db_follower *f);
 /* Returns the component that copies commits to a backup disk, or NULL if there is none. */
 struct db_follower *db_follower(const struct db *db);
 

@@ -33,7 +33,8 @@ static struct db_move_schema_connection make_schema_connection(struct db *db, si
     return s;
 }
 
-static void select_schema_to_move(struct db_move_traversal_state *p, size_t schema_index)
+static void select_business_or_identity_schema(struct db_move_traversal_state *p,
+                                               size_t                          schema_index)
 {
     p->from = make_schema_connection(p->move->from, schema_index, p->move->why);
     p->to = make_schema_connection(p->move->to, schema_index, p->move->why);
@@ -63,11 +64,11 @@ static enum gz_err visit_tables_of_current_schema(struct db_move_traversal_state
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err visit_tables_of_both_schemas(struct db_move_traversal_state *p,
-                                                table_visit                    *visit)
+static enum gz_err visit_business_and_identity_tables(struct db_move_traversal_state *p,
+                                                      table_visit                    *visit)
 {
     for (size_t i = 0; i < STORES; i++) {
-        select_schema_to_move(p, i);
+        select_business_or_identity_schema(p, i);
         TRY(visit_tables_of_current_schema(p, visit));
     }
     return GZ_OK;
@@ -165,7 +166,7 @@ enum gz_err db_move_begin(const struct db_move *m)
     TRY(db_begin(m->from));
     TRY(db_begin(m->to));
     for (size_t i = 0; i < STORES; i++) {
-        select_schema_to_move(&p, i);
+        select_business_or_identity_schema(&p, i);
         TRY(compare_table_definitions(&p));
     }
     /* Turns off PostgreSQL's TCP timeout for this transaction. While SQLite sorts or waits for its
@@ -232,10 +233,10 @@ static enum gz_err copy_schema_to_postgres(struct db_move_traversal_state *p)
 enum gz_err db_move_copy_rows(const struct db_move *m, bool *target_had_data)
 {
     struct db_move_traversal_state p = {.move = m};
-    TRY(visit_tables_of_both_schemas(&p, count_source_table_rows));
+    TRY(visit_business_and_identity_tables(&p, count_source_table_rows));
     *target_had_data = false;
     for (size_t i = 0; i < STORES; i++) {
-        select_schema_to_move(&p, i);
+        select_business_or_identity_schema(&p, i);
         p.target_has_data = false;
         TRY(visit_tables_of_current_schema(&p, detect_existing_data_in_target));
         *target_had_data |= p.target_has_data;
@@ -290,15 +291,15 @@ static enum gz_err compare_table_rows(struct db_move_traversal_state *p,
 enum gz_err db_move_compare(const struct db_move *m, struct db_comparison_totals *out)
 {
     struct db_move_traversal_state p = {.move = m};
-    TRY(visit_tables_of_both_schemas(&p, count_source_table_rows));
-    TRY(visit_tables_of_both_schemas(&p, compare_table_rows));
+    TRY(visit_business_and_identity_tables(&p, count_source_table_rows));
+    TRY(visit_business_and_identity_tables(&p, compare_table_rows));
     if (p.differs) return GZ_MISMATCH;
     *out = (struct db_comparison_totals){p.tables, p.rows};
     return GZ_OK;
 }
 
-static enum gz_err commit_and_mark_database_moved(struct db *db, const char *marker_sql,
-                                                  struct buf *why)
+static enum gz_err commit_with_sql_marking_database_move(struct db *db, const char *marker_sql,
+                                                         struct buf *why)
 {
     const struct db_move_schema_connection s = make_schema_connection(db, 0, why);
     if (s.sqlite == NULL) TRY(db_move_run_sql(&s, marker_sql, NULL));
@@ -307,13 +308,15 @@ static enum gz_err commit_and_mark_database_moved(struct db *db, const char *mar
 
 enum gz_err db_move_commit(const struct db_move *m)
 {
-    return commit_and_mark_database_moved(m->to, "DROP TABLE IF EXISTS guzheng.moved_away", m->why);
+    return commit_with_sql_marking_database_move(m->to, "DROP TABLE IF EXISTS guzheng.moved_away",
+                                                 m->why);
 }
 
 enum gz_err db_move_mark_source_abandoned(const struct db_move *m)
 {
     if (!db_is_on_server(m->from)) return GZ_OK;
-    return commit_and_mark_database_moved(m->from, "CREATE TABLE guzheng.moved_away ()", m->why);
+    return commit_with_sql_marking_database_move(m->from, "CREATE TABLE guzheng.moved_away ()",
+                                                 m->why);
 }
 
 enum gz_err db_move_check_not_left(struct db *db, struct buf *why)

@@ -43,7 +43,8 @@ struct db_move_value {
     int64_t      number;
     struct bytes bytes;
 };
-/* A cursor that either reads or writes a table. The caller sets store and table. */
+/* A cursor that either reads or writes a table. The caller sets the members `store` (the database
+ * connection) and `table`. */
 struct db_move_cursor {
     const struct db_move_schema_connection *store;
     const struct db_move_table             *table;

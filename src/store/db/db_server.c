@@ -158,7 +158,7 @@ bool db_is_on_server(const struct db *db)
     return db->writer->link != NULL;
 }
 
-enum gz_err db_check_lease(struct db *db)
+enum gz_err db_exit_if_standby_has_taken_over(struct db *db)
 {
     if (!db_is_on_server(db) || db->writer->link->lease_epoch == 0) return GZ_OK;
     DB_BEGIN(db);

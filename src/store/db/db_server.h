@@ -22,8 +22,8 @@ struct db_server {
     /* An ID that distinguishes this installation of the program from copies of it, so that only one
      * of them is connected to the database at a time. "" disables the check. */
     char        home[48];
-    /* The takeover number with which this process became the active one of an active/standby pair
-     * (pg_lease.h). 0 if there is no pair. */
+    /* In an active/standby pair of machines, the generation number of the lease that made this
+     * process the active one (pg_lease.h). 0 on a single machine. */
     int64_t     lease_epoch;
 };
 
@@ -45,7 +45,7 @@ enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, en
 bool        db_is_on_server(const struct db *db);
 /* Exits the process if the other machine of an active/standby pair has taken over. Call this
  * outside a transaction, just before an action on another system that must not happen twice. */
-enum gz_err db_check_lease(struct db *db);
+enum gz_err db_exit_if_standby_has_taken_over(struct db *db);
 
 enum db_server_state {
     DB_SERVER_HEALTHY,

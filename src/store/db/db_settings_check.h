@@ -5,8 +5,8 @@
 /* Validates the database URL and the password file without connecting. An error adds a line for the
  * operator to *why. */
 enum gz_err db_validate_login_settings(const struct db_server *server, struct buf *why);
-/* Checks the server's settings without changing anything, and needs no tables. Each risky setting
- * appends its cause and remedy, in Chinese, to defects or warnings. If connecting or querying
- * fails, *why explains the error. */
+/* Checks the PostgreSQL server's settings without changing anything, and needs no tables. Each
+ * risky setting appends its cause and remedy, in Chinese, to `errors` or `warnings`. If connecting
+ * or querying fails, *why explains the error. */
 enum gz_err db_settings_check(const struct db_server *server, struct buf *errors,
                               struct buf *warnings, struct buf *why);

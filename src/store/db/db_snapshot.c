@@ -17,7 +17,7 @@ static enum gz_err begin_snapshot(struct db *reader)
 
 /* Starts the snapshots of the business and the identity database while holding both write locks, so
  * that no writer has committed to only one of the two. */
-static enum gz_err begin_both_snapshots(struct db *db, struct db *reader)
+static enum gz_err begin_business_and_identity_snapshots(struct db *db, struct db *reader)
 {
     DB_BEGIN(db);
     TRY(begin_snapshot(reader));
@@ -29,7 +29,7 @@ enum gz_err db_snapshot_open(struct db *db, struct db **out)
     DEFER(db_close) struct db *reader = NULL;
     assert(db_has_identity(db));
     TRY(db_open_beside(db->writer, &reader));
-    TRY(begin_both_snapshots(db, reader));
+    TRY(begin_business_and_identity_snapshots(db, reader));
     TRY(db_sync(db));
     *out = reader;
     reader = NULL;

@@ -171,7 +171,7 @@ int64_t pg_result_first_int64(const PGresult *r)
     return PQntuples(r) == 0 ? 0 : strtoll(PQgetvalue(r, 0, 0), NULL, 10);
 }
 
-static int rank_result_errors_first(const PGresult *r)
+static int rank_pg_result_by_importance(const PGresult *r)
 {
     if (r == NULL || PQresultStatus(r) == PGRES_COMMAND_OK) return 0;
     return PQresultStatus(r) == PGRES_TUPLES_OK ? 1 : 2;
@@ -197,7 +197,8 @@ enum pg_wait_result pg_connection_await(PGconn *c, int64_t until_ms, PGresult **
         if (w != PG_ANSWERED) return w;
         PGresult *r = PQgetResult(c);
         if (r == NULL) return PQstatus(c) == CONNECTION_OK ? PG_ANSWERED : PG_CONNECTION_LOST;
-        const bool is_better = rank_result_errors_first(r) >= rank_result_errors_first(*result);
+        const bool is_better =
+            rank_pg_result_by_importance(r) >= rank_pg_result_by_importance(*result);
         PQclear(is_better ? *result : r);
         if (is_better) *result = r;
     }

@@ -18,8 +18,8 @@ enum pg_statement_kind {
 
 /* The server-side name of a prepared statement or cursor. */
 struct pg_prepared_or_cursor_name {
-    /* Which connection (counted by pg_link) created the prepared statement or cursor, or 0. After a
-     * reconnect, the server no longer has the statement or cursor. */
+    /* The sequence number of the connection that created the prepared statement or cursor, or 0.
+     * After a reconnect, the server no longer has the statement or cursor. */
     uint64_t connection_number;
     char     text[PG_NAME_SIZE];
 };

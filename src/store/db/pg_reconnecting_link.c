@@ -13,7 +13,7 @@ enum { CANCEL_CHECK_MS = 100 }; /* How often a waiting call checks whether it wa
 
 /* --- opening, closing and reopening the PostgreSQL connection --------------------------------- */
 
-static void count_connection_and_watch_warnings(struct pg_link *link)
+static void set_up_newly_opened_connection(struct pg_link *link)
 {
     link->connections++;
     pg_connection_watch_warnings(link->c, &link->was_warned);
@@ -24,7 +24,7 @@ static enum gz_err connect_to_primary(struct pg_link *link)
     pg_connection_close(&link->c);
     link->epoch = pg_primary_times_lost(link->primary);
     TRY(pg_primary_connect(link->primary, &link->c));
-    count_connection_and_watch_warnings(link);
+    set_up_newly_opened_connection(link);
     return GZ_OK;
 }
 
@@ -34,7 +34,7 @@ enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, s
     if (link == NULL) return GZ_MEMORY;
     link->lease_epoch = server->lease_epoch;
     TRY(pg_primary_tracker_open(server, &link->primary, &link->c, why));
-    count_connection_and_watch_warnings(link);
+    set_up_newly_opened_connection(link);
     *out = link;
     link = NULL;
     return GZ_OK;

@@ -127,9 +127,9 @@ static const char version_4[] = "CREATE TABLE idempotency ("
                                 " row_sum BLOB NOT NULL CHECK (length(row_sum) = 32)"
                                 ") STRICT, WITHOUT ROWID;";
 
-/* Links records and their loans (matters) to their rows in the separate database for identity data.
- * The indexes serve the clean-up of orphaned rows. The column `side` names the vault that holds an
- * original file: 0 business, 1 identity. */
+/* Links records and loans to their rows in the separate database for identity data. The indexes
+ * serve the clean-up of orphaned rows. The column `side` says which encrypted file store holds an
+ * original file: 0 for business data, 1 for identity data. */
 static const char version_5[] = "CREATE TABLE matter_identity ("
                                 " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
                                 " identity_id INTEGER NOT NULL,"
@@ -285,7 +285,7 @@ static const char version_10[] =
     "INSERT INTO publication SELECT max(log_index) + 1, published_ms FROM record"
     " WHERE published_ms IS NOT NULL GROUP BY published_ms;"
     "CREATE TABLE fingerprint ("
-    " front INTEGER NOT NULL," /* The fingerprint's first eight bytes. */
+    " front INTEGER NOT NULL," /* The first eight bytes of the record's hash (fingerprint). */
     " record_id INTEGER NOT NULL REFERENCES record (id),"
     " PRIMARY KEY (front, record_id)"
     ") STRICT, WITHOUT ROWID;"
@@ -300,7 +300,8 @@ static const char version_10[] =
     " WHERE records <> '' AND row_sum_holds(row_sum, 'submission', seq, count, wire);"
     "CREATE TABLE outbox_new ("
     " record_id INTEGER PRIMARY KEY REFERENCES record (id),"
-    /* The fingerprint is repeated in this table, to avoid reading the record's large row. */
+    /* The record's hash (fingerprint) is repeated in this table, to avoid reading the record's
+     * large row. */
     " fingerprint BLOB NOT NULL CHECK (length(fingerprint) = 32)"
     ") STRICT;"
     "INSERT INTO outbox_new SELECT o.record_id, r.fingerprint FROM outbox o"
@@ -341,7 +342,7 @@ static const char version_11[] =
 
     "CREATE TABLE outbox_new ("
     " record_id INTEGER PRIMARY KEY REFERENCES record (id),"
-    " fingerprints BLOB NOT NULL" /* 32 bytes for each record in this row. */
+    " fingerprints BLOB NOT NULL" /* The 32-byte hash of each record that this row covers. */
     "  CHECK (length(fingerprints) BETWEEN 32 AND 131072 AND length(fingerprints) % 32 = 0)"
     ") STRICT;"
     "INSERT INTO outbox_new SELECT record_id, fingerprint FROM outbox;"
@@ -397,7 +398,8 @@ static const char version_13[] =
     " CHECK (approved_by IS NULL OR approved_by <> drafted_by)"
     ") STRICT;"
     "CREATE INDEX suit_matter ON suit (matter_id);"
-    /* Finds loans that may be in default without reading all records. */
+    /* This index of reminders to debtors finds the loans that may be in default, without reading
+     * all records. */
     "CREATE INDEX record_notice ON record (matter_id) WHERE kind = 'loan.notice';";
 
 /* Filings that were sent to courts or wait to be sent. The filing's JSON and documents are
@@ -428,8 +430,8 @@ static const char version_14[] =
     "CREATE INDEX filing_suit ON filing (suit_id);"
     "CREATE INDEX filing_due ON filing (due_s) WHERE due_s > 0;"
 
-    /* The files of a filing. A row holds either the evidence number of an original that is already
-     * in the vault, or an encrypted document. */
+    /* The files attached to a court filing. A row holds either an encrypted document, or the
+     * evidence number of an original file that is already in the encrypted file store. */
     "CREATE TABLE filing_file ("
     " id INTEGER PRIMARY KEY,"
     " filing_id INTEGER NOT NULL REFERENCES filing (id),"

@@ -27,7 +27,8 @@ extern const struct schema schema_bank, schema_court, schema_identity;
 extern const char schema_filings_1[], schema_filings_2[], schema_filings_3[], schema_filings_4[];
 extern const char schema_desk_steps[], schema_desk_indexes[];
 extern const char schema_compared_suits[];
-/* Migration steps for the exchange with the courts' case system (schema_case_management_sync.c). */
+/* Migration steps for the exchange with the courts' case system
+ * (schema_sync_with_court_case_system.c). */
 extern const char schema_case_requests[], schema_case_exchange[];
 extern const char schema_staff[];
 extern const char schema_record_deliveries[];
@@ -37,10 +38,10 @@ extern const char schema_record_parts[];
 extern const char schema_spending[];
 extern const char schema_tally_plans[];
 /* The migration step that ensures that each contract number belongs to exactly one loan. It runs in
- * both the bank's and the courts' database (schema_loan_indexes_and_edits.c). */
+ * both the bank's and the courts' database (schema_loan_indexes_and_suit_edits.c). */
 extern const char schema_one_loan[];
 /* The bank's migration steps that create the tables for records that name an unknown contract, and
- * for the previous versions of suits (schema_loan_indexes_and_edits.c). */
+ * for the previous versions of suits (schema_loan_indexes_and_suit_edits.c). */
 extern const char schema_unmatched_records[], schema_former_suits[];
 extern const char schema_former_approvals[];
 extern const char schema_loan_branches[], schema_loan_changes[], schema_screening_queue[];

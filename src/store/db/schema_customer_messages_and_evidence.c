@@ -3,7 +3,7 @@
 // clang-format off
 /* Creates the queue of messages for customers (store/people/customer_message.h), and the tables
  * that track sending customers' evidence to courts
- * (store/litigation/customer_evidence_send_queue.h). */
+ * (store/litigation/customer_evidence_queued_for_court.h). */
 const char schema_customer_phone[] =
     "CREATE TABLE customer_message ("
     " id INTEGER PRIMARY KEY,"
@@ -29,7 +29,7 @@ const char schema_customer_phone[] =
     ") STRICT, WITHOUT ROWID;";
 
 /* Creates the court's table of encrypted evidence files that a plaintiff has sent to the court on
- * behalf of the defendants (store/court/defendant_evidence_file.h). */
+ * behalf of the defendants (store/court/evidence_files_for_defendants.h). */
 const char schema_kept_files[] =
     "CREATE TABLE kept_file ("
     " id INTEGER PRIMARY KEY,"

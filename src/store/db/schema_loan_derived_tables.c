@@ -50,8 +50,8 @@ const char schema_loan_changes[] =
 // clang-format on
 
 /* Creates the queue for checking whether the bank can sue on each loan
- * (pre_suit_screening_queue.h). All existing groups of records (matters) are queued at once. The
- * first check of a group finds out whether it belongs to a loan at all. */
+ * (pre_suit_screening_queue.h). Every row of the table `matter` is queued at once, and its first
+ * check finds out whether it is a loan at all. */
 const char schema_screening_queue[] =
     "CREATE TABLE loan_look ("
     " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
@@ -70,9 +70,9 @@ const char schema_screening_queue[] =
     ") STRICT;"
     "INSERT INTO look_feed SELECT 1, coalesce(max(id), 0), 0, 0, 0, 0 FROM record;";
 
-/* Creates the schedule of each loan's completeness markers (completeness_marker_schedule.h). Such a
- * marker is a record that shows a court that no later record of the loan was withheld. A second
- * table holds since when markers have been written. */
+/* Creates the schedule of each loan's completeness markers (end_of_loan_records_marker_schedule.h).
+ * Such a marker is a record that shows a court that no later record of the loan was withheld. A
+ * second table holds since when markers have been written. */
 const char schema_tally_plans[] = "CREATE TABLE tally_plan ("
                                   " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
                                   " default_day INTEGER NOT NULL,"

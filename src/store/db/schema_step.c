@@ -49,8 +49,8 @@ static bool is_additive_statement(struct bytes migration_sql, struct bytes sql)
 
 /* Returns the number of the earlier migration step that declared obsolete (`-- outdates NAME`) the
  * table, column, index or trigger that sql drops. Returns 0 if there is none. */
-static uint64_t find_step_that_deprecated_object(const struct schema *schema, uint64_t version,
-                                                 struct bytes drop_sql)
+static uint64_t find_migration_that_deprecated_object(const struct schema *schema, uint64_t version,
+                                                      struct bytes drop_sql)
 {
     char       line[PHRASE_SIZE];
     const bool is_whole = sql_take_phrase(&drop_sql, "DROP") && sql_next_token(&drop_sql).n > 0;
@@ -72,7 +72,7 @@ enum gz_err schema_step_check(const struct schema *schema, uint64_t version, uin
     uint64_t           needed = schema->early_n;
     for (struct bytes rest = step, sql; sql_take_statement(&rest, &sql);) {
         if (is_additive_statement(step, sql)) continue;
-        const uint64_t outdating = find_step_that_deprecated_object(schema, version, sql);
+        const uint64_t outdating = find_migration_that_deprecated_object(schema, version, sql);
         if (outdating == 0) return GZ_MALFORMED;
         if (outdating > needed) needed = outdating;
     }

@@ -33,7 +33,8 @@ struct wal_index_header {
     uint32_t own_sum[2];
 };
 struct wal_index_file_start {
-    struct wal_index_header headers[2]; /* Two copies, which differ only during an update. */
+    /* Two copies of the WAL index header, which differ only during an update. */
+    struct wal_index_header headers[2];
     uint32_t                checkpointed_frames; /* The number of frames already checkpointed. */
 };
 static_assert(sizeof(struct wal_index_file_start) == 100, "as SQLite has it");
@@ -118,8 +119,8 @@ static bool copy_wal_index_header(const volatile struct wal_index_file_start *sh
     return f->index_header.is_ready && memcmp(&f->index_header, &second, sizeof second) == 0;
 }
 
-static enum gz_err poll_wal_position(struct wal_monitored_database *f,
-                                     struct wal_poll_position      *out)
+static enum gz_err poll_wal_position(struct wal_monitored_database   *f,
+                                     struct wal_end_position_at_poll *out)
 {
     volatile void *shared = NULL;
     const int64_t  end = clock_monotonic_ms() + INDEX_WAIT_MS;
@@ -130,8 +131,8 @@ static enum gz_err poll_wal_position(struct wal_monitored_database *f,
     while (!copy_wal_index_header(shared, f))
         if (sqlite3_sleep(1) >= 0 && clock_monotonic_ms() > end) return GZ_BUSY;
     TRY(db_file_stat_read(sqlite3_db_filename(f->db->c, "main"), &f->stamp));
-    *out = (struct wal_poll_position){.frames = f->index_header.frames,
-                                      .sum = {f->index_header.sum[0], f->index_header.sum[1]}};
+    *out = (struct wal_end_position_at_poll){
+        .frames = f->index_header.frames, .sum = {f->index_header.sum[0], f->index_header.sum[1]}};
     memcpy(out->salt, f->index_header.salt, sizeof out->salt);
     if (f->checkpointed_frames == f->index_header.frames) out->stamp = f->stamp;
     return GZ_OK;
@@ -140,8 +141,8 @@ static enum gz_err poll_wal_position(struct wal_monitored_database *f,
 /* Reads the current end of the write-ahead logs of the main database and of the identity database.
  * Writers commit to the identity database first. It is therefore read last, so that it is never
  * older than the main one. */
-enum gz_err wal_reader_poll_end_positions(struct wal_reader       *t,
-                                          struct wal_poll_position out[WAL_TAIL_FILES])
+enum gz_err wal_reader_poll_end_positions(struct wal_reader              *t,
+                                          struct wal_end_position_at_poll out[WAL_TAIL_FILES])
 {
     for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(poll_wal_position(&t->files[i], &out[i]));
     return GZ_OK;
@@ -178,17 +179,17 @@ static enum gz_err read_wal_checksum(const struct wal_monitored_database *f, uin
     return GZ_OK;
 }
 
-static bool is_same_wal_generation(const struct wal_monitored_database *f,
-                                   const struct wal_poll_position      *since)
+static bool is_same_wal_generation(const struct wal_monitored_database   *f,
+                                   const struct wal_end_position_at_poll *since)
 {
     return since->frames > 0 && memcmp(since->salt, f->index_header.salt, sizeof since->salt) == 0;
 }
 
 /* Finds out whether the write-ahead log (WAL) holds all changes made after `since`. If the WAL was
  * reset meanwhile, it holds them all only if the database file is unchanged. */
-enum gz_err wal_reader_classify_change(struct wal_reader *t, size_t database_index,
-                                       const struct wal_poll_position *since,
-                                       enum wal_change_since_poll     *out)
+enum gz_err wal_reader_check_covers_changes_since(struct wal_reader *t, size_t database_index,
+                                                  const struct wal_end_position_at_poll *since,
+                                                  enum wal_change_since_poll            *out)
 {
     const struct wal_monitored_database *f = &t->files[database_index];
     uint32_t                             sum[2] = {f->index_header.sum[0], f->index_header.sum[1]};
@@ -261,8 +262,8 @@ static enum gz_err visit_database_file_pages(const struct wal_monitored_database
 }
 
 enum gz_err wal_reader_visit_changed_pages(struct wal_reader *t, size_t database_index,
-                                           const struct wal_poll_position *since,
-                                           const struct wal_visitor       *v)
+                                           const struct wal_end_position_at_poll *since,
+                                           const struct wal_visitor              *v)
 {
     const struct wal_monitored_database *f = &t->files[database_index];
     if (since == NULL) {

@@ -14,10 +14,10 @@ enum gz_err db_file_stat_read(const char *path, struct db_file_stat *out);
 
 /* The WAL position at a poll. The struct has no padding, so it can be compared and stored as
  * bytes. */
-struct wal_poll_position {
+struct wal_end_position_at_poll {
     uint8_t             salt[8]; /* Changes whenever the WAL is reset. */
     uint64_t            frames;
-    uint32_t            sum[2]; /* SQLite's checksum over all these frames. */
+    uint32_t            sum[2]; /* SQLite's checksum over the WAL's frames up to this position. */
     /* The database file's metadata. Set only if all WAL frames had been checkpointed. */
     struct db_file_stat stamp;
 };
@@ -33,8 +33,8 @@ void        wal_reader_close(struct wal_reader **t); /* Use with DEFER. */
 /* Reads the current end of both write-ahead logs, without blocking writers. The identity database's
  * position never lags behind the main database's. The data up to these positions stays readable
  * until wal_reader_end_poll, which must be called even after an error. */
-enum gz_err wal_reader_poll_end_positions(struct wal_reader       *t,
-                                          struct wal_poll_position out[WAL_TAIL_FILES]);
+enum gz_err wal_reader_poll_end_positions(struct wal_reader              *t,
+                                          struct wal_end_position_at_poll out[WAL_TAIL_FILES]);
 void        wal_reader_end_poll(struct wal_reader **t); /* Use with DEFER. */
 
 /* The highest row IDs in the table of records and in the audit table. Rows are never deleted from
@@ -51,9 +51,9 @@ enum wal_change_since_poll {
     WAL_GROWN,
     WAL_HAS_GAP, /* The WAL lacks some changes, so the whole file must be read. */
 };
-enum gz_err wal_reader_classify_change(struct wal_reader *t, size_t database_index,
-                                       const struct wal_poll_position *since,
-                                       enum wal_change_since_poll     *out);
+enum gz_err wal_reader_check_covers_changes_since(struct wal_reader *t, size_t database_index,
+                                                  const struct wal_end_position_at_poll *since,
+                                                  enum wal_change_since_poll            *out);
 
 struct wal_visitor {
     void *ctx;
@@ -62,8 +62,9 @@ struct wal_visitor {
     enum gz_err (*on_file_size)(void *ctx, uint64_t bytes); /* Called last, with the file's size. */
 };
 /* Visits the database pages changed after `since`, or all pages if that is NULL.
- * wal_reader_classify_change must first have confirmed that the write-ahead log holds those changes
- * (WAL_GROWN). GZ_CORRUPT: the log's checksum is wrong, so discard the visited pages. */
+ * wal_reader_check_covers_changes_since must first have confirmed that the write-ahead log holds
+ * those changes (WAL_GROWN). GZ_CORRUPT: the log's checksum is wrong, so discard the visited pages.
+ */
 enum gz_err wal_reader_visit_changed_pages(struct wal_reader *t, size_t database_index,
-                                           const struct wal_poll_position *since,
-                                           const struct wal_visitor       *v);
+                                           const struct wal_end_position_at_poll *since,
+                                           const struct wal_visitor              *v);

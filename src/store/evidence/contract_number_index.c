@@ -79,7 +79,7 @@ enum gz_err contract_number_backfill_next_loan(struct db *db, int64_t *matter_id
     return GZ_OK;
 }
 
-enum gz_err contract_number_backfill_mark_done(struct db *db, int64_t matter_id)
+enum gz_err contract_number_backfill_mark_done_up_to(struct db *db, int64_t matter_id)
 {
     return DB_RUN(db, "UPDATE matter_feed SET after_matter = ?", matter_id);
 }

@@ -12,7 +12,7 @@ struct contract_number_index_row {
     /* A hash prefix that similar contract numbers share, such as those that differ only in leading
      * zeros. */
     int64_t similarity_hash_prefix;
-    int64_t matter_id; /* The ID of any one of the loan's groups of records (matters). */
+    int64_t matter_id; /* The loan's ID, or the ID of a duplicate loan that was merged into it. */
 };
 /* Finds a loan by the hash of its normalised contract number. GZ_MISSING: no loan has it. */
 enum gz_err contract_number_index_get(struct db *db, const uint8_t normalised_hash[HASH_SIZE],
@@ -26,16 +26,16 @@ enum gz_err contract_number_index_find_similar(struct db                        
                                                const struct contract_number_index_row *row,
                                                int64_t                                *loan_id);
 
-/* The range of loans (matters) from before an upgrade whose contract numbers are not indexed yet:
- * IDs above after_id, up to last_id. */
+/* The loans that existed before an upgrade and whose contract numbers are not indexed yet: those
+ * with IDs above after_id, up to last_id. */
 struct contract_number_backfill_range {
     int64_t after_id, last_id;
 };
 enum gz_err contract_number_backfill_get_range(struct db                             *db,
                                                struct contract_number_backfill_range *out);
-/* Returns the next loan (matter) whose contract number is not indexed yet, and its first record.
- * GZ_MISSING: none is left. */
+/* Returns the next loan whose contract number is not indexed yet, and its first record. GZ_MISSING:
+ * none is left. */
 enum gz_err contract_number_backfill_next_loan(struct db *db, int64_t *matter_id,
                                                int64_t *record_id);
 /* Marks the contract numbers of all loans up to matter_id as indexed. Requires a transaction. */
-enum gz_err contract_number_backfill_mark_done(struct db *db, int64_t matter_id);
+enum gz_err contract_number_backfill_mark_done_up_to(struct db *db, int64_t matter_id);

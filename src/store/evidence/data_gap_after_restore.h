@@ -3,7 +3,7 @@
 #pragma once
 #include "store/db/db.h"
 
-struct restore_gap {
+struct period_lost_in_db_restore {
     int64_t  id;
     /* The start of the period lost in a restore: the last time that the log server answered the
      * bank, according to the restored database. 0 if it never did. */
@@ -20,18 +20,21 @@ struct restore_gap {
 
 /* Stores a period whose data was lost in a restore from backup, and sets t->id. Requires a
  * transaction. */
-enum gz_err restore_gap_add(struct db *db, struct restore_gap *t);
+enum gz_err period_lost_in_db_restore_add(struct db *db, struct period_lost_in_db_restore *t);
 /* Updates every field except id, start_ms and detected_ms. Requires a transaction. */
-enum gz_err restore_gap_update(struct db *db, const struct restore_gap *t);
+enum gz_err period_lost_in_db_restore_update(struct db                              *db,
+                                             const struct period_lost_in_db_restore *t);
 /* Returns the newest period whose data was lost in a restore. GZ_MISSING: the database was never
  * restored. */
-enum gz_err restore_gap_get_newest(struct db *db, struct restore_gap *out);
+enum gz_err period_lost_in_db_restore_get_newest(struct db                        *db,
+                                                 struct period_lost_in_db_restore *out);
 /* Records that the bank has reread the court's whole list of filings after a restore, in a read
  * begun at reread_begun_ms. Requires a transaction. */
-enum gz_err restore_gap_mark_court_filings_reread(struct db *db, int64_t reread_begun_ms);
+enum gz_err mark_court_filings_reread_after_db_restore(struct db *db, int64_t reread_begun_ms);
 /* Reports whether at_ms falls in a period whose data was lost in a restore, or at most grace_ms
  * after its end. */
-enum gz_err restore_gap_contains_time(struct db *db, int64_t at_ms, int64_t grace_ms, bool *covers);
+enum gz_err is_time_in_period_lost_in_db_restore(struct db *db, int64_t at_ms, int64_t grace_ms,
+                                                 bool *covers);
 /* Returns the total number of permanently lost records and the start of the first period with a
  * loss. Both are 0 if nothing was lost. */
 enum gz_err lost_time_sum(struct db *db, uint64_t *lost, int64_t *since_ms);

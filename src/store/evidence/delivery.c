@@ -58,7 +58,7 @@ static enum gz_err read_batch_file_delivery_row(const struct statement *q, struc
     return GZ_OK;
 }
 
-/* Binds the columns that both delivery_add and delivery_set write. */
+/* Binds the columns that hold a batch file's import progress, for an INSERT or an UPDATE. */
 static void bind_batch_file_progress_columns(struct statement *q, const struct delivery *d)
 {
     DB_BIND(q, d->state, d->ended_ms, d->folder, d->file, d->lines, d->reason);
@@ -122,8 +122,7 @@ enum gz_err batch_file_any_unfinished_before(struct db *db, int64_t before_ms, b
                     before_ms);
 }
 
-enum gz_err batch_file_next_waiting_in_idle_folder(struct db *db, int64_t after_id,
-                                                   struct delivery *out)
+enum gz_err batch_file_next_ready_to_import(struct db *db, int64_t after_id, struct delivery *out)
 {
     static const char sql[] =
         SELECT " WHERE d.id IN (SELECT min(id) FROM delivery WHERE state <= 2 GROUP BY folder)"
@@ -151,22 +150,22 @@ enum gz_err batch_file_delivery_list(struct db *db, struct bytes folder_prefix, 
     }
 }
 
-static enum gz_err query_has_row_for_folder(struct db *db, const char *sql, struct bytes folder,
-                                            bool *out)
+static enum gz_err query_finds_row_for_upload_folder(struct db *db, const char *sql,
+                                                     struct bytes folder, bool *out)
 {
     return DB_HAS_ROW(out, db, sql, folder);
 }
 
-enum gz_err batch_upload_folder_is_in_use(struct db *db, struct bytes folder, bool *out)
+enum gz_err upload_folder_has_unfinished_batch_file(struct db *db, struct bytes folder, bool *out)
 {
     static const char sql[] = "SELECT 1 FROM delivery WHERE state <= 2 AND folder = ? LIMIT 1";
-    return query_has_row_for_folder(db, sql, folder, out);
+    return query_finds_row_for_upload_folder(db, sql, folder, out);
 }
 
-enum gz_err batch_upload_folder_has_delivery(struct db *db, struct bytes folder, bool *out)
+enum gz_err upload_folder_has_any_batch_file(struct db *db, struct bytes folder, bool *out)
 {
-    return query_has_row_for_folder(db, "SELECT 1 FROM delivery WHERE folder = ? LIMIT 1", folder,
-                                    out);
+    return query_finds_row_for_upload_folder(db, "SELECT 1 FROM delivery WHERE folder = ? LIMIT 1",
+                                             folder, out);
 }
 
 enum gz_err batch_file_delivery_reset_interrupted(struct db *db)

@@ -66,8 +66,7 @@ enum gz_err delivery_origin(struct db *db, const struct delivery *d, struct deli
 enum gz_err batch_file_delivery_oldest_waiting(struct db *db, struct delivery *out);
 /* Returns the first waiting batch file with an ID above after_id that is next in line in its upload
  * folder. Folders with a file being imported are skipped. GZ_MISSING: there is none. */
-enum gz_err batch_file_next_waiting_in_idle_folder(struct db *db, int64_t after_id,
-                                                   struct delivery *out);
+enum gz_err batch_file_next_ready_to_import(struct db *db, int64_t after_id, struct delivery *out);
 typedef enum gz_err (*delivery_visitor)(void *ctx, const struct delivery *d);
 /* Visits up to DELIVERY_PAGE submitted batch files, newest first, whose upload folder's name begins
  * with folder_prefix and whose ID is below before_id. A before_id of 0 starts at the newest. */
@@ -76,9 +75,9 @@ enum gz_err batch_file_delivery_list(struct db *db, struct bytes folder_prefix, 
 /* Reports whether any batch file submitted before before_ms is still waiting or being read. */
 enum gz_err batch_file_any_unfinished_before(struct db *db, int64_t before_ms, bool *out);
 /* Reports whether a batch file in this upload folder is still waiting or being read. */
-enum gz_err batch_upload_folder_is_in_use(struct db *db, struct bytes folder, bool *out);
+enum gz_err upload_folder_has_unfinished_batch_file(struct db *db, struct bytes folder, bool *out);
 /* Reports whether the database knows any batch file from this upload folder. */
-enum gz_err batch_upload_folder_has_delivery(struct db *db, struct bytes folder, bool *out);
+enum gz_err upload_folder_has_any_batch_file(struct db *db, struct bytes folder, bool *out);
 /* At start-up, resets the batch files that the previous process was reading. Files uploaded in the
  * web UI are queued again. The others become DELIVERY_BROKEN_OFF, because no copy of them was kept.
  * Requires a transaction. */

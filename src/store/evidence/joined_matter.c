@@ -16,8 +16,8 @@ static struct row_sum merged_loan_row_checksum(int64_t matter_id, struct joined_
     return sum;
 }
 
-/* Finds the loan to which a group of records (matter) belongs. The query may read any of that
- * loan's rows, because all of them hold the same loan ID and record count. */
+/* Finds the loan that matter_id denotes after any merging of duplicate loans. The query may read
+ * any of the merged loan's rows, because all of them hold the same loan ID and record count. */
 enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_loan *out)
 {
 
@@ -53,8 +53,8 @@ static enum gz_err count_records_of_both_loans(struct db *db, int64_t loan_id, i
     return DB_VALUE(out, db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), loan_id, other_id);
 }
 
-static enum gz_err assign_record_group_to_loan(struct db *db, int64_t matter_id,
-                                               struct joined_loan loan)
+static enum gz_err link_duplicate_loan_to_surviving_loan(struct db *db, int64_t matter_id,
+                                                         struct joined_loan loan)
 {
     static const char sql[] = "INSERT INTO joined_matter"
                               " (matter_id, loan_id, joined_size, row_sum) VALUES (?, ?, ?, ?)"
@@ -66,12 +66,12 @@ static enum gz_err assign_record_group_to_loan(struct db *db, int64_t matter_id,
     return DB_RUN(db, sql, matter_id, loan.id, loan.joined_size, BLOB(BYTES_OF(digest.b)));
 }
 
-static enum gz_err move_record_groups_to_loan(struct db *db, int64_t from_loan_id,
-                                              struct joined_loan loan)
+static enum gz_err relink_duplicates_to_surviving_loan(struct db *db, int64_t from_loan_id,
+                                                       struct joined_loan loan)
 {
     enum gz_err e;
     for (int64_t id = 0; (e = joined_matter_next(db, from_loan_id, &id)) == GZ_OK;)
-        if (id != loan.id) TRY(assign_record_group_to_loan(db, id, loan));
+        if (id != loan.id) TRY(link_duplicate_loan_to_surviving_loan(db, id, loan));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -80,6 +80,6 @@ enum gz_err merge_duplicate_loans(struct db *db, int64_t loan_id, int64_t other_
     struct joined_loan loan = {.id = loan_id};
     assert(loan_id != other_id);
     TRY(count_records_of_both_loans(db, loan_id, other_id, &loan.joined_size));
-    TRY(move_record_groups_to_loan(db, loan_id, loan));
-    return move_record_groups_to_loan(db, other_id, loan);
+    TRY(relink_duplicates_to_surviving_loan(db, loan_id, loan));
+    return relink_duplicates_to_surviving_loan(db, other_id, loan);
 }

@@ -18,7 +18,7 @@ enum gz_err stray_remove_loan(struct db *db, int64_t loan_id)
     return DB_RUN(db, "DELETE FROM stray WHERE loan_id = ?", loan_id);
 }
 
-enum gz_err unmatched_record_remove_by_annotation(struct db *db, int64_t annotation_id)
+enum gz_err unmatched_record_dismiss_once_annotated(struct db *db, int64_t annotation_id)
 {
     static const char sql[] =
         "DELETE FROM stray WHERE record_id = (SELECT about FROM annotation WHERE record_id = ?)";
@@ -55,9 +55,8 @@ enum gz_err unmatched_record_next(struct db *db, const struct unmatched_record_f
 
 /* --- records not yet checked for naming an unknown contract or loan note ---------------------- */
 
-enum gz_err records_awaiting_loan_match_read(struct db                        *db,
-                                             struct record_awaiting_loan_match out[UNMATCHED_BATCH],
-                                             size_t                           *n)
+enum gz_err read_records_to_check_for_unknown_contract(
+    struct db *db, struct record_to_check_for_unknown_contract out[UNMATCHED_BATCH], size_t *n)
 {
     // clang-format off
     static const char sql[] =
@@ -67,7 +66,7 @@ enum gz_err records_awaiting_loan_match_read(struct db                        *d
     enum gz_err e;
     DB_QUERY(q, db, sql, UNMATCHED_BATCH);
     for (*n = 0; (e = statement_row(&q)) == GZ_OK; (*n)++) {
-        struct record_awaiting_loan_match *r = &out[*n];
+        struct record_to_check_for_unknown_contract *r = &out[*n];
         r->id = column_i64(&q, 0);
         r->loan_id = column_i64(&q, 1);
         r->received_ms = column_i64(&q, 2);
@@ -77,12 +76,13 @@ enum gz_err records_awaiting_loan_match_read(struct db                        *d
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err records_mark_loan_match_checked(struct db *db, int64_t last_record_id)
+enum gz_err set_last_record_checked_for_unknown_contract(struct db *db, int64_t last_record_id)
 {
     return DB_RUN(db, "UPDATE stray_feed SET after_record = ?", last_record_id);
 }
 
-enum gz_err loan_next_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id)
+enum gz_err loan_next_drawdown_without_correction(struct db *db, int64_t loan_id,
+                                                  int64_t *record_id)
 {
     // clang-format off
     static const char sql[] =

@@ -16,10 +16,9 @@ enum unmatched_reason {
 enum gz_err unmatched_record_add(struct db *db, struct bytes uuid, int64_t loan_id,
                                  enum unmatched_reason reason);
 /* Removes all of a loan's records from the list of records that name an unknown contract or loan
- * note. The next function removes only the record that an annotation refers to. Both require a
- * transaction. */
+ * note. Every removal from that list requires a transaction. */
 enum gz_err stray_remove_loan(struct db *db, int64_t loan_id);
-enum gz_err unmatched_record_remove_by_annotation(struct db *db, int64_t annotation_id);
+enum gz_err unmatched_record_dismiss_once_annotated(struct db *db, int64_t annotation_id);
 enum gz_err loan_has_unmatched_records(struct db *db, int64_t loan_id, bool *out);
 
 struct unmatched_loan_record {
@@ -40,18 +39,18 @@ enum gz_err unmatched_record_next(struct db *db, const struct unmatched_record_f
                                   struct unmatched_loan_record *out);
 
 /* A record that has not been checked yet for naming an unknown contract or loan note. */
-struct record_awaiting_loan_match {
+struct record_to_check_for_unknown_contract {
     int64_t id, loan_id, received_ms;
     char    uuid[ENTRY_ID_SIZE + 1], kind[ENTRY_KIND_MAX + 1];
 };
 /* Returns the oldest records not yet checked for naming an unknown contract or loan note, at most
  * UNMATCHED_BATCH, and their number in *n. */
-enum gz_err records_awaiting_loan_match_read(struct db                        *db,
-                                             struct record_awaiting_loan_match out[UNMATCHED_BATCH],
-                                             size_t                           *n);
+enum gz_err read_records_to_check_for_unknown_contract(
+    struct db *db, struct record_to_check_for_unknown_contract out[UNMATCHED_BATCH], size_t *n);
 /* Records that all records up to last_record_id were checked for naming an unknown contract or loan
  * note. Requires a transaction. */
-enum gz_err records_mark_loan_match_checked(struct db *db, int64_t last_record_id);
+enum gz_err set_last_record_checked_for_unknown_contract(struct db *db, int64_t last_record_id);
 /* Advances *record_id, which is INT64_MAX at first, to the loan's next older drawdown that has no
  * correction. GZ_MISSING: none is left. */
-enum gz_err loan_next_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id);
+enum gz_err loan_next_drawdown_without_correction(struct db *db, int64_t loan_id,
+                                                  int64_t *record_id);

@@ -38,8 +38,8 @@ static inline bool filing_is_unsent(const struct filing *f)
     return f->context.state != FILING_FILED && f->context.in_flight_until_s == 0 &&
            f->receipt.n == 0;
 }
-/* The kinds of filing that the bank's code distinguishes. All but the first two are requests about
- * an existing suit. */
+/* The kinds of filing that the bank sends to a court. Except for the suit itself and its
+ * supplements, they are requests about an existing suit. */
 enum filing_kind {
     FILING_OF_SUIT,
     FILING_OF_SUPPLEMENT,

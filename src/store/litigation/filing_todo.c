@@ -25,7 +25,7 @@ struct auto_closing_task_list {
 static enum gz_err collect_auto_closing_task(void *ctx, const struct filing_todo *t)
 {
     struct auto_closing_task_list *p = ctx;
-    if (filing_task_closes_automatically(t->task) && p->n < COUNT_OF(p->list))
+    if (filing_staff_task_closes_automatically(t->task) && p->n < COUNT_OF(p->list))
         p->list[p->n++] = t->task;
     return GZ_OK;
 }

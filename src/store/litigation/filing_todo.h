@@ -11,13 +11,13 @@ struct filing_todo {
     int64_t                raised_ms; /* When the task was last raised. */
     struct bytes           detail;    /* JSON, such as a list of validation errors. May be empty. */
 };
-/* Stores a task that a person must do for a filing. This function and the next two require a
+/* Stores a task that a person must do for a filing. Storing and removing tasks require a
  * transaction. */
 enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t);
 /* Removes a filing's finished task. GZ_MISSING: there is no such task. */
 enum gz_err filing_todo_mark_done(struct db *db, int64_t filing_id, enum filing_staff_task task);
 /* Removes the filing's to-do tasks that end by themselves when the filing advances
- * (filing_task_closes_automatically). */
+ * (filing_staff_task_closes_automatically). */
 enum gz_err filing_todo_remove_auto_closing_tasks(struct db *db, int64_t filing_id);
 
 /* Reports whether any filing has this task. */

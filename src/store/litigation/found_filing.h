@@ -18,50 +18,51 @@
     X(6, CLASHING, "number_taken", "本行已将该编号用于另一笔贷款：请与法院核对")                   \
     X(7, WITHHELD, "withheld", "法院始终未提供其材料：请与法院联系，提供后自动接管")
 
-enum unknown_court_filing_state {
+enum state_of_filing_known_only_to_court {
 #define FOUND_STATE_ENUM(number, constant, name, label) FOUND_##constant = number,
     FOUND_STATES(FOUND_STATE_ENUM)
 #undef FOUND_STATE_ENUM
 };
-const char                     *unknown_court_filing_state_name(enum unknown_court_filing_state s);
-const char                     *unknown_court_filing_state_label(enum unknown_court_filing_state s);
+const char *filing_known_only_to_court_state_name(enum state_of_filing_known_only_to_court s);
+const char *filing_known_only_to_court_state_label(enum state_of_filing_known_only_to_court s);
 /* Returns the state with this name, or 0 for an unknown name. */
-enum unknown_court_filing_state unknown_court_filing_state_from_name(struct bytes name);
+enum state_of_filing_known_only_to_court filing_known_only_to_court_parse_state(struct bytes name);
 /* Returns whether a filing that the bank discovered at a court still needs action by staff in this
  * state. */
-bool                            unknown_court_filing_needs_staff(enum unknown_court_filing_state s);
+bool filing_known_only_to_court_needs_staff(enum state_of_filing_known_only_to_court s);
 
-struct unknown_court_filing {
-    char                            reference[FILING_REFERENCE_MAX + 1];
-    enum unknown_court_filing_state state;
-    int64_t                         found_ms;
+struct filing_known_only_to_court {
+    char                                     reference[FILING_REFERENCE_MAX + 1];
+    enum state_of_filing_known_only_to_court state;
+    int64_t                                  found_ms;
     int64_t    next_check_ms; /* When to check the filing at the court again. */
     int64_t    matter_id;     /* The loan that staff assigned to the filing, or 0. */
     struct buf status_json;   /* The court's newest status, as JSON. */
 };
-void unknown_court_filing_fini(struct unknown_court_filing *f); /* Use with DEFER. */
+void filing_known_only_to_court_fini(struct filing_known_only_to_court *f); /* Use with DEFER. */
 
 /* Adds the filing, or updates its state, next_check_ms, matter_id and status_json. Requires a
  * transaction. */
-enum gz_err unknown_court_filing_put(struct db *db, const struct unknown_court_filing *f);
+enum gz_err filing_known_only_to_court_put(struct db                               *db,
+                                           const struct filing_known_only_to_court *f);
 /* Reads a filing that a court has but the bank did not know of, by its reference. GZ_MISSING: there
  * is none. */
-enum gz_err unknown_court_filing_get(struct db *db, struct bytes reference,
-                                     struct unknown_court_filing *out);
+enum gz_err filing_known_only_to_court_get(struct db *db, struct bytes reference,
+                                           struct filing_known_only_to_court *out);
 /* Of the filings discovered at a court and not yet resolved, returns the one whose recheck is most
  * overdue. One that keeps failing thus cannot block the others. GZ_MISSING: no check is due. */
-enum gz_err unknown_court_filing_next_to_check(struct db *db, int64_t now_ms,
-                                               struct unknown_court_filing *out);
+enum gz_err filing_known_only_to_court_next_to_check(struct db *db, int64_t now_ms,
+                                                     struct filing_known_only_to_court *out);
 /* Schedules an immediate recheck of every filing that the bank has discovered at a court. Requires
  * a transaction. */
-enum gz_err unknown_court_filings_make_checks_due(struct db *db);
+enum gz_err filings_known_only_to_court_recheck_soon(struct db *db);
 /* Receives each filing that the bank discovered at a court and that needs action by staff, in the
  * order of discovery. */
-typedef enum gz_err (*found_filing_visitor)(void *ctx, const struct unknown_court_filing *f);
-enum gz_err unknown_court_filings_list_for_staff(struct db *db, found_filing_visitor visit,
-                                                 void *ctx);
+typedef enum gz_err (*found_filing_visitor)(void *ctx, const struct filing_known_only_to_court *f);
+enum gz_err filings_known_only_to_court_list_for_staff(struct db *db, found_filing_visitor visit,
+                                                       void *ctx);
 enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign, uint64_t *taken);
 /* Counts the filings that were discovered at a court without the bank knowing of them. *resolved
  * counts those that the bank has taken over or a person has checked. */
-enum gz_err unknown_court_filings_count_resolved(struct db *db, uint64_t *total,
-                                                 uint64_t *resolved);
+enum gz_err filings_known_only_to_court_count_resolved(struct db *db, uint64_t *total,
+                                                       uint64_t *resolved);

@@ -49,7 +49,7 @@ enum gz_err list_cache_put(struct db *db, struct cached_list_entry *o)
                   o->filing_version, BLOB(buf_bytes(&o->encrypted_entry)), BLOB(BYTES_OF(end.b)));
 }
 
-enum gz_err list_cache_put_if_unchanged(struct db *db, struct cached_list_entry *o)
+enum gz_err list_cache_put_unless_concurrently_updated(struct db *db, struct cached_list_entry *o)
 {
     static const char sql[] = "SELECT coalesce(max(place), 0) = ? FROM overview"
                               " WHERE matter_id = ? AND suit_id = ?";
@@ -75,7 +75,7 @@ enum gz_err list_cache_invalidate_loan(struct db *db, int64_t matter_id)
     return invalidate_cached_list_entry(db, matter_id, 0);
 }
 
-enum gz_err list_cache_invalidate_pending_suits(struct db *db)
+enum gz_err list_cache_invalidate_suits_awaiting_filing(struct db *db)
 {
     static const char sql[] =
         "SELECT matter_id, id FROM suit s WHERE state <> ? AND (NOT EXISTS"
@@ -189,10 +189,10 @@ static enum gz_err visit_stale_suit_rows(struct statement *q, cached_list_entry_
 }
 
 /* STALE_SUITS is the SQL for the suits whose cached list entry is missing or stale. Its parameters:
- * - ?1: the cache's format version times form_step;
- * - ?2: the row limit or loan ID that the macro's arguments refer to;
- * - ?3: SUIT_DRAFTING.
- * A loan whose stored key is one byte long has been destroyed. */
+ * - ?1: the cache's format version, scaled as in the entries' filing_version;
+ * - ?2: a row limit or a loan ID, depending on the caller;
+ * - ?3: the suit state SUIT_DRAFTING.
+ * The query recognises a loan whose data was destroyed by its one-byte encryption key. */
 // clang-format off
 #define STALE_SUITS(which, end)                                                                    \
     "SELECT s.matter_id, s.id, s.basis, s.filed, count(*) OVER (), coalesce(o.place, 0) FROM"      \
@@ -206,8 +206,9 @@ static enum gz_err visit_stale_suit_rows(struct statement *q, cached_list_entry_
     "  ELSE o.basis IS NOT s.basis OR o.round IS NOT s.filed END" end
 // clang-format on
 
-static enum gz_err open_stale_suits_query(struct db *db, const char *sql, uint64_t limit_or_loan_id,
-                                          struct statement *q)
+static enum gz_err query_suits_with_stale_cache_entry(struct db *db, const char *sql,
+                                                      uint64_t          limit_or_loan_id,
+                                                      struct statement *q)
 {
     TRY(statement_read(db, sql, q));
     DB_BIND(q, OVERVIEW_FORM * form_step, limit_or_loan_id, SUIT_DRAFTING);
@@ -219,7 +220,7 @@ enum gz_err list_cache_visit_stale_suits(struct db *db, size_t max, cached_list_
 {
     static const char sql[] = STALE_SUITS("", " ORDER BY coalesce(o.place, 0), s.id LIMIT ?2");
     DEFER(statement_end) struct statement q = {0};
-    TRY(open_stale_suits_query(db, sql, max, &q));
+    TRY(query_suits_with_stale_cache_entry(db, sql, max, &q));
     return visit_stale_suit_rows(&q, visit, ctx, total);
 }
 
@@ -229,6 +230,6 @@ enum gz_err list_cache_visit_stale_suits_of_loan(struct db *db, int64_t loan_id,
     static const char sql[] = STALE_SUITS(" AND matter_id IN " MATTERS_OF("?2"), "");
     DEFER(statement_end) struct statement q = {0};
     size_t                                all;
-    TRY(open_stale_suits_query(db, sql, (uint64_t)loan_id, &q));
+    TRY(query_suits_with_stale_cache_entry(db, sql, (uint64_t)loan_id, &q));
     return visit_stale_suit_rows(&q, visit, ctx, &all);
 }

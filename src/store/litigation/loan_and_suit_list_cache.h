@@ -27,13 +27,13 @@ void cached_list_entry_fini(struct cached_list_entry *o); /* Use with DEFER. */
 enum gz_err list_cache_put(struct db *db, struct cached_list_entry *o);
 /* Stores a suit's rebuilt list entry, unless another entry was stored for that suit since it was
  * found to be stale. */
-enum gz_err list_cache_put_if_unchanged(struct db *db, struct cached_list_entry *o);
+enum gz_err list_cache_put_unless_concurrently_updated(struct db *db, struct cached_list_entry *o);
 /* Invalidates a loan's cached list entry, so that the loan is checked again. Use it for changes
  * that add no record. Requires a transaction. */
 enum gz_err list_cache_invalidate_loan(struct db *db, int64_t matter_id);
 /* Invalidates the cached list entries of all suits that are not filed yet, or for which the court
  * has requested missing material. Requires a transaction. */
-enum gz_err list_cache_invalidate_pending_suits(struct db *db);
+enum gz_err list_cache_invalidate_suits_awaiting_filing(struct db *db);
 /* Returns GZ_MISSING if the loan or suit has no cached list entry. */
 enum gz_err list_cache_get(struct db *db, int64_t matter_id, int64_t suit_id,
                            struct cached_list_entry *out);

@@ -4,7 +4,7 @@
 #pragma once
 #include "store/db/db.h"
 
-/* The label that is bound to a loan's cached history when it is encrypted. */
+/* The associated data (AAD) with which a loan's cached history is encrypted. */
 #define CACHED_HISTORY_ABOUT BYTES_LIT("life")
 
 struct cached_loan_history {

@@ -18,7 +18,7 @@ struct settlement_row {
     int64_t               checked_day, checked_change_counter;
     struct bytes          encrypted_settlement;
 };
-/* Adds or replaces a loan's settlement. This function and the next two require a transaction. */
+/* Adds or replaces a loan's settlement. Every function here that writes requires a transaction. */
 enum gz_err settlement_row_put(struct db *db, const struct settlement_row *r);
 enum gz_err settlement_row_set_last_checked(struct db *db, int64_t loan_id, int64_t day,
                                             int64_t change_counter);

@@ -1,6 +1,6 @@
 /* The manual edits that staff have made to a loan's suit. The table is append-only, and each edit
  * is encrypted with the loan's key. Adding an edit marks the loan as changed (loan_change_feed.h),
- * so that it is screened again and the staff's lists are refreshed. */
+ * which refreshes the staff's lists and the check of whether the bank can sue. */
 #pragma once
 #include "store/db/db.h"
 

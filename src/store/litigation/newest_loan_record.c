@@ -5,7 +5,7 @@
 #include "store/loan_matters.h"
 
 #define IS_NEWS(record) record ".kind <> '" LOAN_TALLY_KIND "'"
-/* SQL for the IDs of all groups of records (matters) that belong to the same loan as group ?1. The
+/* SQL for the IDs of the loan ?1 and of all duplicate loans that were merged with it. The
  * expression refers to no column of an outer query, so a subquery that uses it runs only once. */
 #define ALL_MATTERS MATTERS_OF(LOAN_OF("?1"))
 #define NEWEST(condition)                                                                          \
@@ -23,8 +23,8 @@ static enum gz_err read_newest_record(struct db *db, const char *sql, int64_t ma
     return GZ_OK;
 }
 
-enum gz_err newest_record_received_until(struct db *db, int64_t matter_id, int64_t until_ms,
-                                         struct newest_loan_record *out)
+enum gz_err newest_loan_record_received_by_time(struct db *db, int64_t matter_id, int64_t until_ms,
+                                                struct newest_loan_record *out)
 {
     static const char sql[] = NEWEST("+received_ms <= ?");
     return read_newest_record(db, sql, matter_id, until_ms, out);

@@ -10,9 +10,9 @@ struct newest_loan_record {
     /* True if duplicate loans were merged into this loan. received_ms is then 0. */
     bool     is_merged_loan;
 };
-/* Returns the newest record that was received by until_ms. */
-enum gz_err newest_record_received_until(struct db *db, int64_t matter_id, int64_t until_ms,
-                                         struct newest_loan_record *out);
+/* Returns the loan's newest record among those received by until_ms. */
+enum gz_err newest_loan_record_received_by_time(struct db *db, int64_t matter_id, int64_t until_ms,
+                                                struct newest_loan_record *out);
 /* Returns the loan's newest record after sequence number `seq` that can affect a suit: a loan
  * event, an identity check or a correction. If duplicate loans were merged into this one, every
  * kind of record counts. */

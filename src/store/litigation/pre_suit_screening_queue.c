@@ -44,10 +44,10 @@ static enum gz_err store_screening_queue_progress(struct db                     
                   f->settings_hash, f->day);
 }
 
-/* Queues for screening every loan that the new records, loan changes and settings between `from`
- * and `to` affect. Completeness markers and generated suit exhibits do not count as new records. If
- * the date has moved backwards, all loans are queued, because their next screenings were scheduled
- * too late. */
+/* Queues a check of whether the bank can sue for every loan affected by new records, loan changes
+ * or settings between `from` and `to`. End-of-records markers and generated suit exhibits do not
+ * count as new records. If the date has moved backwards, all loans are queued, because their next
+ * checks were scheduled too late. */
 enum gz_err screening_queue_enqueue_changed_loans(struct db                             *db,
                                                   const struct screening_queue_progress *from,
                                                   const struct screening_queue_progress *to)
@@ -121,9 +121,9 @@ enum gz_err screening_queue_list_due(struct db *db, int64_t until_ms,
     return GZ_OK;
 }
 
-enum gz_err screening_queue_list_due_by_id(struct db *db, int64_t until_ms,
-                                           struct loan_due_for_screening *list, size_t max,
-                                           size_t *n)
+enum gz_err screening_queue_list_due_in_loan_id_order(struct db *db, int64_t until_ms,
+                                                      struct loan_due_for_screening *list,
+                                                      size_t max, size_t *n)
 {
     DB_QUERY(q, db,
              SELECT_SCREENINGS " WHERE +due_ms <= ? AND loan_id > ? ORDER BY loan_id LIMIT ?",
@@ -143,8 +143,8 @@ enum gz_err screening_queue_count_due(struct db *db, int64_t until_ms, size_t *n
 
 /* Reads the facts about a loan that need no decryption. The query recognises a destroyed loan by
  * its stored encryption key, which is then only one byte long. */
-enum gz_err loan_screening_flags_get(struct db *db, int64_t loan_id,
-                                     struct loan_screening_flags *out)
+enum gz_err get_loan_facts_for_pre_suit_screening(struct db *db, int64_t loan_id,
+                                                  struct loan_facts_for_pre_suit_screening *out)
 {
     // clang-format off
     static const char sql[] =
@@ -157,15 +157,16 @@ enum gz_err loan_screening_flags_get(struct db *db, int64_t loan_id,
     // clang-format on
     DB_FIRST_ROW(q, db, sql, loan_id, SUIT_DROPPED, SUIT_DRAFTING);
     const bool is_loan = column_i64(&q, 0) != 0;
-    *out = (struct loan_screening_flags){.is_not_destroyed_or_merged = is_loan,
-                                         .has_drawdown = is_loan && column_i64(&q, 1) != 0,
-                                         .has_debtor_notice = column_i64(&q, 2) != 0,
-                                         .has_list_entry = column_i64(&q, 3) != 0,
-                                         .has_suits = column_i64(&q, 4) != 0,
-                                         .is_sued = column_i64(&q, 5) != 0,
-                                         .has_status_record = column_i64(&q, 6) != 0,
-                                         .has_manual_events = column_i64(&q, 7) != 0,
-                                         .has_cached_history = column_i64(&q, 8) != 0};
+    *out = (struct loan_facts_for_pre_suit_screening){.is_not_destroyed_or_merged = is_loan,
+                                                      .has_drawdown =
+                                                          is_loan && column_i64(&q, 1) != 0,
+                                                      .has_debtor_notice = column_i64(&q, 2) != 0,
+                                                      .has_list_entry = column_i64(&q, 3) != 0,
+                                                      .has_suits = column_i64(&q, 4) != 0,
+                                                      .is_sued = column_i64(&q, 5) != 0,
+                                                      .has_status_record = column_i64(&q, 6) != 0,
+                                                      .has_manual_events = column_i64(&q, 7) != 0,
+                                                      .has_cached_history = column_i64(&q, 8) != 0};
     return GZ_OK;
 }
 

@@ -43,13 +43,13 @@ enum gz_err screening_queue_list_due(struct db *db, int64_t until_ms,
 /* Returns up to max loans that are due by until_ms, ordered by ID and starting after
  * list[0].loan_id. In this order a pass over the queue always ends, even if more loans keep
  * becoming due. */
-enum gz_err screening_queue_list_due_by_id(struct db *db, int64_t until_ms,
-                                           struct loan_due_for_screening *list, size_t max,
-                                           size_t *n);
+enum gz_err screening_queue_list_due_in_loan_id_order(struct db *db, int64_t until_ms,
+                                                      struct loan_due_for_screening *list,
+                                                      size_t max, size_t *n);
 enum gz_err screening_queue_count_due(struct db *db, int64_t until_ms, size_t *n);
 
 /* Facts about a loan that are known without decrypting anything. */
-struct loan_screening_flags {
+struct loan_facts_for_pre_suit_screening {
     bool is_not_destroyed_or_merged; /* The loan is neither destroyed nor merged into another. */
     /* The loan has a drawdown, and is neither destroyed nor merged into another. */
     bool has_drawdown;
@@ -64,8 +64,8 @@ struct loan_screening_flags {
     bool has_status_record, has_manual_events;
     bool has_cached_history; /* The loan's history is cached (loan_history_cache.h). */
 };
-enum gz_err loan_screening_flags_get(struct db *db, int64_t loan_id,
-                                     struct loan_screening_flags *out);
+enum gz_err get_loan_facts_for_pre_suit_screening(struct db *db, int64_t loan_id,
+                                                  struct loan_facts_for_pre_suit_screening *out);
 
 /* Finishes a loan's screening and schedules the next for next_ms. A loan that became due again
  * meanwhile stays due. *is_superseded is set if a newer screening has already finished, so the

@@ -3,8 +3,8 @@
 #pragma once
 #include "store/db/db.h"
 
-/* A pseudo-recipient. Its row does not record a reminder, but since when a to-do item has been
- * waiting for anybody to open it. */
+/* A special value for the recipient. A row with this value records no reminder. It stores since
+ * when a to-do item has been waiting for anybody to open it. */
 #define REMINDER_UNSEEN_MARK ""
 
 /* The buffer size for a to-do item's identifier, including the NUL. */

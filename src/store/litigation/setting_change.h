@@ -5,8 +5,8 @@
 #include "store/db/db.h"
 
 enum { SETTING_KEY_MAX = 128 };
-/* Each change to the settings has its own encryption key. The vault binds this label to that key
- * when it encrypts (wraps) it. */
+/* Each change to the settings has its own encryption key. This text is the associated data (AAD)
+ * with which that key is itself encrypted. */
 #define SETTING_KEY_ABOUT "suit settings"
 
 struct setting_change {
@@ -22,6 +22,6 @@ void setting_change_fini(struct setting_change *c); /* Use with DEFER. */
 enum gz_err setting_change_add(struct db *db, const struct setting_change *c);
 /* Replaces *c with the first change after c->number. GZ_MISSING: none is left. */
 enum gz_err setting_change_next(struct db *db, struct setting_change *c);
-/* Stores the encryption key of one settings change, after the vault has encrypted (wrapped) that
- * key again. Requires a transaction. */
+/* Stores the encryption key of one settings change, after that key was encrypted (wrapped) again.
+ * Requires a transaction. */
 enum gz_err setting_change_set_key(struct db *db, const struct setting_change *c);

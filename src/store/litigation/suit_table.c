@@ -124,7 +124,7 @@ enum gz_err suit_get_newest_of_loan(struct db *db, int64_t matter_id, struct sui
     return read_suit(&q, out);
 }
 
-enum gz_err suit_save_reviewed_version(struct db *db, int64_t id)
+enum gz_err suit_save_copy_of_reviewed_draft(struct db *db, int64_t id)
 {
     static const char sql[] =
         "INSERT OR REPLACE INTO suit_former (suit_id, state, version, content, sealed)"
@@ -132,7 +132,7 @@ enum gz_err suit_save_reviewed_version(struct db *db, int64_t id)
     return DB_RUN(db, sql, id, SUIT_APPROVED, SUIT_RETURNED);
 }
 
-enum gz_err suit_get_reviewed_version(struct db *db, const struct suit *s, struct suit *out)
+enum gz_err suit_get_last_reviewed_draft(struct db *db, const struct suit *s, struct suit *out)
 {
     DB_FIRST_ROW(q, db, "SELECT state, version, content, sealed FROM suit_former WHERE suit_id = ?",
                  s->id);

@@ -45,7 +45,7 @@ enum gz_err todo_assignment_list(struct db *db, struct buf *out)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err todo_item_mark_seen(struct db *db, const struct todo_item_seen_key *view)
+enum gz_err todo_item_mark_seen(struct db *db, const struct todo_item_seen_by_account *view)
 {
     static const char sql[] = "INSERT OR IGNORE INTO duty_look"
                               " (loan_id, code, last_day, urgency, account_id)"
@@ -54,7 +54,8 @@ enum gz_err todo_item_mark_seen(struct db *db, const struct todo_item_seen_key *
                   view->account);
 }
 
-enum gz_err todo_item_was_seen(struct db *db, const struct todo_item_seen_key *view, bool *was_seen)
+enum gz_err todo_item_was_seen(struct db *db, const struct todo_item_seen_by_account *view,
+                               bool *was_seen)
 {
     static const char sql[] = "SELECT EXISTS (SELECT 1 FROM duty_look WHERE loan_id = ?1"
                               " AND code = ?2 AND last_day = ?3 AND urgency = ?4"

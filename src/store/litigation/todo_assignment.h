@@ -35,7 +35,7 @@ enum todo_urgency {
     TODO_RED = 3,
     TODO_OVERDUE = 4
 };
-struct todo_item_seen_key {
+struct todo_item_seen_by_account {
     int64_t           loan_id;
     const char       *code;
     struct date       deadline;
@@ -44,7 +44,7 @@ struct todo_item_seen_key {
 };
 /* Records that an account has seen a to-do item. A repeat changes nothing. Requires a
  * transaction. */
-enum gz_err todo_item_mark_seen(struct db *db, const struct todo_item_seen_key *view);
+enum gz_err todo_item_mark_seen(struct db *db, const struct todo_item_seen_by_account *view);
 /* Reports whether view->account has seen the to-do item. Account 0 matches anyone. */
-enum gz_err todo_item_was_seen(struct db *db, const struct todo_item_seen_key *view,
+enum gz_err todo_item_was_seen(struct db *db, const struct todo_item_seen_by_account *view,
                                bool *was_seen);

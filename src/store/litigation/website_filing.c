@@ -57,7 +57,8 @@ enum gz_err website_filing_of_robot_task(struct db *db, int64_t task_id,
     return read_website_filing_row(&q, out);
 }
 
-enum gz_err website_filing_next_with_changed_task(struct db *db, struct website_filing_row *out)
+enum gz_err next_website_filing_whose_robot_task_changed(struct db                 *db,
+                                                         struct website_filing_row *out)
 {
     static const char sql[] = "SELECT " COLUMNS " JOIN robot_task t ON t.id = s.task_id"
                               " WHERE t.state <> s.task_state ORDER BY s.filing_id LIMIT 1";
@@ -75,9 +76,9 @@ enum gz_err website_filing_next_to_poll(struct db *db, int64_t now_ms,
     return read_website_filing_row(&q, out);
 }
 
-enum gz_err website_filing_list_other_receipts(struct db                                *db,
-                                               const struct other_website_filings_query *query,
-                                               website_receipt_visitor visit, void *ctx)
+enum gz_err list_website_receipts_of_other_filings(
+    struct db *db, const struct filter_for_other_filings_on_same_website *query,
+    website_receipt_visitor visit, void *ctx)
 {
     /* In the query, robot task state 3 means done. */
     static const char sql[] =
@@ -94,8 +95,8 @@ enum gz_err website_filing_list_other_receipts(struct db                        
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err website_filing_list_duplicate_receipts(struct db *db, struct bytes website,
-                                                   website_receipt_visitor visit, void *ctx)
+enum gz_err list_website_receipts_of_duplicate_filings(struct db *db, struct bytes website,
+                                                       website_receipt_visitor visit, void *ctx)
 {
     static const char sql[] =
         "SELECT o.value FROM site_filing s JOIN filing f ON f.id = s.filing_id,"
@@ -111,8 +112,8 @@ enum gz_err website_filing_list_duplicate_receipts(struct db *db, struct bytes w
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err website_filing_list_tasks_without_receipt(
-    struct db *db, const struct other_website_filings_query *query,
+enum gz_err list_other_website_tasks_lacking_receipt(
+    struct db *db, const struct filter_for_other_filings_on_same_website *query,
     website_filing_task_visitor visit, void *ctx)
 {
     /* In the query, robot task state 3 means done, and 7 means replaced by another task. */

@@ -30,31 +30,32 @@ enum gz_err website_filing_of_robot_task(struct db *db, int64_t task_id,
                                          struct website_filing_row *out);
 /* Returns the first filing whose robot task has changed state since the filing was last updated.
  * GZ_MISSING: there is none. */
-enum gz_err website_filing_next_with_changed_task(struct db *db, struct website_filing_row *out);
+enum gz_err next_website_filing_whose_robot_task_changed(struct db                 *db,
+                                                         struct website_filing_row *out);
 /* Identifies a robot task and the court website and account that it uses, for looking up the other
  * filings made there. */
-struct other_website_filings_query {
+struct filter_for_other_filings_on_same_website {
     /* The court's website, and the account used on it. An empty login means any account. */
     struct bytes website, login;
     int64_t      task_id;
 };
-/* website_filing_list_other_receipts visits the newest receipt numbers that the court's website
+/* list_website_receipts_of_other_filings visits the newest receipt numbers that the court's website
  * gave to other filings, so that a robot task does not mistake one for its own. GZ_BUSY: another
  * filing was submitted, but its number is not stored yet. */
 enum { SITE_RECEIPTS_MAX = 1000 };
 typedef enum gz_err (*website_receipt_visitor)(void *ctx, const char *receipt);
-enum gz_err website_filing_list_other_receipts(struct db                                *db,
-                                               const struct other_website_filings_query *query,
-                                               website_receipt_visitor visit, void *ctx);
+enum gz_err list_website_receipts_of_other_filings(
+    struct db *db, const struct filter_for_other_filings_on_same_website *query,
+    website_receipt_visitor visit, void *ctx);
 /* Visits the receipt numbers of accidental duplicate submissions on a court's website. Each
  * filing's status JSON lists its duplicates under site.others. */
-enum gz_err website_filing_list_duplicate_receipts(struct db *db, struct bytes website,
-                                                   website_receipt_visitor visit, void *ctx);
+enum gz_err list_website_receipts_of_duplicate_filings(struct db *db, struct bytes website,
+                                                       website_receipt_visitor visit, void *ctx);
 /* Receives the ID of another robot task on the same court website and account that has begun a
  * filing but has no receipt number yet. */
 typedef enum gz_err (*website_filing_task_visitor)(void *ctx, int64_t task_id);
-enum gz_err website_filing_list_tasks_without_receipt(
-    struct db *db, const struct other_website_filings_query *query,
+enum gz_err list_other_website_tasks_lacking_receipt(
+    struct db *db, const struct filter_for_other_filings_on_same_website *query,
     website_filing_task_visitor visit, void *ctx);
 /* Returns the next filing whose status is due to be polled on the court's website and that has no
  * active robot task. GZ_MISSING: there is none. */

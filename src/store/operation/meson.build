@@ -1,7 +1,7 @@
 store_sources += files(
   'table_change_counter.c',
   'pg_cluster_status.c',
-  'backup_journal_position.c',
+  'incremental_backup_position.c',
   'public_statistics.c',
   'metric_queries.c',
   'work_item_deadline.c',

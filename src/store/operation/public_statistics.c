@@ -56,8 +56,8 @@ enum gz_err stats_last_consent_time(struct db *db, struct time *out)
     return GZ_OK;
 }
 
-enum gz_err stats_find_newest_report_record(struct db *db, const char *report_id_prefix,
-                                            int64_t *record_id)
+enum gz_err stats_find_newest_report_by_id_prefix(struct db *db, const char *report_id_prefix,
+                                                  int64_t *record_id)
 {
     static const char sql[] = "SELECT id FROM record WHERE source = 'guzheng' AND number >= ?1"
                               " AND number < ?1 || '~' ORDER BY +id DESC LIMIT 1";

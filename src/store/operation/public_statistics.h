@@ -22,5 +22,5 @@ enum gz_err stats_last_record_received_time(struct db *db, struct time *out);
 enum gz_err stats_last_consent_time(struct db *db, struct time *out);
 /* Returns the ID of the newest report record that the program itself created and whose identifier
  * begins with report_id_prefix. GZ_MISSING: there is none. */
-enum gz_err stats_find_newest_report_record(struct db *db, const char *report_id_prefix,
-                                            int64_t *record_id);
+enum gz_err stats_find_newest_report_by_id_prefix(struct db *db, const char *report_id_prefix,
+                                                  int64_t *record_id);

@@ -4,11 +4,12 @@
 #include "store/db/db.h"
 
 /* The groups of tables whose writes are counted. These numbers are stored in the database. */
-enum counted_table_group {
+enum table_group_with_change_counter {
     /* Counts the writes that affect to-do items: those to accounts, to-do assignments, hearing
      * attendees, filings discovered at a court, settlements and staff absences. */
     CHANGES_OF_TODOS = 1,
     /* Counts the writes to robot tasks, robots' questions, scanned documents and merged loans. */
     CHANGES_OF_ROBOTS = 2,
 };
-enum gz_err table_change_count_get(struct db *db, enum counted_table_group tables, uint64_t *out);
+enum gz_err table_change_count_get(struct db *db, enum table_group_with_change_counter tables,
+                                   uint64_t *out);

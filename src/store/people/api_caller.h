@@ -42,8 +42,8 @@ struct api_caller_settings {
     struct http_signing_key       keys[CALLER_KEYS_MAX];
 };
 struct caller {
-    /* The name of the system that calls the API. Its signing keys carry the same name as their
-     * organisation. */
+    /* The name of the system that calls the API. It is also the organisation name in that system's
+     * signing keys. */
     char                            name[CALLER_NAME_MAX + 1];
     enum api_caller_lifecycle_state state;
     /* The day of the calling system's security assessment, counted from 1970, or 0. */

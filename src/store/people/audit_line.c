@@ -197,7 +197,7 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
     return GZ_OK;
 }
 
-struct logged_action_key audit_line_get_action_key(const json_t *line)
+struct logged_action_key audit_line_identify_logged_action(const json_t *line)
 {
     const char *route = json_member_str(line, "route"), *act = json_member_str(line, "act");
     if (json_member_is(line, "door", AUDIT_ENDPOINT_DELIVERY))
@@ -214,7 +214,7 @@ struct logged_action_key audit_line_get_action_key(const json_t *line)
     return (struct logged_action_key){act, has_verb ? json_member_str(line, "reason") : "", ""};
 }
 
-enum gz_err audit_list_hash_anchor_record_ids(struct db *db, struct buf *ids)
+enum gz_err list_ids_of_records_anchoring_audit_log(struct db *db, struct buf *ids)
 {
     static const char sql[] =
         "SELECT id FROM record WHERE source = 'guzheng' AND number > '" AUDIT_HEAD_NUMBER "'"

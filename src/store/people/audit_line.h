@@ -7,7 +7,7 @@
 #include "store/db/db.h"
 
 #define AUDIT_DONE "done" /* The result of an action that succeeded. */
-/* The result field of an audit log line that summarises repeated refusals as a count. */
+/* The value of the "result" field in an audit log line that stands for many repeated refusals. */
 #define AUDIT_REPEATED "repeated"
 /* The value of an audit log line's endpoint field when the program itself has sent a loan's records
  * to a court. */
@@ -16,7 +16,7 @@
  * hash on the blockchain. */
 #define AUDIT_HEAD_NUMBER "audit-"
 
-/* Reading more lines at once would delay SQLite's WAL checkpoints. */
+/* The most audit log lines per query. Reading more at once would delay SQLite's WAL checkpoints. */
 enum { AUDIT_LINES_PER_READ = 2000 };
 
 enum gz_err audit_log_head_get(struct db *db, struct audit_chain_head *out);
@@ -37,7 +37,7 @@ struct audit_line {
 typedef enum gz_err (*audit_line_visitor)(void *ctx, const struct audit_line *line);
 /* Returns which action an audit log line records. The result borrows from `line`, which may be
  * NULL. */
-struct logged_action_key audit_line_get_action_key(const json_t *line);
+struct logged_action_key audit_line_identify_logged_action(const json_t *line);
 /* Passes one audit log line to the visitor, after closing the SQL statement. GZ_MISSING: there is
  * no such line. */
 enum gz_err audit_line_visit_by_number(struct db *db, int64_t line_number, audit_line_visitor visit,
@@ -72,7 +72,7 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
 
 /* Appends the int64_t IDs of all records (kind audit.head) that anchor the audit log's hash on the
  * blockchain. They are sorted by how many audit log lines they cover. */
-enum gz_err audit_list_hash_anchor_record_ids(struct db *db, struct buf *ids);
+enum gz_err list_ids_of_records_anchoring_audit_log(struct db *db, struct buf *ids);
 
 /* Copies a loan's random public identifier into out. If matter_id is 0, the loan is found by
  * `reference`: that identifier, a suit reference, the number of a complaint or compensation case,

@@ -31,7 +31,7 @@ enum gz_err agreement_versions_read_all(struct db *db, struct memory_pool *pool,
             .published_s = column_i64(&q, 13)};
         POOL_APPEND(pool, *out, &r);
     }
-    return e == GZ_MISSING ? pool_check_allocations(pool) : e;
+    return e == GZ_MISSING ? pool_check_for_failed_allocation(pool) : e;
 }
 
 enum gz_err agreement_version_add(struct db *db, const struct consent_agreement_version *r)

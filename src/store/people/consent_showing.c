@@ -6,25 +6,27 @@
     " FROM consent_showing WHERE matter_id = ? AND account_id = ? AND person = ?"                  \
     " AND agreement = ? AND of_effects = ?"
 
-static void bind_agreement_display_key(struct statement                      *q,
-                                       const struct agreement_display_record *s)
+static void bind_key_of_shown_consent_text(struct statement                        *q,
+                                           const struct consent_text_shown_to_user *s)
 {
     DB_BIND(q, s->loan_id, s->account, BLOB((struct bytes){s->person_hash, PERSON_HASH_SIZE}),
             s->agreement, s->shows_withdrawal_effects);
 }
 
-enum gz_err agreement_display_get_latest(struct db *db, struct agreement_display_record *s)
+enum gz_err consent_text_shown_to_user_get_latest(struct db                         *db,
+                                                  struct consent_text_shown_to_user *s)
 {
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, "SELECT at_s, version" ONE_SHOWING, &q));
-    bind_agreement_display_key(&q, s);
+    bind_key_of_shown_consent_text(&q, s);
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     s->at_s = column_i64(&q, 0);
     return column_text(&q, 1, s->version, sizeof s->version);
 }
 
-enum gz_err agreement_display_record_put(struct db *db, const struct agreement_display_record *s)
+enum gz_err consent_text_shown_to_user_put(struct db                               *db,
+                                           const struct consent_text_shown_to_user *s)
 {
     static const char sql[] =
         "INSERT INTO consent_showing (matter_id, account_id, person, agreement, of_effects, at_s,"
@@ -33,18 +35,18 @@ enum gz_err agreement_display_record_put(struct db *db, const struct agreement_d
         " DO UPDATE SET at_s = excluded.at_s, version = excluded.version";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_agreement_display_key(&q, s);
+    bind_key_of_shown_consent_text(&q, s);
     DB_BIND(&q, s->at_s, s->version);
     return statement_run(&q, NULL);
 }
 
-enum gz_err agreement_display_record_consume(struct db                             *db,
-                                             const struct agreement_display_record *s)
+enum gz_err consent_text_shown_to_user_delete(struct db                               *db,
+                                              const struct consent_text_shown_to_user *s)
 {
     DEFER(statement_end) struct statement q = {0};
     uint64_t                              removed = 0;
     TRY(statement_write(db, "DELETE" ONE_SHOWING, &q));
-    bind_agreement_display_key(&q, s);
+    bind_key_of_shown_consent_text(&q, s);
     TRY(statement_run(&q, &removed));
     return removed == 0 ? GZ_MISSING : GZ_OK;
 }

@@ -93,7 +93,7 @@ enum gz_err customer_message_remove(struct db *db, int64_t id)
     return DB_RUN(db, "DELETE FROM customer_message WHERE id = ?", id);
 }
 
-static enum gz_err check_older_message_exists(struct db *db, int64_t before_s)
+static enum gz_err check_any_message_created_before(struct db *db, int64_t before_s)
 {
     DB_QUERY(q, db, "SELECT 1 FROM customer_message WHERE made_s < ? LIMIT 1", before_s);
     return statement_row(&q);
@@ -101,7 +101,7 @@ static enum gz_err check_older_message_exists(struct db *db, int64_t before_s)
 
 enum gz_err customer_messages_delete_old(struct db *db, struct time now)
 {
-    const enum gz_err e = check_older_message_exists(db, now.s - KEPT_FOR_S);
+    const enum gz_err e = check_any_message_created_before(db, now.s - KEPT_FOR_S);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DB_BEGIN(db);
     TRY(DB_RUN(db, "DELETE FROM customer_message WHERE made_s < ?", now.s - KEPT_FOR_S));
@@ -117,7 +117,7 @@ enum gz_err customer_messages_forget(struct db *db, int64_t matter_id)
     return DB_RUN(db, sql, matter_id);
 }
 
-enum gz_err next_loan_id_with_indexed_participant(struct db *db, int64_t *matter_id)
+enum gz_err next_loan_id_in_person_index(struct db *db, int64_t *matter_id)
 {
     static const char sql[] =
         "SELECT matter_id FROM person_loan WHERE matter_id > ? ORDER BY matter_id LIMIT 1";

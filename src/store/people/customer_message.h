@@ -64,4 +64,4 @@ enum gz_err customer_messages_delete_old(struct db *db, struct time now);
 enum gz_err customer_messages_forget(struct db *db, int64_t matter_id);
 /* Advances *matter_id to the next loan that has a borrower, guarantor or other participant in the
  * table of persons' loans (person_loan.h). GZ_MISSING: none is left. */
-enum gz_err next_loan_id_with_indexed_participant(struct db *db, int64_t *matter_id);
+enum gz_err next_loan_id_in_person_index(struct db *db, int64_t *matter_id);

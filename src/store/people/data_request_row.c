@@ -37,7 +37,7 @@ enum gz_err personal_data_requests_read(struct db *db, enum personal_data_reques
         memcpy(r.person_hash, person.p, person.n);
         POOL_APPEND(&out->pool, *out, &r);
     }
-    return e == GZ_MISSING ? pool_check_allocations(&out->pool) : e;
+    return e == GZ_MISSING ? pool_check_for_failed_allocation(&out->pool) : e;
 }
 
 enum gz_err personal_data_request_insert(struct db *db, struct personal_data_request_row *r)

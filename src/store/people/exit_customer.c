@@ -6,7 +6,7 @@
     " FROM (SELECT DISTINCT person FROM person_loan WHERE person BETWEEN ?1 AND ?2) p"             \
     " LEFT JOIN exit_customer x ON x.person = p.person"
 
-static void bind_one_or_all_person_hashes(struct statement *q, const uint8_t *person)
+static void bind_hash_range_of_one_or_all_persons(struct statement *q, const uint8_t *person)
 {
     static const uint8_t first[PERSON_HASH_SIZE] = {0};
     static const uint8_t last[] =
@@ -15,8 +15,8 @@ static void bind_one_or_all_person_hashes(struct statement *q, const uint8_t *pe
             BLOB((struct bytes){person == NULL ? last : person, PERSON_HASH_SIZE}));
 }
 
-enum gz_err shutdown_notices_count_customers(struct db *db, const uint8_t *person_hash,
-                                             struct shutdown_notice_counts *out)
+enum gz_err count_customers_by_shutdown_notice_state(struct db *db, const uint8_t *person_hash,
+                                                     struct shutdown_notice_counts *out)
 {
     static const char sql[] =
         "SELECT count(*), count(x.sent_day), count(CASE WHEN x.told_day > 0 THEN 1 END),"
@@ -24,7 +24,7 @@ enum gz_err shutdown_notices_count_customers(struct db *db, const uint8_t *perso
         " coalesce(min(CASE WHEN x.told_day = 0 THEN x.sent_day END), 0)" CUSTOMERS_WITH_NOTICES;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
-    bind_one_or_all_person_hashes(&q, person_hash);
+    bind_hash_range_of_one_or_all_persons(&q, person_hash);
     TRY(statement_row(&q));
     const int64_t n = column_i64(&q, 0);
     *out = (struct shutdown_notice_counts){n, n - column_i64(&q, 1), n - column_i64(&q, 2),
@@ -32,27 +32,28 @@ enum gz_err shutdown_notices_count_customers(struct db *db, const uint8_t *perso
     return GZ_OK;
 }
 
-enum gz_err shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash, int64_t day)
+enum gz_err service_shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash,
+                                              int64_t day)
 {
     static const char sql[] =
         "INSERT INTO exit_customer (person, sent_day, told_day)"
         " SELECT p.person, ?3, 0" CUSTOMERS_WITH_NOTICES " WHERE x.person IS NULL";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_one_or_all_person_hashes(&q, person_hash);
+    bind_hash_range_of_one_or_all_persons(&q, person_hash);
     bind_i64(&q, day);
     return statement_run(&q, NULL);
 }
 
-enum gz_err shutdown_notice_mark_arrived(struct db *db, const uint8_t *person_hash, int64_t day,
-                                         int64_t latest_sent_day)
+enum gz_err service_shutdown_notice_mark_delivered(struct db *db, const uint8_t *person_hash,
+                                                   int64_t day, int64_t latest_sent_day)
 {
     static const char sql[] = "UPDATE exit_customer SET told_day = ?3"
                               " WHERE person BETWEEN ?1 AND ?2 AND told_day = 0 AND sent_day <= ?4";
 
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_one_or_all_person_hashes(&q, person_hash);
+    bind_hash_range_of_one_or_all_persons(&q, person_hash);
     DB_BIND(&q, day, latest_sent_day);
     return statement_run(&q, NULL);
 }

@@ -6,13 +6,14 @@
 #include "compliance/procedure.h"
 #include "store/people/person_loan.h"
 
-enum gz_err shutdown_notices_count_customers(struct db *db, const uint8_t *person_hash,
-                                             struct shutdown_notice_counts *out);
-/* Records the day on which a customer was sent the notice that the bank is ending this service.
- * This function and the next never overwrite a stored day. */
-enum gz_err shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash, int64_t day);
-enum gz_err shutdown_notice_mark_arrived(struct db *db, const uint8_t *person_hash, int64_t day,
-                                         int64_t latest_sent_day);
+enum gz_err count_customers_by_shutdown_notice_state(struct db *db, const uint8_t *person_hash,
+                                                     struct shutdown_notice_counts *out);
+/* Records the day on which a customer was sent the notice that the bank is ending this service. A
+ * day of sending or delivery that is already stored is never overwritten. */
+enum gz_err service_shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash,
+                                              int64_t day);
+enum gz_err service_shutdown_notice_mark_delivered(struct db *db, const uint8_t *person_hash,
+                                                   int64_t day, int64_t latest_sent_day);
 enum gz_err shutdown_notices_delete_all(struct db *db);
 /* Deletes the service shutdown notices of this loan's customers who have no other loan. Call it
  * before person_loan_remove. */

@@ -46,7 +46,8 @@ struct court_delivery_visitor_context {
     void                  *ctx;
 };
 
-static enum gz_err visit_if_records_sent_to_court(void *ctx, const struct audit_line *line)
+static enum gz_err visit_audit_line_if_records_sent_to_court(void                    *ctx,
+                                                             const struct audit_line *line)
 {
     const struct court_delivery_visitor_context *listing = ctx;
     struct audited_delivery_to_court d = {.suit_reference = json_member_bytes(line->json, "thing"),
@@ -63,6 +64,6 @@ enum gz_err audit_visit_court_deliveries_of_loan(struct db *db, struct bytes loa
     assert(loan_handle.n > 0);
     const struct audit_query all = {
         .subject = loan_handle, .last_day = INT32_MAX, .limit = INT32_MAX};
-    return audit_lines_find(db, &all, visit_if_records_sent_to_court,
+    return audit_lines_find(db, &all, visit_audit_line_if_records_sent_to_court,
                             &(struct court_delivery_visitor_context){visit, ctx});
 }

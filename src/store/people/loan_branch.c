@@ -62,9 +62,9 @@ enum gz_err loan_branches_visit_distinct(struct db *db, loan_branch_visitor visi
 
 /* --- finding the records from which the cache of loans' branches is filled -------------------- */
 
-enum gz_err contract_and_correction_records_after(struct db *db, int64_t after_record_id,
-                                                  struct branch_record out[LOAN_BRANCH_BATCH],
-                                                  size_t              *n)
+enum gz_err list_contracts_and_corrections_after_id(struct db *db, int64_t after_record_id,
+                                                    struct branch_record out[LOAN_BRANCH_BATCH],
+                                                    size_t              *n)
 {
     static const char sql[] =
         "SELECT id, " LOAN_OF("r.matter_id") " FROM record r INDEXED BY record_branch"
@@ -81,12 +81,12 @@ enum gz_err newest_contract_or_correction_id(struct db *db, int64_t *id)
     return DB_VALUE(id, db, "SELECT max(id) FROM record INDEXED BY record_branch WHERE " OF_BRANCH);
 }
 
-enum gz_err branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id)
+enum gz_err loan_branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id)
 {
     return DB_VALUE(last_record_id, db, "SELECT after_record FROM branch_feed");
 }
 
-enum gz_err branch_cache_set_last_record_id(struct db *db, int64_t last_record_id)
+enum gz_err loan_branch_cache_set_last_record_id(struct db *db, int64_t last_record_id)
 {
     return DB_RUN(db, "UPDATE branch_feed SET after_record = ?", last_record_id);
 }

@@ -28,12 +28,12 @@ enum gz_err loan_branches_visit_distinct(struct db *db, loan_branch_visitor visi
 
 /* Returns up to LOAN_BRANCH_BATCH contract or correction records with an ID above
  * `after_record_id`, in order, and their count. */
-enum gz_err contract_and_correction_records_after(struct db *db, int64_t after_record_id,
-                                                  struct branch_record out[LOAN_BRANCH_BATCH],
-                                                  size_t              *n);
+enum gz_err list_contracts_and_corrections_after_id(struct db *db, int64_t after_record_id,
+                                                    struct branch_record out[LOAN_BRANCH_BATCH],
+                                                    size_t              *n);
 /* Returns the ID of the newest contract or correction record, or 0 if there is none. */
 enum gz_err newest_contract_or_correction_id(struct db *db, int64_t *id);
-/* Reads the ID of the last record that the background job has used to fill the cache of loans'
- * branches. The next function stores that ID, and requires a transaction. */
-enum gz_err branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id);
-enum gz_err branch_cache_set_last_record_id(struct db *db, int64_t last_record_id);
+/* Reads the ID of the last record that the background job has used to fill the cache of loans' bank
+ * branches. Storing that ID requires a transaction. */
+enum gz_err loan_branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id);
+enum gz_err loan_branch_cache_set_last_record_id(struct db *db, int64_t last_record_id);

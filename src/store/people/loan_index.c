@@ -123,7 +123,7 @@ enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err loan_index_mark_records_processed(struct db *db, int64_t record_id)
+enum gz_err loan_index_set_last_indexed_record_id(struct db *db, int64_t record_id)
 {
     return DB_RUN(db, "UPDATE label_feed SET after_record = max(after_record, ?)", record_id);
 }

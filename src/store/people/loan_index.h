@@ -52,4 +52,4 @@ struct unindexed_loan_batch {
 enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan_batch *out);
 /* Records that the loan search index includes all records up to record_id. Requires a
  * transaction. */
-enum gz_err loan_index_mark_records_processed(struct db *db, int64_t record_id);
+enum gz_err loan_index_set_last_indexed_record_id(struct db *db, int64_t record_id);

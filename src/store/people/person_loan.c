@@ -63,7 +63,7 @@ enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id
     return GZ_OK;
 }
 
-enum gz_err person_index_mark_records_processed(struct db *db, int64_t record_id)
+enum gz_err person_index_set_last_indexed_record_id(struct db *db, int64_t record_id)
 {
     return DB_RUN(db, "UPDATE person_feed SET after_record = ?", record_id);
 }

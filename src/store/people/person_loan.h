@@ -41,4 +41,4 @@ enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id
                                                int64_t *matter_id);
 /* Records that the index of persons' loans includes all records up to record_id. Requires a
  * transaction. */
-enum gz_err person_index_mark_records_processed(struct db *db, int64_t record_id);
+enum gz_err person_index_set_last_indexed_record_id(struct db *db, int64_t record_id);

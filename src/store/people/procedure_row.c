@@ -76,8 +76,8 @@ enum gz_err procedure_rows_forget(struct db *db, int64_t loan_id)
     return DB_RUN(db, sql, loan_id);
 }
 
-enum gz_err compliance_case_add_step_record(struct db *db, const char *case_number,
-                                            int64_t record_id)
+enum gz_err compliance_case_link_evidence_record(struct db *db, const char *case_number,
+                                                 int64_t record_id)
 {
     return DB_RUN(db, "INSERT INTO procedure_step (number, record_id) VALUES (?, ?)", case_number,
                   record_id);
@@ -90,8 +90,8 @@ static enum gz_err read_single_int64(struct statement *q, int64_t *out)
     return GZ_OK;
 }
 
-enum gz_err compliance_case_next_step_record(struct db *db, const char *case_number,
-                                             int64_t *record_id)
+enum gz_err compliance_case_next_evidence_record_id(struct db *db, const char *case_number,
+                                                    int64_t *record_id)
 {
     static const char sql[] = "SELECT record_id FROM procedure_step"
                               " WHERE number = ? AND record_id > ? ORDER BY record_id LIMIT 1";

@@ -2,7 +2,7 @@
  * shutdown of the service. A case's details are in the evidence records of its steps. Functions
  * that write require a transaction. */
 #pragma once
-#include "compliance/procedure_states_and_events.h"
+#include "compliance/complaint_and_incident_enums.h"
 #include "store/people/person_loan.h"
 
 #define PROCEDURE_NOT_ENDED INT64_MAX
@@ -35,12 +35,12 @@ enum gz_err procedure_row_of_exit(struct db *db, struct procedure_row *out);
  * compensation fund's total. */
 enum gz_err procedure_rows_forget(struct db *db, int64_t loan_id);
 
-enum gz_err compliance_case_add_step_record(struct db *db, const char *case_number,
-                                            int64_t record_id);
+enum gz_err compliance_case_link_evidence_record(struct db *db, const char *case_number,
+                                                 int64_t record_id);
 /* Advances *record_id to the record of the next step in the compliance case with this number.
  * GZ_MISSING: there is none. */
-enum gz_err compliance_case_next_step_record(struct db *db, const char *case_number,
-                                             int64_t *record_id);
+enum gz_err compliance_case_next_evidence_record_id(struct db *db, const char *case_number,
+                                                    int64_t *record_id);
 
 struct compliance_case_totals {
     int64_t count, open_count, compensation_fund_fen, last_ended_s;

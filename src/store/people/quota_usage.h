@@ -1,7 +1,7 @@
 /* Stores how much of each daily quota a customer or defendant has used, for the quotas that must
  * survive a restart. */
 #pragma once
-#include "compliance/request_rate_budgets.h"
+#include "compliance/request_rate_limits.h"
 #include "store/db/db.h"
 
 struct quota_usage_key {
@@ -10,8 +10,7 @@ struct quota_usage_key {
     int64_t          day; /* The day of the usage, counted from 1970. */
 };
 
-/* Returns a user's quota usage on the key's day, and in the year (BUDGET_YEAR_DAYS) that ends with
- * that day. */
+/* Returns a user's quota usage on the day key->day, and in the year that ends with that day. */
 enum gz_err quota_usage_get(struct db *db, const struct quota_usage_key *key,
                             struct quota_usage *day, struct quota_usage *year);
 /* Counts one action and the bytes of its files against a user's quota, and deletes all users'

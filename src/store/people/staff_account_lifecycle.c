@@ -151,7 +151,7 @@ enum gz_err staff_visit_emergency_resets_since(struct db *db, int64_t since_s,
     return visit_staff_events(&q, visit, ctx);
 }
 
-static enum gz_err has_admin_setup_begun(struct db *db, bool *out)
+static enum gz_err was_first_admin_account_created(struct db *db, bool *out)
 {
     DB_FIRST_ROW(q, db, "SELECT count(*) FROM staff_event WHERE kind = ?", ACCOUNT_CREATE_FIRST);
     *out = column_i64(&q, 0) > 0;
@@ -170,7 +170,7 @@ enum gz_err staff_sign_in_mode_get(struct db *db, enum staff_sign_in_mode *out)
     DB_FIRST_ROW(q, db, sql, ROLE_OPERATOR, ROLE_SECURITY, ROLE_AUDITOR, ACCOUNT_REQUESTED);
     const bool has_administrators = column_i64(&q, 1) == 3, has_factors = column_i64(&q, 2) > 0;
     bool       is_named = column_i64(&q, 0) > 0;
-    if (!is_named && has_administrators) TRY(has_admin_setup_begun(db, &is_named));
+    if (!is_named && has_administrators) TRY(was_first_admin_account_created(db, &is_named));
     if (is_named) *out = SIGN_IN_NAMED_ACCOUNTS;
     else *out = has_factors ? SIGN_IN_OPEN_WITH_TOTP : SIGN_IN_OPEN;
     return GZ_OK;

@@ -12,8 +12,8 @@ struct staff_member {
     /* The ID of the history event in which the pending change to this account was requested. */
     int64_t                     request_event_id;
     struct hash activation_code_hash; /* The hash of the account's activation code. */
-    /* A seed from which the secret for one-time codes (TOTP) is derived, with the identity vault's
-     * key. */
+    /* A seed that, combined with the master key for identity data, gives the secret for one-time
+     * codes (TOTP). */
     struct hash totp_seed;
     int64_t     last_totp_step; /* The time step of the last accepted one-time code. */
     int64_t     password_changed_day;

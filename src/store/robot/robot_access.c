@@ -167,15 +167,15 @@ enum gz_err robot_website_permission_get(struct db *db, struct bytes system,
     return column_text(&q, 5, out->entered_by, sizeof out->entered_by);
 }
 
-enum gz_err robot_website_visit_add(struct db *db, struct bytes system, int64_t now_ms)
+enum gz_err record_robot_visit_to_website(struct db *db, struct bytes system, int64_t now_ms)
 {
     TRY(DB_RUN(db, "INSERT INTO robot_visit (system, at_ms) VALUES (?, ?)", system, now_ms));
     return DB_RUN(db, "DELETE FROM robot_visit WHERE system = ? AND at_ms < ?", system,
                   now_ms - VISITS_KEPT_MS);
 }
 
-enum gz_err robot_website_visit_count(struct db *db, struct bytes system, int64_t since_ms,
-                                      uint64_t *out)
+enum gz_err count_robot_visits_to_website(struct db *db, struct bytes system, int64_t since_ms,
+                                          uint64_t *out)
 {
     return DB_VALUE(out, db, "SELECT count(*) FROM robot_visit WHERE system = ? AND at_ms >= ?",
                     system, since_ms);

@@ -6,8 +6,8 @@
 
 enum { ROBOT_SYSTEM_MAX = 64, ROBOT_WRAPPED_MAX = 128, ROBOT_TEXT_MAX = 200 };
 
-/* The label that is bound to the encryption key for robots' credentials when the identity vault
- * encrypts (wraps) that key. robot_key_get returns GZ_MISSING if there is no key yet. */
+/* The associated data (AAD) for encrypting the key that protects the robots' credentials.
+ * robot_key_get reads that encrypted key, and returns GZ_MISSING if there is none yet. */
 #define ROBOT_KEY_ABOUT "robot.accounts"
 enum gz_err robot_key_get(struct db *db, uint8_t wrapped[ROBOT_WRAPPED_MAX], size_t *n);
 enum gz_err robot_key_put(struct db *db, struct bytes wrapped);
@@ -71,10 +71,10 @@ enum gz_err robot_website_permission_get(struct db *db, struct bytes system,
                                          struct robot_website_permission *out);
 /* Records a robot's visit to a website, to enforce the permitted visits per hour. Requires a
  * transaction. */
-enum gz_err robot_website_visit_add(struct db *db, struct bytes system, int64_t now_ms);
+enum gz_err record_robot_visit_to_website(struct db *db, struct bytes system, int64_t now_ms);
 /* Counts the robots' visits to a website since since_ms. Only the last 24 hours are kept. */
-enum gz_err robot_website_visit_count(struct db *db, struct bytes system, int64_t since_ms,
-                                      uint64_t *out);
+enum gz_err count_robot_visits_to_website(struct db *db, struct bytes system, int64_t since_ms,
+                                          uint64_t *out);
 
 struct robot_heartbeat {
     /* The robot's name, and the browser that it last started. When storing, an empty browser leaves

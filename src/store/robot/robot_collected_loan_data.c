@@ -6,24 +6,25 @@
 /* The SQL condition for an unfinished robot task: waiting (1), running (2) or stopping (6). */
 #define OPEN_TASK "state IN (1, 2, 6)"
 
-void robot_loan_data_fini(struct robot_loan_data *c)
+void loan_data_collected_by_robots_fini(struct loan_data_collected_by_robots *c)
 {
     buf_fini(&c->encrypted_results);
 }
 
-static enum gz_err read_robot_loan_data_row(const struct statement *q, struct robot_loan_data *out)
+static enum gz_err read_robot_loan_data_row(const struct statement               *q,
+                                            struct loan_data_collected_by_robots *out)
 {
-    struct robot_loan_data c = {.matter_id = column_i64(q, 0),
-                                .task_group_id = column_i64(q, 1),
-                                .results_until_ms = column_i64(q, 2)};
+    struct loan_data_collected_by_robots c = {.matter_id = column_i64(q, 0),
+                                              .task_group_id = column_i64(q, 1),
+                                              .results_until_ms = column_i64(q, 2)};
     TRY(buf_add(&c.encrypted_results, column_bytes(q, 3)));
-    robot_loan_data_fini(out);
+    loan_data_collected_by_robots_fini(out);
     *out = c;
     return GZ_OK;
 }
 
-enum gz_err robot_loan_data_mark_tasks_requested(struct db *db, int64_t matter_id,
-                                                 int64_t task_group_id)
+enum gz_err mark_robot_tasks_requested_for_loan(struct db *db, int64_t matter_id,
+                                                int64_t task_group_id)
 {
     static const char sql[] =
         "INSERT INTO robot_collection (matter_id, round, taken_ms, sealed) VALUES (?, ?, 0, x'')"
@@ -31,7 +32,8 @@ enum gz_err robot_loan_data_mark_tasks_requested(struct db *db, int64_t matter_i
     return DB_RUN(db, sql, matter_id, task_group_id);
 }
 
-enum gz_err robot_loan_data_set(struct db *db, const struct robot_loan_data *c)
+enum gz_err loan_data_collected_by_robots_set(struct db                                  *db,
+                                              const struct loan_data_collected_by_robots *c)
 {
     static const char sql[] =
         "UPDATE robot_collection SET taken_ms = ?, sealed = ? WHERE matter_id = ? AND round = ?";
@@ -39,15 +41,17 @@ enum gz_err robot_loan_data_set(struct db *db, const struct robot_loan_data *c)
                   c->matter_id, c->task_group_id);
 }
 
-enum gz_err robot_loan_data_get(struct db *db, int64_t matter_id, struct robot_loan_data *out)
+enum gz_err loan_data_collected_by_robots_get(struct db *db, int64_t matter_id,
+                                              struct loan_data_collected_by_robots *out)
 {
     DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM robot_collection c WHERE c.matter_id = ?",
                  matter_id);
     return read_robot_loan_data_row(&q, out);
 }
 
-enum gz_err robot_loan_data_next_with_new_results(struct db *db, struct robot_loan_data *out,
-                                                  int64_t *ended_ms)
+enum gz_err next_loan_with_unmerged_robot_results(struct db                            *db,
+                                                  struct loan_data_collected_by_robots *out,
+                                                  int64_t                              *ended_ms)
 {
     static const char sql[] =
         "SELECT " COLUMNS ", e FROM (SELECT " COLUMNS ","

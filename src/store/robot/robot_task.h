@@ -46,7 +46,7 @@ void robot_task_fini(struct robot_task *t); /* Use with DEFER. */
 
 /* Adds the task and sets t->id, and t->task_group_id if that is 0. Requires a transaction. */
 enum gz_err robot_task_add(struct db *db, struct robot_task *t);
-/* Updates every field except id, matter_id, task_group_id, flow and account_id. Requires a
+/* Updates a robot task's state, tries, times, robot, login and encrypted data. Requires a
  * transaction. */
 enum gz_err robot_task_update(struct db *db, const struct robot_task *t);
 /* Reads the robot task with this ID. GZ_MISSING: there is none. */

@@ -64,15 +64,15 @@ enum gz_err robot_files_remove_of_task(struct db *db, int64_t task_id, enum robo
 
 /* --- deleting old robot tasks and their files ------------------------------------------------- */
 
-static enum gz_err run_expiry_delete(struct db *db, const char *sql, int64_t before_ms, size_t max,
-                                     uint64_t *removed)
+static enum gz_err delete_expired_rows_with_sql(struct db *db, const char *sql, int64_t before_ms,
+                                                size_t max, uint64_t *removed)
 {
     return DB_CHANGE(removed, db, sql, before_ms, (int64_t)max);
 }
 
 enum gz_err robot_file_delete_old(struct db *db, int64_t before_ms, size_t max, uint64_t *removed)
 {
-    return run_expiry_delete(
+    return delete_expired_rows_with_sql(
         db,
         "DELETE FROM robot_file WHERE id IN (SELECT f.id FROM robot_file f"
         " JOIN robot_task t ON t.id = f.task_id WHERE f.at_ms < ?1"
@@ -96,7 +96,7 @@ enum gz_err robot_task_delete_old(struct db *db, int64_t ended_before_ms, size_t
         "DELETE FROM robot_task WHERE id IN " EXPIRED_TASKS,
     };
     for (size_t i = 0; i < COUNT_OF(parts); i++)
-        TRY(run_expiry_delete(db, parts[i], ended_before_ms, max, removed));
+        TRY(delete_expired_rows_with_sql(db, parts[i], ended_before_ms, max, removed));
     return GZ_OK;
 }
 

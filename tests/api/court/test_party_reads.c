@@ -29,10 +29,10 @@ enum gz_err __wrap_vault_unseal(const struct vault_key *k, struct bytes about, s
 /* NOLINTEND(bugprone-reserved-identifier,readability-identifier-naming) */
 
 struct visited_court {
-    struct bank_fixture f;
-    struct court_rules *rules;
-    struct court        court;
-    _Atomic int         batches;
+    struct bank_fixture                f;
+    struct court_filing_rule_versions *rules;
+    struct court                       court;
+    _Atomic int                        batches;
 };
 
 static void wake_nobody(void *ctx)

@@ -28,8 +28,8 @@ static struct loan_facts read_facts(struct sued *x)
 {
     struct loan_facts f = {0};
     const char       *why;
-    assert_ok(
-        loan_facts_read_with_unpublished(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"), &f, &why));
+    assert_ok(loan_facts_read_with_unpublished_records(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"),
+                                                       &f, &why));
     return f;
 }
 
@@ -116,7 +116,7 @@ static void an_earlier_balance_is_still_compared(void **state)
     DEFER(json_unref)
     json_t *suit = json_pack("{s:[{s:s}], s:{s:[{s:s}]}}", "notes", "no", "JJ-1", "result", "notes",
                              "principal", page_says(x, "loan/left"));
-    assert_ok(suit_compare_booked_balances(&f, suit, &found));
+    assert_ok(suit_compare_principal_with_bank_books(&f, suit, &found));
     const json_t *balance = json_array_get(found, 0);
     assert_string_equal(json_member_str(balance, "own"), "51390.00");
     assert_string_equal(json_member_str(balance, "ours"), "51390.00");
@@ -171,7 +171,7 @@ static struct account add_reviewer(struct sued *x)
 
 /* The step is about the record that was posted last. */
 static enum gz_err answer_request(struct sued *x, const struct account *who,
-                                  enum gz_err (*step)(struct deadline_action_request *))
+                                  enum gz_err (*step)(struct staff_action_on_deadline_request *))
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(buf_fini) struct buf                       why = {0};
@@ -182,11 +182,12 @@ static enum gz_err answer_request(struct sued *x, const struct account *who,
     DEFER(json_unref) json_t *said = json_pack("{s:s, s:s}", "record", last_record, "reason", "由");
     assert_ok(
         loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request e = {.context = {x->l.bank, x->l.db, who, &permit, clock_now()},
-                                        .deadlines = &loan,
-                                        .input = said,
-                                        .why = &why};
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request e = {
+        .context = {x->l.bank, x->l.db, who, &permit, clock_now()},
+        .deadlines = &loan,
+        .input = said,
+        .why = &why};
     return step(&e);
 }
 
@@ -199,18 +200,20 @@ static void a_sale_counts_once_a_second_person_agrees(void **state)
     assert_ok(post_act(x, SALE));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(page_says(x, "awaits_review/0"), "债权转让");
-    assert_int_equal(answer_request(x, &x->officer, confirm_waiver_or_status_change), GZ_DENIED);
-    assert_ok(answer_request(x, &reviewer, reject_waiver_or_status_change));
+    assert_int_equal(answer_request(x, &x->officer, approve_waiver_or_loan_status_change),
+                     GZ_DENIED);
+    assert_ok(answer_request(x, &reviewer, reject_waiver_or_loan_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(page_says(x, "awaits_review/0"), "");
 
     assert_ok(post_act(
         x, "{" STATUS "'status':'债权转让','buyer':'青山资产公司','notified_on':'2025-03-12'}"));
-    assert_ok(answer_request(x, &reviewer, confirm_waiver_or_status_change));
+    assert_ok(answer_request(x, &reviewer, approve_waiver_or_loan_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "true");
     assert_string_equal(page_says(x, "loan/owed/buyer"), "青山资产公司");
     assert_string_equal(page_says(x, "loan/owed/notified_on"), "2025-03-12");
-    assert_int_equal(answer_request(x, &reviewer, confirm_waiver_or_status_change), GZ_CONFLICT);
+    assert_int_equal(answer_request(x, &reviewer, approve_waiver_or_loan_status_change),
+                     GZ_CONFLICT);
     assert_int_equal(answer_request(x, &x->officer, revoke_manual_loan_event), GZ_CONFLICT);
 }
 
@@ -237,12 +240,12 @@ static void a_sale_from_the_released_form_needs_no_buyer(void **state)
     const struct account reviewer = add_reviewer(x);
     assert_ok(post_act(x, "{" STATUS "'status':'债权转让','party.name':'青山资产公司'}"));
     assert_string_equal(review_says(x, &reviewer), "受让人 青山资产公司");
-    assert_ok(answer_request(x, &reviewer, reject_waiver_or_status_change));
+    assert_ok(answer_request(x, &reviewer, reject_waiver_or_loan_status_change));
 
     assert_ok(post_act(x, "{" STATUS "'status':'债权转让'}"));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(review_says(x, &reviewer), "未写明受让人");
-    assert_ok(answer_request(x, &reviewer, confirm_waiver_or_status_change));
+    assert_ok(answer_request(x, &reviewer, approve_waiver_or_loan_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "true");
     assert_string_equal(page_says(x, "loan/owed/buyer"), "");
 
@@ -266,7 +269,7 @@ static void no_clerk_writes_a_loan_off_alone(void **state)
     assert_string_equal(page_says(x, "loan/owed/is_written_off"), "");
     assert_ok(answer_request(x, &x->officer, revoke_manual_loan_event));
     assert_ok(post_act(x, "{" STATUS "'status':'核销'}"));
-    assert_ok(answer_request(x, &reviewer, confirm_waiver_or_status_change));
+    assert_ok(answer_request(x, &reviewer, approve_waiver_or_loan_status_change));
     assert_string_equal(page_says(x, "loan/owed/is_written_off"), "true");
     assert_ok(post_act(x, SALE));
     assert_int_equal(post_act(x, SALE), GZ_CONFLICT);
@@ -325,7 +328,7 @@ static void a_sale_waits_on_the_reviewer_s_page_of_today(void **state)
     assert_ok(post_act(x, SALE));
     assert_int_equal(count_reviews_of(x, &reviewer), 1);
     assert_int_equal(count_reviews_of(x, &x->officer), 0);
-    assert_ok(answer_request(x, &reviewer, reject_waiver_or_status_change));
+    assert_ok(answer_request(x, &reviewer, reject_waiver_or_loan_status_change));
     assert_int_equal(count_reviews_of(x, &reviewer), 0);
 }
 

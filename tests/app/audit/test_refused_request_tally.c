@@ -1,5 +1,5 @@
 /* Strangers' refusals become a bounded number of lines, whose counts add up to all of them. */
-#include "app/audit/refused_request_tally.h"
+#include "app/audit/refused_request_counts.h"
 
 #include <stdio.h>
 
@@ -8,13 +8,13 @@
 enum { HOUR_S = 3600, NOON_S = 1000 * HOUR_S };
 
 struct tallied {
-    struct refused_request_tally tally;
-    struct buf                   lines;
+    struct refused_request_counts_of_hour tally;
+    struct buf                            lines;
 };
 
 static void tallied_fini(struct tallied *t)
 {
-    refused_request_tally_fini(&t->tally);
+    refused_request_counts_fini(&t->tally);
     buf_fini(&t->lines);
 }
 
@@ -23,7 +23,7 @@ static void refuse(struct tallied *t, const char *door, int network, int account
     struct audit_entry x = {.at = {NOON_S, 0}, .act = "session", .listener = door, .role = role};
     (void)snprintf(x.from, sizeof x.from, "2001:db8:%x::%x", network, account);
     if (role != ROLE_NOBODY) (void)snprintf(x.actor, sizeof x.actor, "%d:%d", (int)role, account);
-    assert_ok(refused_request_tally_add(&t->tally, &x, &t->lines));
+    assert_ok(refused_request_counts_add(&t->tally, &x, &t->lines));
 }
 
 static size_t count_lines(const struct tallied *t)
@@ -41,12 +41,12 @@ static void the_count_follows_when_the_hour_ends(void **state)
     DEFER(tallied_fini) struct tallied t = {0};
     (void)state;
     for (int i = 0; i < 100; i++) refuse(&t, "phone", 1, i, ROLE_NOBODY);
-    assert_ok(
-        refused_request_tally_roll_hour(&t.tally, (struct time){NOON_S + HOUR_S - 1, 0}, &t.lines));
+    assert_ok(refused_request_counts_flush_past_hour(
+        &t.tally, (struct time){NOON_S + HOUR_S - 1, 0}, &t.lines));
     assert_int_equal(count_lines(&t), 1);
-    assert_ok(
-        refused_request_tally_roll_hour(&t.tally, (struct time){NOON_S + HOUR_S, 0}, &t.lines));
-    assert_ok(refused_request_tally_flush(&t.tally, &t.lines));
+    assert_ok(refused_request_counts_flush_past_hour(&t.tally, (struct time){NOON_S + HOUR_S, 0},
+                                                     &t.lines));
+    assert_ok(refused_request_counts_flush(&t.tally, &t.lines));
     assert_int_equal(count_lines(&t), 2);
     assert_int_equal(line_at(&t, 1)->count, 99);
     assert_string_equal(line_at(&t, 1)->result, AUDIT_REPEATED);
@@ -64,7 +64,7 @@ static void varying_networks_and_customers_hide_no_staff(void **state)
     const size_t before = count_lines(&t);
     for (int i = 0; i < 1000; i++) refuse(&t, "pages", i, 7, ROLE_SECURITY);
     assert_int_equal(count_lines(&t), before + 1);
-    assert_ok(refused_request_tally_flush(&t.tally, &t.lines));
+    assert_ok(refused_request_counts_flush(&t.tally, &t.lines));
     assert_int_equal(count_lines(&t), before + 1 + 3);
     const struct audit_entry *last = line_at(&t, count_lines(&t) - 1);
     assert_string_equal(last->actor, line_at(&t, before)->actor);

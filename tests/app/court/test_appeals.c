@@ -61,21 +61,21 @@ static void some_decisions_allow_no_appeal(void **state)
     assert_right(RULED STEP("03-04", "appeal", TO(4)) STEP("04-01", "appeal_decision", ""), "二审");
 }
 
-static struct defendant_document appeal_at(const char *time, struct defendant *d)
+static struct defendant_document appeal_at(const char *time, struct defendant_litigation_status *d)
 {
-    DEFER(sample_fini) struct sample s = sample_in("accepted", JUDGED);
-    struct defendant_effects         effects = {0};
-    const struct defendant_event     e = {PARTY_APPEAL, .by = {time_at(time), .role = ROLE_PARTY},
-                                          .appeal_by = appeal_right_of(&s.course, 3).last_day};
-    *d = (struct defendant){.state = DEFENDANT_CLOSED};
+    DEFER(sample_fini) struct sample    s = sample_in("accepted", JUDGED);
+    struct defendant_event_side_effects effects = {0};
+    const struct defendant_event e = {PARTY_APPEAL, .by = {time_at(time), .role = ROLE_PARTY},
+                                      .appeal_by = appeal_right_of(&s.course, 3).last_day};
+    *d = (struct defendant_litigation_status){.state = DEFENDANT_CLOSED};
     assert_int_equal(defendant_handle_event(d, &e, &effects), STEP_ACCEPTED);
     return d->documents[0];
 }
 
 static void a_late_appeal_waits_for_the_judge(void **state)
 {
-    static struct defendant  d;
-    struct defendant_effects effects = {0};
+    static struct defendant_litigation_status d;
+    struct defendant_event_side_effects       effects = {0};
     (void)state;
     const struct defendant_document timely = appeal_at("2027-01-05T23:59:59+08:00", &d);
     assert_true(!timely.is_late && timely.is_sent);
@@ -169,7 +169,8 @@ static void assert_force(const char *steps, enum defendant_case_stage stage, con
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
     struct defendant_case_status     his;
-    assert_ok(defendant_case_status_on(&s.course, (struct defendant_participant_numbers){1 << 3, 2},
+    assert_ok(defendant_case_status_on(&s.course,
+                                       (struct participant_numbers_of_one_defendant){1 << 3, 2},
                                        (struct date){2027, 3, 1}, &his));
     assert_string_equal(defendant_case_stage_name(his.stage), defendant_case_stage_name(stage));
     assert_string_equal(iso_date_text_of(court_case_decision_finality(&s.course).effective_on).text,

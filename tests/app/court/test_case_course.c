@@ -82,9 +82,9 @@ static void a_remand_leaves_the_case_undecided(void **state)
                  FINALITY_CONFIRMED, "2026-09-21", "");
     DEFER(sample_fini) struct sample s = sample_in("concluded", REMANDED);
     assert_int_equal(s.course.state, COURT_ACCEPTED);
-    assert_null(docket_find_current_decision(&s.course.docket).newest_entry);
-    assert_non_null(court_case_why_filing_is_barred(&s.course, "enforcement"));
-    assert_non_null(court_case_why_filing_is_barred(&s.course, "appeal"));
+    assert_null(docket_find_standing_court_decision(&s.course.docket).newest_entry);
+    assert_non_null(court_case_explain_why_filing_is_barred(&s.course, "enforcement"));
+    assert_non_null(court_case_explain_why_filing_is_barred(&s.course, "appeal"));
     assert_non_null(docket_form_blocking_reason(docket_form_for_code("effective"), &s.course));
     assert_null(docket_form_blocking_reason(docket_form_for_code("final_served"), &s.course));
 }
@@ -227,7 +227,7 @@ static void the_court_sees_each_stage_of_its_docket(void **state)
 static bool can_be_meant(const char *kind, const char *state, const char *steps)
 {
     DEFER(sample_fini) struct sample s = sample_in(state, steps);
-    return court_case_why_filing_is_barred(&s.course, kind) == NULL;
+    return court_case_explain_why_filing_is_barred(&s.course, kind) == NULL;
 }
 
 static void a_filing_is_too_late_only_where_it_cannot_be_meant(void **state)
@@ -357,12 +357,12 @@ static void an_amendment_shifts_nobody(void **state)
     DEFER(json_unref)
     json_t *amended = read_quoted("[{'role':'defendant','id_number':'5','name':'丙'},"
                                   "{'role':'defendant','id_number':'44','name':'乙'}]");
-    DEFER(json_unref) json_t *after = docket_roster_amend(roll, amended);
+    DEFER(json_unref) json_t *after = case_participants_apply_amendment(roll, amended);
     (void)state;
     assert_int_equal(json_array_size(after), 5);
     assert_string_equal(json_member_str(json_array_get(after, 2), "name"), "甲");
-    assert_int_equal(docket_roster_position(after, json_array_get(amended, 0)), 5);
-    assert_int_equal(docket_roster_position(after, json_array_get(amended, 1)), 4);
+    assert_int_equal(case_participant_position(after, json_array_get(amended, 0)), 5);
+    assert_int_equal(case_participant_position(after, json_array_get(amended, 1)), 4);
 }
 
 int main(void)

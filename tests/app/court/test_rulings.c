@@ -165,7 +165,7 @@ static void a_transfer_waits_until_the_ruling_has_taken_effect(void **state)
     assert_stage(APPEALED STEP("03-20", "jurisdiction_final", TRANSFER), 20,
                  JURISDICTION_TO_TRANSFER);
     DEFER(sample_fini) struct sample s = sample_in("accepted", SENT_OUTSIDE);
-    assert_non_null(court_case_why_filing_is_barred(&s.course, "evidence"));
+    assert_non_null(court_case_explain_why_filing_is_barred(&s.course, "evidence"));
 }
 
 static void assert_hearing_counts(const char *steps, bool counts)
@@ -197,7 +197,8 @@ static void assert_sees(const char *steps, enum defendant_case_stage wanted,
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
     struct defendant_case_status     his;
-    assert_ok(defendant_case_status_on(&s.course, (struct defendant_participant_numbers){1 << 3, 2},
+    assert_ok(defendant_case_status_on(&s.course,
+                                       (struct participant_numbers_of_one_defendant){1 << 3, 2},
                                        (struct date){2026, 3, 30}, &his));
     assert_string_equal(defendant_case_stage_name(his.stage), defendant_case_stage_name(wanted));
     assert_int_equal(court_case_decision_finality(&s.course).stage, force);

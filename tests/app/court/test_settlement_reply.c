@@ -46,7 +46,7 @@ static enum docket_entry_outcome reply_of(const char *steps, int place)
 
 static int refuser_of(const char *steps)
 {
-    const struct docket_entry *e = settlement_find_standing_refusal(course_of(steps));
+    const struct docket_entry *e = settlement_find_refusal_still_in_effect(course_of(steps));
     return e == NULL ? 0 : e->party;
 }
 

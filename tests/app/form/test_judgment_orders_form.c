@@ -2,7 +2,7 @@
 #include "app/form/judgment_orders_form.h"
 
 #include "app/court/quoted_json.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "check.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -68,7 +68,7 @@ static void a_part_comes_back_from_its_file_and_its_form(void **state)
         DEFER(buf_fini) struct buf          why = {0};
         DEFER(json_unref) json_t           *file = read_quoted(files[i]);
         struct judgment_orders              p;
-        assert_ok(operative_part_from_json(file, &pool, &p));
+        assert_ok(judgment_orders_from_json(file, &pool, &p));
         DEFER(json_unref) json_t         *answers = unchanged_answers(&p);
         DEFER(form_fini) struct form      form = {.body = answers};
         const struct judgment_orders_form f = form_of(p.document_kind, NULL);
@@ -79,7 +79,7 @@ static void a_part_comes_back_from_its_file_and_its_form(void **state)
         read.case_number = p.case_number;
         read.pdf_hash = p.pdf_hash;
         read.is_compared = true;
-        DEFER(json_unref) json_t *again = operative_part_to_json(&read);
+        DEFER(json_unref) json_t *again = judgment_orders_to_json(&read);
         if (!json_equal(again, file)) fail_msg("%s", json_dumps(again, 0));
     }
 }
@@ -106,7 +106,7 @@ static void a_file_that_cannot_be_read_whole_is_refused(void **state)
         DEFER(json_unref) json_t           *file = read_quoted(FIRST_EXAMPLE);
         struct judgment_orders              p;
         assert_int_equal(json_object_update_new(file, read_quoted(changes[i])), 0);
-        if (operative_part_from_json(file, &pool, &p) !=
+        if (judgment_orders_from_json(file, &pool, &p) !=
             (i + 1 == COUNT_OF(changes) ? GZ_MISMATCH : GZ_MALFORMED))
             fail_msg("%s", changes[i]);
     }
@@ -120,7 +120,7 @@ static void assert_wrong_fields(const char *file, const char *typed, const char 
     struct judgment_orders              p;
     const char                         *key;
     json_t                             *sentence;
-    assert_ok(operative_part_from_json(json, &pool, &p));
+    assert_ok(judgment_orders_from_json(json, &pool, &p));
     DEFER(json_unref) json_t *answers = unchanged_answers(&p);
     assert_int_equal(json_object_update_new(answers, read_quoted(typed)), 0);
     DEFER(form_fini) struct form      form = {.body = answers};
@@ -158,7 +158,7 @@ static void the_consequence_of_a_default_is_required_where_it_is_shown(void **st
     judgment_form_declare_fields(&form, &f);
     JSON_EACH(field, form.fields)
         found += json_member_is(field, "key", "on_default") &&
-                 !json_member_flag(field, "optional") &&
+                 !json_member_bool(field, "optional") &&
                  json_equal(json_object_get(field, "when"), when);
     assert_int_equal(found, 1);
     assert_wrong_fields(SETTLEMENT, "{'instalments':'','on_default':''}", "");

@@ -15,7 +15,7 @@ struct desk {
     const char      *today;
     char             record[ENTRY_ID_SIZE + 1], suit[64], why[1024]; /* of the last step */
 };
-typedef enum gz_err (*desk_step)(struct deadline_action_request *x);
+typedef enum gz_err (*desk_step)(struct staff_action_on_deadline_request *x);
 
 static inline struct desk desk_open(void **state, const char *today)
 {
@@ -56,11 +56,11 @@ static inline enum gz_err desk_send(struct desk *d, const struct account *who, d
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     DEFER(buf_fini) struct buf                       why = {0};
     const bool                                       is_review =
-        step == confirm_waiver_or_status_change || step == reject_waiver_or_status_change;
+        step == approve_waiver_or_loan_status_change || step == reject_waiver_or_loan_status_change;
     const struct permission_request permit =
         account_build_permission_request(who, is_review ? ACT_SUIT_CONFIRM : ACT_SUIT_ENTER);
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request x = {
         .context = {&d->loan.b->f.bank, d->loan.b->f.db, who, &permit, clock_now()},
         .deadlines = &days,
         .input = said,
@@ -98,7 +98,7 @@ static inline json_t *desk_row(const struct desk *d, const char *code)
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     POOL_EACH(row, days.rows)
         if (strcmp(row->wording->api_name, code) == 0)
-            return JSON_OBJECT_OF(PUT("names", deadline_key_fields(row)),
+            return JSON_OBJECT_OF(PUT("names", deadline_identifying_fields_json(row)),
                                   PUT("state", deadline_state_name(row->state)),
                                   PUT("from", row->from),
                                   PUT("last", json_of_date_or_null(row->last)),

@@ -1,7 +1,7 @@
 /* Plans as the previous release stored them. */
 #pragma once
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/settlement/settlement_refresh.h"
+#include "app/litigation/settlement/refresh_settlement_status.h"
 #include "app/record/loan_text_encryption.h"
 
 /* The plan was offered and agreed on `made_on`, and has one instalment. */

@@ -1,5 +1,5 @@
 /* When a loan gets tallies, what they hold, and that nothing else notices them. */
-#include "app/loan/completeness_marker.h"
+#include "app/loan/prove_no_loan_record_is_missing.h"
 
 #include <sqlite3.h>
 #include <unistd.h>
@@ -123,14 +123,14 @@ static void run_sql(const struct desk *d, const char *sql)
 static void use_real_time(const struct installed_bank *b)
 {
     clock_shift_s(0);
-    while (!completeness_marker_may_be_recorded(&b->f.bank)) (void)usleep(1000);
+    while (!completeness_marker_is_allowed_now(&b->f.bank)) (void)usleep(1000);
 }
 
 static void tally_now(struct test_loan x, struct record *out)
 {
     char id[ENTRY_ID_SIZE + 1];
     use_real_time(x.b);
-    assert_ok(completeness_marker_record(&x.b->f.bank, x.b->f.db, id_of_loan(x), id));
+    assert_ok(completeness_marker_append_to_loan(&x.b->f.bank, x.b->f.db, id_of_loan(x), id));
     assert_ok(record_get(x.b->f.db, bytes_str(id), out));
 }
 
@@ -234,9 +234,9 @@ static void a_destroyed_or_damaged_loan_does_not_block_the_others(void **state)
     do assert_ok(completeness_markers_record_all_due(&d.b->f.bank, d.b->f.db, &r));
     while (r.has_more);
     expect_tallies(x, "07-02#3 07-09#4 ");
-    assert_err(completeness_marker_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
+    assert_err(completeness_marker_append_to_loan(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
     use_real_time(d.b);
-    assert_err(completeness_marker_record(&d.b->f.bank, d.b->f.db, gone, id), GZ_ERASED);
+    assert_err(completeness_marker_append_to_loan(&d.b->f.bank, d.b->f.db, gone, id), GZ_ERASED);
 }
 
 /* A missed tally cannot be made up for when the record is repaired. */
@@ -302,9 +302,9 @@ static void a_tally_names_the_end_of_each_joined_matter(void **state)
     tally_now(x, &tally);
     assert_true(tally.matter_id == 1 && tally.seq == 3);
     assert_ok(matter_get_id(d.b->f.db, 2, &joined));
-    struct record_group_newest_record line = {.seq = 3, .fingerprint = joined.last_fingerprint};
+    struct newest_loan_record_id_and_hash line = {.seq = 3, .fingerprint = joined.last_fingerprint};
     memcpy(line.group_id, joined.handle, sizeof line.group_id);
-    assert_ok(record_group_newest_record_encode(&line, &expected));
+    assert_ok(append_newest_record_id_and_hash_as_line(&line, &expected));
     expect_field(&d, &tally, "matters", buf_bytes(&expected));
     expect_field(&d, &tally, "contract_no", BYTES_LIT("HT-1"));
     assert_true(news_behind(x, 4) == 5 && news_behind(x, 5) == 0);
@@ -354,11 +354,11 @@ static void a_tally_is_no_news_of_its_loan(void **state)
     assert_int_equal(count_of(&d, "SELECT " LOAN_REVISION("?1")), 2);
     assert_ok(retention_of_loan(&d.b->f.bank, d.b->f.db, 1, &after));
     assert_true(after.until_ms == before.until_ms && after.records == 3);
-    assert_ok(newest_record_received_until(d.b->f.db, 1, INT64_MAX, &newest));
+    assert_ok(newest_loan_record_received_by_time(d.b->f.db, 1, INT64_MAX, &newest));
     assert_true(newest.seq == 2 && news_behind(x, 2) == 0);
     record_repayment(x, "2026-06-22", "1.00", "0.00", "");
-    assert_ok(loan_facts_read_with_unpublished(&d.b->f.bank, d.b->f.db, true, BYTES_LIT("HT-1"), &f,
-                                               &why));
+    assert_ok(loan_facts_read_with_unpublished_records(&d.b->f.bank, d.b->f.db, true,
+                                                       BYTES_LIT("HT-1"), &f, &why));
     assert_true(f.rows.records_n == 3 && f.rows.unpublished == 3);
     assert_true(loan_facts_newest_record_seq(&f) == 4 && news_behind(x, 2) == 4);
 }

@@ -32,7 +32,7 @@ static void assert_settled(const char *text, const char *mark, bool by_name, con
     json_t *field = json_pack("{s:s, s:s, s:i, s:b}", "text", text, "check", mark, "confidence", 30,
                               "settled_by_name", by_name);
     DEFER(json_unref) json_t *read = json_pack("{s:[o]}", "fields", field);
-    scan_confirm_unclear_ocr_fields(&loan, read);
+    scan_confirm_unclear_fields_from_records(&loan, read);
     assert_int_equal(recognition_field_is_confident(field), expected != NULL);
     assert_int_equal(json_integer_value(json_object_get(field, "confidence")),
                      expected != NULL ? RECOGNITION_SURE_PERCENT : 30);

@@ -170,7 +170,7 @@ static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
 static int64_t told_until(struct installed_bank *b, struct time now)
 {
     int64_t until_ms = 0;
-    assert_ok(unmatched_records_report_cutoff_ms(b->f.db, SEVEN, now, &until_ms));
+    assert_ok(cutoff_ms_for_reporting_unmatched_records(b->f.db, SEVEN, now, &until_ms));
     return until_ms;
 }
 

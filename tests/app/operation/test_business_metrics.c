@@ -33,7 +33,7 @@ static void publish_log(uint64_t size, int64_t at_ms)
 
 static void measure_at(int64_t now_s, uint64_t *seen)
 {
-    assert_ok(update_publishing_delay_metrics(db, (struct time){now_s, 0}, seen));
+    assert_ok(update_chain_publishing_delay_metrics(db, (struct time){now_s, 0}, seen));
 }
 
 static void each_record_counts_once_and_the_oldest_that_waits_is_known(void **state)

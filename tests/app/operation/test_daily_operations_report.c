@@ -21,7 +21,8 @@ static int count_reports_made(struct daily_report_state *d, struct db *db, const
 {
     int         n = 0;
     enum gz_err e;
-    while ((e = daily_report_record_next_due(d, db, time_in_beijing(when))) == GZ_OK) n++;
+    while ((e = daily_report_record_oldest_due_on_chain(d, db, time_in_beijing(when))) == GZ_OK)
+        n++;
     assert_err(e, GZ_MISSING);
     return n;
 }
@@ -34,21 +35,21 @@ static void each_day_has_one_report_from_ten_past_midnight_on(void **state)
     (void)state;
     fixture_init(&f);
     f.bank.folder = f.folder;
-    assert_ok(daily_report_open(&d));
+    assert_ok(daily_report_load_saved_metrics(&d));
     assert_ok(daily_report_sample_metrics(&d, time_in_beijing("2027-02-27T23:59:00")));
     assert_int_equal(count_reports_made(&d, f.db, "2027-02-27T23:59:00"), 0);
     assert_int_equal(count_reports_made(&d, f.db, "2027-02-28T00:09:59"), 0);
     assert_int_equal(count_reports_made(&d, f.db, "2027-02-28T00:10:00"), 1);
-    daily_report_close(&d); /* as in a crash: its file still has that day */
+    daily_report_state_fini(&d); /* as in a crash: its file still has that day */
 
-    assert_ok(daily_report_open(&d));
+    assert_ok(daily_report_load_saved_metrics(&d));
     assert_int_equal(count_reports_made(&d, f.db, "2027-02-28T12:00:00"), 0);
     assert_int_equal(count_reports_made(&d, f.db, "2027-03-03T00:05:00"), 2);
     assert_ok(last_daily_report_date(f.db, (struct date){2030, 1, 1}, &last));
     assert_true(last.month == 3 && last.day == 1);
     assert_int_equal(count_reports_made(&d, f.db, "2027-03-01T12:00:00"), 0); /* a clock set back */
     assert_int_equal(json_object_size(d.days.object), 0);
-    daily_report_close(&d);
+    daily_report_state_fini(&d);
     fixture_fini(&f);
 }
 

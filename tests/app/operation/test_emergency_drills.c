@@ -26,7 +26,7 @@ static enum gz_err record_drill(struct bank_fixture *f, const char *name, int da
                   time_encode(time_of_day(day), BEIJING_MINUTES, at), "passed", passed);
     assert_ok(json_add_text(report, &text));
     const enum gz_err e =
-        drill_record_report(&f->bank, f->db, buf_bytes(&text), time_of_day(400), &why);
+        drill_store_report_as_evidence(&f->bank, f->db, buf_bytes(&text), time_of_day(400), &why);
     assert_true((e == GZ_OK) == (why.n == 0));
     return e;
 }
@@ -36,7 +36,7 @@ static void measure_on_day(struct bank_fixture *f, int day)
 {
     struct file_backed_json kept;
     assert_ok(file_backed_json_open(f->folder, "drills.json", &kept));
-    assert_ok(drills_update_age_metric(f->db, &kept, time_of_day(day)));
+    assert_ok(drills_update_time_since_pass_metric(f->db, &kept, time_of_day(day)));
     file_backed_json_close(&kept);
 }
 

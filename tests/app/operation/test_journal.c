@@ -17,16 +17,16 @@
 
 enum { KIB = 1024, BALLAST = 2048 * KIB, TICK_MS = 5, WAIT_MS = 60 * 1000, HANG_MS = 200 };
 
-static struct db                          *db;
-static struct vault                       *vaults[SIDES];
-static struct key                          reader;
-static struct unwrap_key                  *reader_key;
-static struct backup_start_and_end_files   mark;
-static struct backup_journal_replay_result laid;
-static struct backup_journal_source_paths  live, restored;
-static int64_t                             tick_ms, patience_ms;
-static uint64_t                            dice;
-static char                                said[1024];
+static struct db                                   *db;
+static struct vault                                *vaults[SIDES];
+static struct key                                   reader;
+static struct unwrap_key                           *reader_key;
+static struct journal_files_at_backup_start_and_end mark;
+static struct backup_journal_replay_result          laid;
+static struct backup_journal_source_paths           live, restored;
+static int64_t                                      tick_ms, patience_ms;
+static uint64_t                                     dice;
+static char                                         said[1024];
 
 static uint64_t roll_dice(uint64_t sides)
 {
@@ -93,7 +93,7 @@ static void open_database(const char *owner)
                                              .readers = {1, {reader}, NULL},
                                              .tick_ms = tick_ms,
                                              .timeout_ms = patience_ms};
-    assert_ok(owner == NULL ? backup_journal_request_full_scan(live.databases[0])
+    assert_ok(owner == NULL ? backup_journal_request_data_folder_scan(live.databases[0])
                             : backup_journal_attach_to_db(db, &o, &why));
 }
 
@@ -183,8 +183,8 @@ static void make_backup(void)
     assert_ok(commit_rows(db_begin));
     run_shell("cp -a live/vault live/identity live/handed-in backup/");
     assert_ok(backup_journal_drop_pre_backup_files(db, &mark, &why));
-    backup_start_and_end_files_encode(&mark, text);
-    assert_ok(backup_start_and_end_files_decode(bytes_str(text), &mark));
+    backup_journal_file_range_encode(&mark, text);
+    assert_ok(backup_journal_file_range_decode(bytes_str(text), &mark));
 }
 
 static enum gz_err restore_from(const char *journal, enum backup_journal_gap_policy rule)
@@ -531,13 +531,13 @@ static void a_gap_is_said(void **state)
 
 static void it_is_laid_only_over_its_backup_and_by_its_key(void **state)
 {
-    const struct backup_start_and_end_files older = mark;
+    const struct journal_files_at_backup_start_and_end older = mark;
     (void)state;
     make_backup();
-    const struct backup_start_and_end_files newer = mark;
+    const struct journal_files_at_backup_start_and_end newer = mark;
     mark = older;
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_CORRUPT);
-    mark = (struct backup_start_and_end_files){0};
+    mark = (struct journal_files_at_backup_start_and_end){0};
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_MISSING);
     mark = newer;
     assert_err(restore_from("nowhere", JOURNAL_REFUSE_GAP), GZ_MISSING);

@@ -8,13 +8,13 @@
 static json_t *unknown_of(const char *result_text)
 {
     static const char table[] = "地址: {有效: [有效], 经常居住地: [居住地址]}";
-    DEFER(suit_vocabulary_free) struct suit_vocabulary *terms = NULL;
-    DEFER(buf_fini) struct buf                          why = {0};
-    DEFER(json_unref) json_t                           *result = json_loads(result_text, 0, NULL);
-    DEFER(json_unref) json_t                           *list = json_array();
+    DEFER(suit_term_translations_free) struct suit_term_translations *terms = NULL;
+    DEFER(buf_fini) struct buf                                        why = {0};
+    DEFER(json_unref) json_t *result = json_loads(result_text, 0, NULL);
+    DEFER(json_unref) json_t *list = json_array();
     assert_non_null(result);
-    assert_ok(suit_vocabulary_parse("t", bytes_str(table), &terms, &why));
-    const struct collected_page_data_output c = {terms, list, json_array()};
+    assert_ok(suit_term_translations_parse("t", bytes_str(table), &terms, &why));
+    const struct values_read_from_pages_and_scans c = {terms, list, json_array()};
     assert_ok(collected_data_add_task_result(&c, "信贷台账", result));
     return c.unconverted_values;
 }

@@ -43,7 +43,7 @@ static void permit_site(int opens, int closes, bool is_every_day, uint64_t per_h
                                          .until_minute = closes,
                                          .is_every_day = is_every_day,
                                          .visits_per_hour = per_hour};
-    assert_ok(robot_store_court_permission(&office, &p));
+    assert_ok(robot_store_permit_for_court_website(&office, &p));
 }
 
 /* words: part of what people are told; NULL: the robot may go. */
@@ -121,7 +121,7 @@ static void a_permission_that_cannot_be_is_refused(void **state)
     };
     (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++)
-        assert_err(robot_store_court_permission(&office, &wrong[i]), GZ_MALFORMED);
+        assert_err(robot_store_permit_for_court_website(&office, &wrong[i]), GZ_MALFORMED);
 }
 
 /* Two copies of a bank would file one suit twice. */

@@ -1,5 +1,5 @@
 /* Values that go to a person although the network is sure of every character. */
-#include "document/recognition/doubtful_line_parts.h"
+#include "document/recognition/mark_doubtful_ocr_text.h"
 
 #include "check.h"
 #include "written_page.h"

@@ -1,7 +1,7 @@
 /* The list of characters in the settings that PaddlePaddle gives with a model. */
 #include "check.h"
 
-#include "document/recognition/model_character_list.h"
+#include "document/recognition/ocr_model_character_list.h"
 
 #define HEAD "PostProcess:\n  name: CTCLabelDecode\n  character_dict:\n"
 
@@ -14,7 +14,7 @@ static void the_list_is_taken_as_it_stands(void **state)
         bytes_str("Global:\n  model_name: PP-OCRv6_small_rec\nHpi:\n  shapes: &id001\n  - - 1\n"
                   "  others: *id001\n" HEAD "  - '!'\n  - ''''\n  - '\"'\n  - \\\n  - 吉\n"
                   "  - \"\\u3000\"\n  - '-'\n  use_space_char: true\n");
-    assert_ok(character_list_decode(settings, &out));
+    assert_ok(parse_character_list_from_yaml(settings, &out));
     assert_true(bytes_eq(buf_bytes(&out), bytes_str("!\n'\n\"\n\\\n吉\n\u3000\n-\n")));
 }
 
@@ -31,7 +31,7 @@ static void settings_without_a_list_are_refused(void **state)
                 {HEAD "  - ''\n", GZ_MALFORMED}};
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(buf_fini) struct buf out = {0};
-        assert_err(character_list_decode(bytes_str(rows[i].text), &out), rows[i].e);
+        assert_err(parse_character_list_from_yaml(bytes_str(rows[i].text), &out), rows[i].e);
     }
 }
 

@@ -115,7 +115,7 @@ static void only_pale_words_across_a_page_fade(void **state)
             stroke.height = 4;
             paint_box(&p, stroke, i == 2 && is_pale ? pale : black);
         }
-        assert_ok(diagonal_texts_extract_boxes(&boxes, &over));
+        assert_ok(separate_out_diagonal_text_boxes(&boxes, &over));
         assert_true(boxes.n == 2 && over.n == 1);
         assert_true(diagonal_text_crosses_box(over.list, &list[0]));
         assert_false(diagonal_text_crosses_box(over.list, &list[1]));

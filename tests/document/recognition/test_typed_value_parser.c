@@ -6,8 +6,8 @@
 /* expected NULL: there is no such value. */
 static void expect(enum value_format form, const char *text, const char *expected)
 {
-    DEFER(value_match_fini) struct value_match v = {0};
-    const enum gz_err                          e = find_value_of_format(form, bytes_str(text), &v);
+    DEFER(value_found_in_text_fini) struct value_found_in_text v = {0};
+    const enum gz_err e = find_value_of_format(form, bytes_str(text), &v);
     if (expected == NULL) {
         assert_int_equal(e, GZ_MISSING);
         return;

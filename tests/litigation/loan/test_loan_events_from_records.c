@@ -11,18 +11,18 @@
 
 static const char *vectors;
 
-static int32_t day_of_turn(const struct derived_events *course, enum loan_event_kind kind,
+static int32_t day_of_turn(const struct derived_loan_events *course, enum loan_event_kind kind,
                            struct bytes note)
 {
-    for (const struct derived_event *t = course->events; t < course->events + course->n; t++)
+    for (const struct derived_loan_event *t = course->events; t < course->events + course->n; t++)
         if (t->kind == kind && bytes_eq(t->note, note)) return t->on;
     return LOAN_NEVER;
 }
 
 /* The course takes today's repayments, a status and a recorded default at their word. Returns how
  * many defaults were compared. */
-static size_t compare_with_claim(const struct derived_events   *course,
-                                 const struct loan_calc_result *a)
+static size_t compare_with_claim(const struct derived_loan_events *course,
+                                 const struct loan_calc_result    *a)
 {
     const bool is_comparable =
         loan_find_screening_result(a, SCREENING_LOAN_PAID_TODAY) == NULL &&
@@ -44,15 +44,15 @@ static size_t compare_with_claim(const struct derived_events   *course,
     return compared;
 }
 
-static void assert_same_until_next_look(struct loan_calc_input       q,
-                                        const struct derived_events *course)
+static void assert_same_until_next_look(struct loan_calc_input            q,
+                                        const struct derived_loan_events *course)
 {
     DEFER(buf_fini) struct buf memory = {0};
-    struct derived_events      later;
+    struct derived_loan_events later;
     const int64_t              today = date_to_days(q.day);
     assert_true(course->recheck_on > today);
     q.day = date_of_days(course->recheck_on == LOAN_NEVER ? today + 400 : course->recheck_on - 1);
-    assert_ok(derived_events_find(&q, BYTES_LIT("HT"), &memory, &later));
+    assert_ok(loan_derive_events_from_records(&q, BYTES_LIT("HT"), &memory, &later));
     assert_int_equal(later.n, course->n);
     for (size_t i = 0; i < later.n; i++)
         assert_true(later.events[i].kind == course->events[i].kind &&
@@ -66,12 +66,12 @@ static size_t check_vector(const json_t *vector)
     struct json_input_errors   refusals;
     struct loan_calculation_request in;
     struct loan_calc_result         answer;
-    struct derived_events           course;
+    struct derived_loan_events      course;
     const char                     *why;
     assert_ok(
         json_calculation_run_in_arena(loan_input_decode, bytes_str(text), &read, &refusals, &in));
     assert_ok(loan_calculate(&in.input, &counted, &answer, &why));
-    assert_ok(derived_events_find(&in.input, BYTES_LIT("HT"), &memory, &course));
+    assert_ok(loan_derive_events_from_records(&in.input, BYTES_LIT("HT"), &memory, &course));
     assert_same_until_next_look(in.input, &course);
     const size_t compared = compare_with_claim(&course, &answer);
     free(text);

@@ -9,7 +9,7 @@
 #include "store/court/follow_up_filing_queue.h"
 #include "store/court/seen_case_event.h"
 #include "store/court/filing_list_index.h"
-#include "store/court/status_recovery_upload.h"
+#include "store/court/filing_status_uploaded_after_restore.h"
 #include "store/court/lost_docket_entry.h"
 #include "store/db/migration.h"
 #include "store/db/sql_functions.h"
@@ -193,15 +193,15 @@ static void a_held_status_goes_with_its_upload(void **state)
     (void)state;
     struct upload u;
     assert_ok(db_begin(db));
-    assert_ok(status_recovery_upload_set(db, 1, BYTES_LIT("R2"), 1));
+    assert_ok(link_reuploaded_status_to_filing(db, 1, BYTES_LIT("R2"), 1));
     assert_ok(db_commit(db));
-    assert_ok(status_recovery_upload_get(db, 1, BYTES_LIT("R2"), &u));
+    assert_ok(find_reuploaded_status_of_filing(db, 1, BYTES_LIT("R2"), &u));
     assert_int_equal(u.id, 1);
-    assert_err(status_recovery_upload_get(db, 2, BYTES_LIT("R2"), &u), GZ_MISSING);
+    assert_err(find_reuploaded_status_of_filing(db, 2, BYTES_LIT("R2"), &u), GZ_MISSING);
     assert_ok(db_begin(db));
     assert_ok(upload_delete_one_expired(db, 2000, &u));
     assert_ok(db_commit(db));
-    assert_err(status_recovery_upload_get(db, 1, BYTES_LIT("R2"), &u), GZ_MISSING);
+    assert_err(find_reuploaded_status_of_filing(db, 1, BYTES_LIT("R2"), &u), GZ_MISSING);
 }
 
 static enum gz_err add_told(const char *text)

@@ -1,8 +1,8 @@
 /* Filings: what is stored comes back, files are known by their content, tasks by their code. */
 #include "store/litigation/filing.h"
 
-#include "store/litigation/court_sync_state.h"
-#include "store/litigation/filing_file.h"
+#include "store/litigation/bank_sync_state_with_court.h"
+#include "store/litigation/files_attached_to_filing.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/website_filing.h"
 #include "store/litigation/suit_table.h"
@@ -69,13 +69,13 @@ static void receipts_of_other_suits_are_known(void **state)
     assert_ok(robot_task_add(db, &t));
     s = (struct website_filing_row){.filing_id = g.id, .website = "甲", .task_id = t.id};
     assert_ok(website_filing_put(db, &s));
-    struct other_website_filings_query any = {.website = BYTES_LIT("甲")}, own = any,
-                                       elsewhere = any;
+    struct filter_for_other_filings_on_same_website any = {.website = BYTES_LIT("甲")}, own = any,
+                                                    elsewhere = any;
     own.task_id = t.id;
     elsewhere.website = BYTES_LIT("乙");
-    assert_err(website_filing_list_other_receipts(db, &any, join_receipt, &all), GZ_BUSY);
-    assert_ok(website_filing_list_other_receipts(db, &own, join_receipt, &all));
-    assert_ok(website_filing_list_other_receipts(db, &elsewhere, join_receipt, &all));
+    assert_err(list_website_receipts_of_other_filings(db, &any, join_receipt, &all), GZ_BUSY);
+    assert_ok(list_website_receipts_of_other_filings(db, &own, join_receipt, &all));
+    assert_ok(list_website_receipts_of_other_filings(db, &elsewhere, join_receipt, &all));
     assert_ok(db_commit(db));
     assert_true(bytes_eq(buf_bytes(&all), BYTES_LIT("S-1 ")));
 }

@@ -82,7 +82,7 @@ static void news_come_first_for_loans_that_are_listed_then_the_newest(void **sta
     const struct due d = due_now();
     assert_true(d.n == 3 && d.list[0].loan_id == m[0].id && d.list[1].loan_id == m[2].id);
     struct due rest = {.list[0].loan_id = m[0].id};
-    assert_ok(screening_queue_list_due_by_id(db, NOW_MS, rest.list, MAX, &rest.n));
+    assert_ok(screening_queue_list_due_in_loan_id_order(db, NOW_MS, rest.list, MAX, &rest.n));
     assert_true(rest.n == 2 && rest.list[0].loan_id == m[1].id);
     assert_ok(db_commit(db));
 }
@@ -137,18 +137,18 @@ static void other_answers_are_about_listed_loans_and_other_terms_about_all(void 
 
 static void a_destroyed_loan_is_looked_at_once_more(void **state)
 {
-    struct matter               m[3];
-    struct loan_screening_flags signs;
+    struct matter                            m[3];
+    struct loan_facts_for_pre_suit_screening signs;
     (void)state;
     add_loans(m);
-    assert_ok(loan_screening_flags_get(db, m[0].id, &signs));
+    assert_ok(get_loan_facts_for_pre_suit_screening(db, m[0].id, &signs));
     assert_true(signs.has_drawdown && signs.has_list_entry && !signs.has_debtor_notice &&
                 !signs.has_suits);
     m[0].wrapped_key[0] = 0;
     m[0].wrapped_key_n = MATTER_ERASED_SIZE;
     assert_ok(matter_set_key(db, &m[0]));
     const struct due d = due_now();
-    assert_ok(loan_screening_flags_get(db, m[0].id, &signs));
+    assert_ok(get_loan_facts_for_pre_suit_screening(db, m[0].id, &signs));
     assert_true(d.n == 1 && !signs.has_drawdown && signs.has_list_entry);
     assert_false(is_overtaken(&d.list[0], SCREENING_GONE));
     assert_int_equal(due_with((struct screening_queue_progress){.default_rules_hash = 1}).n, 2);

@@ -76,10 +76,10 @@ static void records_of_parties_come_in_their_order(void **state)
     }
     assert_ok(person_index_next_unindexed_record(db, &id, &matter_id));
     assert_true(id == ids[0] && matter_id == m.id);
-    assert_ok(person_index_mark_records_processed(db, id));
+    assert_ok(person_index_set_last_indexed_record_id(db, id));
     assert_ok(person_index_next_unindexed_record(db, &id, &matter_id));
     assert_int_equal(id, ids[2]);
-    assert_ok(person_index_mark_records_processed(db, id));
+    assert_ok(person_index_set_last_indexed_record_id(db, id));
     assert_err(person_index_next_unindexed_record(db, &id, &matter_id), GZ_MISSING);
     assert_ok(db_commit(db));
 }

@@ -1,6 +1,6 @@
 /**
  * Checks that a file opens before the phone encrypts it, because the bank cannot see the file and
- * the court would reject it much later. The verdicts and messages match src/app/uploaded_file_open_check.c.
+ * the court would reject it much later. The verdicts and messages match src/app/check_upload_can_be_opened.c.
  */
 import { contentTypeOf, readLeadingBytes } from '../common/content-type'
 import { checkJpegIntegrity, checkPngIntegrity } from './picture-check'

@@ -1,5 +1,5 @@
 /**
- * Reads the content that the build and src/document/self_checking_html_page.c have embedded in the
+ * Reads the content that the build and src/document/self_checking_evidence_page.c have embedded in the
  * self-checking HTML file.
  */
 import { Verifier } from 'verify-core'

@@ -36,9 +36,9 @@ static void add_label_with_nonzero_count(json_t *items, const char *label, size_
         json_array_append_new(items, JSON_OBJECT_OF(PUT("what", label), PUT("n", count)));
 }
 
-/* Counts all users' to-do items of one day by kind, which relies on the list being sorted by kind.
- * If `includes_non_deadlines` is true, a suit's dates that are no deadline for the bank also
- * count. */
+/* Counts all users' to-do items of one day by kind; the list must be sorted by kind. If
+ * `includes_non_deadlines` is true, court dates that require nothing of the bank are counted
+ * too. */
 static json_t *todo_counts_of_day_json(const struct todo_list *l, struct date day,
                                        bool includes_non_deadlines)
 {

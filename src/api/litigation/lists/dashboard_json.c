@@ -1,7 +1,7 @@
 #include "api/litigation/lists/dashboard_json.h"
 
 #include "api/litigation/lists/filing_batch_totals.h"
-#include "api/litigation/lists/restore_followup_page.h"
+#include "api/litigation/lists/tasks_after_backup_restore_page.h"
 #include "api/litigation/lists/dashboard_calendar.h"
 #include "app/litigation/lists/unix_time_to_date.h"
 #include "base/beijing.h"
@@ -113,7 +113,7 @@ static json_t *tasks_by_urgency_json(const struct daily_todo_list *l)
 
 /* Returns whether the to-do item awaits the user's approval or confirmation, and is not already
  * counted among the drafts to review. */
-static bool is_pending_approval_except_draft(const struct todo_item *d)
+static bool is_approval_todo_other_than_draft_review(const struct todo_item *d)
 {
     return d->is_mine && d->loan_id != 0 && d->group != TODOS_PROCEDURE && d->task != DAY_APPROVE &&
            d->task != DAY_MOTION_REVIEW &&
@@ -131,7 +131,7 @@ static json_t *menu_counters_json(const struct dashboard_totals *today)
         const struct todo_item *d = todo_list_at(todos, i);
         const bool              is_listed =
             d->group == TODOS_PROCEDURE || d->next_step->link_target == PLACE_WORKLIST;
-        decisions += is_pending_approval_except_draft(d);
+        decisions += is_approval_todo_other_than_draft_review(d);
         if (!is_listed || !d->is_for_whole_role || !d->is_mine) continue;
         worklists++;
         settlements += d->group != TODOS_PROCEDURE;
@@ -209,7 +209,7 @@ static json_t *recent_events_json(const struct dashboard_totals *t)
     return list;
 }
 
-void dashboard_add_progress_to_json(const struct dashboard_job_progress *p, json_t *answer)
+void dashboard_add_background_job_progress(const struct dashboard_job_progress *p, json_t *answer)
 {
     const uint64_t waiting = p->records.unpublished;
     const uint64_t all = p->records.received > waiting ? p->records.received : waiting;
@@ -229,7 +229,7 @@ void dashboard_add_progress_to_json(const struct dashboard_job_progress *p, json
     json_object_set_new(answer, "unseen", json_integer((json_int_t)p->loans_to_screen));
 }
 
-json_t *dashboard_detach_progress_fields(json_t *answer)
+json_t *dashboard_extract_job_progress_fields(json_t *answer)
 {
     json_t *taken = json_pack("{s:O, s:O}", "jobs", json_object_get(answer, "jobs"), "since",
                               json_object_get(answer, "since"));
@@ -256,7 +256,7 @@ static json_t *dashboard_body_json(const struct dashboard_totals *t)
                      filing_batches_json(&t->batches), "counts", menu_counters_json(t));
 }
 
-static void add_suit_tasks_to_totals(struct dashboard_totals *t)
+static void add_suit_tasks_to_dashboard_totals(struct dashboard_totals *t)
 {
     const struct todo_list *l = t->todos;
     const bool              reviews = account_role_allows(l->viewer, ACT_SUIT_REVIEW);
@@ -273,9 +273,10 @@ static void add_suit_tasks_to_totals(struct dashboard_totals *t)
 static enum gz_err add_tasks_unrelated_to_suits(const struct dashboard_inputs *from,
                                                 struct dashboard_totals       *t)
 {
-    const struct robot_pending_work_counts robots = from->robots;
-    struct restore_followup_counts         restored;
-    TRY(restore_count_followup_tasks(from->page->site, t->todos->assignees.context.db, &restored));
+    const struct robot_pending_work_counts  robots = from->robots;
+    struct task_counts_after_backup_restore restored;
+    TRY(count_tasks_after_backup_restore(from->page->site, t->todos->assignees.context.db,
+                                         &restored));
     const struct daily_todo_group others[] = {
         {.kind = DAY_ROBOT_ASKS,
          .tasks_n = robots.questions,
@@ -291,9 +292,9 @@ static enum gz_err add_tasks_unrelated_to_suits(const struct dashboard_inputs *f
          .tasks_n = restored.court_only_filings,
          .waiting_since = beijing_date_or_none(restored.filings_found_ms / 1000)}};
     for (size_t i = 0; i < COUNT_OF(others); i++) {
-        daily_todo_add_non_suit_task(others[i].kind, others[i].tasks_n, others[i].waiting_since,
-                                     &t->tasks);
-        TRY(todo_list_add_task(t->todos, &others[i]));
+        daily_todo_add_task_unrelated_to_suits(others[i].kind, others[i].tasks_n,
+                                               others[i].waiting_since, &t->tasks);
+        TRY(todo_list_add_summary_of_tasks(t->todos, &others[i]));
     }
     return GZ_OK;
 }
@@ -305,7 +306,7 @@ enum gz_err dashboard_build_json(const struct dashboard_inputs *from, struct tod
     struct dashboard_totals t = {.todos = l, .since_s = dashboard_recent_events_start_s(l->today)};
     TRY(suit_list_cache_each(from->page->board, from->permit, &(struct list_cache_cursor){0},
                              add_suit_to_dashboard_totals, &t));
-    add_suit_tasks_to_totals(&t);
+    add_suit_tasks_to_dashboard_totals(&t);
     TRY(add_tasks_unrelated_to_suits(from, &t));
     *out = dashboard_body_json(&t);
     if (*out == NULL) return GZ_MEMORY;

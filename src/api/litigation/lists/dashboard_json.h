@@ -25,9 +25,9 @@ struct dashboard_job_progress {
     /* The number of loans not yet checked for whether the bank can sue. */
     size_t                      loans_to_screen;
 };
-void    dashboard_add_progress_to_json(const struct dashboard_job_progress *p, json_t *answer);
-/* Moves the fast-changing progress fields (see dashboard_add_progress_to_json) out of `answer` into
- * a new object. Returns NULL if out of memory. */
-json_t *dashboard_detach_progress_fields(json_t *answer);
+void dashboard_add_background_job_progress(const struct dashboard_job_progress *p, json_t *answer);
+/* Moves the fast-changing progress fields (see dashboard_add_background_job_progress) out of
+ * `answer` into a new object. Returns NULL if out of memory. */
+json_t *dashboard_extract_job_progress_fields(json_t *answer);
 /* Returns yesterday's 0:00 in Beijing as Unix seconds. The page counts recent events from then. */
 int64_t dashboard_recent_events_start_s(struct date today);

@@ -124,10 +124,11 @@ static void set_todo_row_assignee(const struct todo_display_row *r, json_t *row)
         unowned += d->assignee == 0 && !d->is_for_whole_role;
         of_others += d->assignee != first;
     }
-    json_t *owner = first == 0 || unowned > 0
-                        ? json_null()
-                        : json_sprintf("%s%s", todo_assignee_cache_name(&r->list->assignees, first),
-                                       of_others > 0 ? "等" : "");
+    json_t *owner =
+        first == 0 || unowned > 0
+            ? json_null()
+            : json_sprintf("%s%s", todo_assignee_cache_person_name(&r->list->assignees, first),
+                           of_others > 0 ? "等" : "");
     json_object_set_new(row, "owner", owner);
     json_object_set_new(row, "owner_id", json_integer(of_others > 0 ? 0 : first));
     json_object_set_new(row, "unowned", json_integer((json_int_t)unowned));

@@ -8,7 +8,7 @@
 #include "app/litigation/lists/unix_time_to_date.h"
 #include "app/litigation/lists/filed_case_list_row.h"
 #include "app/litigation/draft/render_suit_documents.h"
-#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/filing/staff_task_for_loan_changes.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/history/court_fee_payments.h"
@@ -71,7 +71,7 @@ static json_t *error_location_label_json(const json_t *rules, const char *pointe
 
 /* Returns whether the bank has paid the whole fee while the court has not yet confirmed the
  * payment. */
-static bool is_fee_paid_unconfirmed(const struct suit_status *s)
+static bool is_fee_paid_but_unconfirmed_by_court(const struct suit_status *s)
 {
     return s->unconfirmed_fee_text != NULL && money_fen(s->unpaid_fee) == 0;
 }
@@ -83,7 +83,8 @@ struct case_detail_builder {
     const struct account            *who;
     const json_t                    *rules;
     const struct suit_status        *status;
-    const char                      *filing; /* The reference of the filing being added. */
+    /* The reference of the filing whose tasks and documents are being collected. */
+    const char                      *filing;
     /* The label of the current filing's type; "" if the filing is the suit itself. */
     const char                      *kind;
     json_t                          *validation_errors, *tasks, *documents;
@@ -105,7 +106,7 @@ static void add_validation_errors_to_detail(struct case_detail_builder *d, const
 
 /* Returns whether this is the fee task of a suit filed on the court's website. The website does not
  * confirm payment, so staff close the task by hand. */
-static bool is_court_website_fee_task(struct db *db, const struct filing_todo *t)
+static bool is_fee_task_of_suit_filed_on_website(struct db *db, const struct filing_todo *t)
 {
     struct website_filing_row s;
     return t->task == FILING_TASK_FEE && website_filing_get(db, t->filing_id, &s) == GZ_OK;
@@ -117,12 +118,12 @@ static bool is_court_website_fee_task(struct db *db, const struct filing_todo *t
 static const char *filing_task_message_for_staff(const struct case_detail_builder *d,
                                                  const struct filing_todo *t, const json_t *detail)
 {
-    if (t->task == FILING_TASK_FEE && is_fee_paid_unconfirmed(d->status))
+    if (t->task == FILING_TASK_FEE && is_fee_paid_but_unconfirmed_by_court(d->status))
         return d->status->unconfirmed_fee_text;
     const json_t *error_detail = json_object_get(json_array_get(detail, 0), "detail");
     const bool    is_robots = t->task == FILING_TASK_DOUBLE || t->task == FILING_TASK_UNCHECKED;
     return is_robots && json_is_string(error_detail) ? json_string_value(error_detail)
-                                                     : filing_task_message(t->task);
+                                                     : filing_staff_task_message(t->task);
 }
 
 static enum gz_err add_task_to_case_detail(void *ctx, const struct filing_todo *t)
@@ -133,10 +134,11 @@ static enum gz_err add_task_to_case_detail(void *ctx, const struct filing_todo *
         t->detail.n == 0 ? NULL : json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     if (t->task == FILING_TASK_DEFECTS) add_validation_errors_to_detail(d, detail);
     json_t *task = json_pack(
-        "{s:s, s:s, s:s, s:o, s:b}", "filing", d->filing, "task", filing_task_name(t->task),
+        "{s:s, s:s, s:s, s:o, s:b}", "filing", d->filing, "task", filing_staff_task_name(t->task),
         "words", filing_task_message_for_staff(d, t, detail), "told_on",
         json_of_date_or_null(beijing_date_or_none(t->raised_ms / 1000)), "can_finish",
-        !filing_task_closes_automatically(t->task) || is_court_website_fee_task(d->l->db, t));
+        !filing_staff_task_closes_automatically(t->task) ||
+            is_fee_task_of_suit_filed_on_website(d->l->db, t));
     TRY(json_append(d->tasks, task));
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct changed_loan_task change = changed_loan_task_decode(t);
@@ -212,8 +214,9 @@ static json_t *docket_json(const json_t *rules, const struct court_status *statu
         json_t     *details = docket_entry_details(
                 status->stored, e, suit_as_filed_participants_at(court_record, e)->stored);
 
-        json_t *row = json_pack("{s:o, s:s+, s:o}", "on", json_of_date_or_null(e->recorded_on),
-                                "what", label, docket_cancelled_suffix(e), "says", details);
+        json_t *row =
+            json_pack("{s:o, s:s+, s:o}", "on", json_of_date_or_null(e->recorded_on), "what", label,
+                      docket_entry_suffix_if_cancelled(e), "says", details);
         if (e->on.year != 0) json_object_set_new(row, "happened_on", json_of_date_or_null(e->on));
         if (e->code == DOCKET_HEARING && !e->is_struck) set_hearing_date_and_room(e, row);
         json_array_append_new(list, row);
@@ -230,8 +233,9 @@ static bool can_file_motion(const json_t *rules, const struct suit_status *s, co
 }
 
 /* Lists only the actions that the server would accept from this person now. */
-static json_t *case_actions_json(const json_t *rules, const struct suit_with_status *c,
-                                 const struct account *who)
+static json_t *allowed_actions_on_filed_suit_json(const json_t                  *rules,
+                                                  const struct suit_with_status *c,
+                                                  const struct account          *who)
 {
     const struct suit_status *s = &c->status;
     json_t                   *acts = json_array();
@@ -264,20 +268,20 @@ static bool may_enter_withdrawal_by_hand(const struct suit_status *s, const stru
 /* Returns the advice shown to staff for the case's current stage. If the filing has an open problem
  * that the page shows nowhere else, such as being stuck, that problem's message is returned
  * instead. */
-static const char *advice_for_stage(const struct suit_status *s)
+static const char *advice_for_current_suit_stage(const struct suit_status *s)
 {
     static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,
                                                    FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
-        if ((s->open_tasks & 1u << tasks[i]) != 0) return filing_task_message(tasks[i]);
+        if ((s->open_tasks & 1u << tasks[i]) != 0) return filing_staff_task_message(tasks[i]);
     if (s->progress.filing_state == FILING_UNKNOWN)
         return "正在向法院查询，不会重复提交。查询结果将在此显示。";
     if (filed_suit_is_being_sent(s->progress)) return "正在提交法院，收件后将出具回执。";
     if (s->progress.stage == STAGE_RECEIVED && s->open_tasks == 0)
         return "待法院审查决定，暂无需操作。";
-    if (is_fee_paid_unconfirmed(s) && s->status->website_flags.is_filed_on_website)
+    if (is_fee_paid_but_unconfirmed_by_court(s) && s->status->website_flags.is_filed_on_website)
         return "诉讼费已付待到账。法院网站不通知到账：向法院核实后，请办结该待办。";
-    if (is_fee_paid_unconfirmed(s))
+    if (is_fee_paid_but_unconfirmed_by_court(s))
         return "诉讼费已付待到账。临近截止日期仍未到账的，" FEE_SENT_ADVICE "。";
     if (s->progress.stage == STAGE_FEE && s->status->website_flags.is_filed_on_website)
         return "请凭缴款码在银行柜面或网银缴费。法院网站不通知到账：缴费后请办结该待办。";
@@ -308,7 +312,7 @@ static const char *next_step_advice(const struct suit_with_status *c, const stru
     }
     if ((s->open_tasks & 1u << FILING_TASK_CHANGED) != 0)
         return may_file ? "申请书经另一人复核并盖章后提交法院。" : "";
-    return advice_for_stage(s);
+    return advice_for_current_suit_stage(s);
 }
 
 static enum gz_err build_filed_suit_detail_json(const struct litigation_context *l,
@@ -335,20 +339,21 @@ static enum gz_err build_filed_suit_detail_json(const struct litigation_context 
     add_validation_errors_to_detail(&d, status->supplement.reasons);
     TRY(loaded_suit_get_filings_of_kinds(&c->loaded, 0, &filings));
     POOL_EACH(f, *filings) TRY(add_filing_tasks_and_documents(&d, &f->row));
-    const struct filed_case_row_input row = {c->suit->reference, &c->status, c->summary,
-                                             c->amount_in_dispute, c->changes.rows != NULL};
+    const struct inputs_for_filed_case_list_row row = {
+        c->suit->reference, &c->status, c->summary, c->amount_in_dispute, c->changes.rows != NULL};
     DEFER(json_unref)
     json_t *detail = JSON_OBJECT_OF(
         PUT("case", case_row_json(rules, &row)), PUT("defects", json_incref(defects)),
         PUT("tasks", json_incref(tasks)), PUT("papers", json_incref(papers)),
         PUT("docket", docket_json(rules, status, &held)),
-        PUT("acts", case_actions_json(rules, c, who)), PUT("guide", next_step_advice(c, who)),
+        PUT("acts", allowed_actions_on_filed_suit_json(rules, c, who)),
+        PUT("guide", next_step_advice(c, who)),
         PUT_OR_NULL("payment", json_incref(status->fee.stored)),
         PUT("case_number", json_of_bytes_or_null(bytes_str(status->case_number))));
     if (detail == NULL) return GZ_MEMORY;
     if (may_enter_withdrawal_by_hand(&c->status, who))
         json_object_set_new(detail, "can_enter_withdrawal", json_true());
-    TRY(suit_add_changes_and_supplement_json(l, c, detail));
+    TRY(suit_add_loan_changes_and_court_requests(l, c, detail));
     *out = json_incref(detail);
     return GZ_OK;
 }

@@ -11,7 +11,7 @@
 #include "api/litigation/filing_status_json.h"
 #include "api/upload_size_limits.h"
 #include "api/socket_command_helpers.h"
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "app/audit_note.h"
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/file_suit.h"
@@ -26,7 +26,8 @@
 
 /* Refuses the request unless a court's filing platform is configured. Suits can be drafted without
  * one, but not filed online. */
-static enum gz_err require_court_platform(const struct case_site *site, struct buf *why)
+static enum gz_err require_court_filing_api_configured(const struct case_site *site,
+                                                       struct buf             *why)
 {
     if (site->court != NULL) return GZ_OK;
     return refuse(why, GZ_MISSING, advice_text_for_web(ADVICE_NO_COURT_API));
@@ -51,12 +52,12 @@ static enum gz_err reply_with_version_tag(struct http_reply *reply, const char *
     return buf_add_all(&reply->fields, "X-Mark: ", version_tag, "\r\n");
 }
 
-bool page_is_poll(const struct page_call *call)
+bool page_request_is_polling_for_changes(const struct page_call *call)
 {
     return client_version_tag(call)[0] != 0;
 }
 
-bool page_has_version_tag(const struct page_call *call, struct hash version_tag)
+bool page_client_has_current_version(const struct page_call *call, struct hash version_tag)
 {
     char text[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(version_tag.b), text);
@@ -67,7 +68,7 @@ enum gz_err page_reply_if_changed(const struct page_call *call, struct hash vers
 {
     char text[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(version_tag.b), text);
-    if (page_has_version_tag(call, version_tag)) call->reply->body.n = 0;
+    if (page_client_has_current_version(call, version_tag)) call->reply->body.n = 0;
     return reply_with_version_tag(call->reply, text);
 }
 
@@ -75,8 +76,8 @@ static uint64_t hash_account_permissions(const struct permission_request *p)
 {
     struct hasher h;
     hasher_init(&h, SUITE_GM);
-    cache_version_add_number(&h, (uint64_t)p->account);
-    cache_version_add_permit(&h, p);
+    cache_version_hash_number(&h, (uint64_t)p->account);
+    cache_version_hash_access_scope(&h, p);
     const struct hash digest = hasher_end(&h);
     return read_be64(digest.b);
 }
@@ -97,11 +98,11 @@ static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call
         (size_t)snprintf(mark, sizeof mark, "%llx-%d-",
                          (unsigned long long)hash_account_permissions(&call->permit), today.year);
     (void)answer;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     if (strncmp(asked, mark, prefix_length) == 0)
         (void)(text_to_u64(bytes_str(asked + prefix_length), UINT64_MAX,
                            &cursor.last_seen_change) == GZ_OK);
-    TRY(suit_list_cache_load_stages(p->board, p->days, today));
+    TRY(suit_list_cache_update_suit_stages(p->board, p->days, today));
     TRY(suit_list_cache_version(p->board, &now));
     cursor.current_change = now.suit_change_count;
     if (cursor.last_seen_change != now.suit_change_count)
@@ -140,7 +141,7 @@ static enum gz_err relay_court_pdf(const struct case_site *site, struct page_cal
     DEFER(filing_fini) struct filing              f = {0};
     DEFER(court_client_close) struct court_client client = {0};
     TRY(load_filing_with_access_check(site, call, &f));
-    TRY(require_court_platform(site, &call->why));
+    TRY(require_court_filing_api_configured(site, &call->why));
     TRY(court_client_open(site->court, &client));
     const enum gz_err e = court_download_filing_pdf(&client, f.reference, path, &call->reply->body);
     if (e == GZ_MISSING)
@@ -220,7 +221,7 @@ static enum gz_err file_one_suit(const struct suit_access_context *v, const stru
                                  command_request_string_field(call->body, "batch"), &why);
     if (e == GZ_OK)
         return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
-    audit_note_mark_object_refused(err_name(e));
+    audit_note_mark_last_object_refused(err_name(e));
     if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_append(refused, row);
@@ -234,7 +235,7 @@ static enum gz_err post_file_suits_with_court(void *ctx, struct page_call *call,
     DEFER(json_unref) json_t        *filed = json_array();
     DEFER(json_unref) json_t        *refused = json_array();
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    TRY(require_court_platform(p->site, &call->why));
+    TRY(require_court_filing_api_configured(p->site, &call->why));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
     if (n == 0 || n > FILE_TOGETHER_MAX)
@@ -248,7 +249,7 @@ static enum gz_err post_file_suits_with_court(void *ctx, struct page_call *call,
                                        json_pack("{s:O, s:O}", "filed", filed, "refused", refused));
 }
 
-static enum gz_err post_finish_filing_task(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_mark_filing_task_done(void *ctx, struct page_call *call, json_t **answer)
 {
     struct litigation_pages_context                             *p = ctx;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
@@ -271,7 +272,7 @@ const struct page_route filing_batch_routes[] = {
     {"GET /api/filings/papers/{filing}/{number}", get_filing_document},
     {"GET /api/filings/{reference}/withdrawal", get_withdrawal_motion_pdf},
     {"POST /api/filings/file", post_file_suits_with_court},
-    {"POST /api/filings/done", post_finish_filing_task},
+    {"POST /api/filings/done", post_mark_filing_task_done},
 };
 const size_t filing_batch_routes_n = COUNT_OF(filing_batch_routes);
 
@@ -291,7 +292,7 @@ static enum gz_err open_withdrawal_upload(void *ctx, struct page_call *call, voi
 {
     struct litigation_pages_context *p = ctx;
     const char                      *reference = http_query(call->request, "reference");
-    TRY(require_court_platform(p->site, &call->why));
+    TRY(require_court_filing_api_configured(p->site, &call->why));
     if (reference == NULL || strlen(reference) > SUIT_REFERENCE_MAX)
         return refuse(&call->why, GZ_MALFORMED, "未指定案件：请从列表中重新打开");
     struct signed_motion_upload *w = calloc(1, sizeof *w);

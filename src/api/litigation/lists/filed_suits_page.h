@@ -8,10 +8,10 @@
 enum { FILE_TOGETHER_MAX = 1000 };
 
 /* A polling page sends the version tag (a hash, like an ETag) of the response that it shows, as the
- * query parameter `since`. page_is_poll returns whether the request has such a tag, and
- * page_has_version_tag whether the tag equals the given one. */
-bool        page_is_poll(const struct page_call *call);
-bool        page_has_version_tag(const struct page_call *call, struct hash version_tag);
+ * query parameter `since`. page_request_is_polling_for_changes returns whether the request has such
+ * a tag, and page_client_has_current_version whether the tag equals the given one. */
+bool        page_request_is_polling_for_changes(const struct page_call *call);
+bool        page_client_has_current_version(const struct page_call *call, struct hash version_tag);
 /* Sends the JSON in the reply's body with the version tag `version_tag`, which works like an ETag.
  * Sends 204 instead if the polling page already has that version. */
 enum gz_err page_reply_if_changed(const struct page_call *call, struct hash version_tag);

@@ -40,7 +40,7 @@ enum gz_err filing_batch_totals_add_suit(struct filing_batch_totals_list *b,
     const struct cached_suit_state *c = &s->derived;
     struct filing_batch_totals     *batch = find_batch(b, c->batch);
     if (batch == NULL) return GZ_MEMORY;
-    batch->count_by_stage[filed_suit_api_stage_of(c->progress)]++;
+    batch->count_by_stage[filed_suit_stage_as_shown_in_api(c->progress)]++;
     if (batch->filed_s == 0 || (c->submitted_s > 0 && c->submitted_s < batch->filed_s))
         batch->filed_s = c->submitted_s;
     if (s->court != NULL && !json_array_has_string(batch->courts, s->court))
@@ -55,10 +55,10 @@ static json_t *filing_batch_totals_json(const struct filing_batch_totals *b)
     for (size_t s = 0; s < CASE_STAGES_N; s++) {
         if (b->count_by_stage[s] == 0) continue;
         if (s < CASE_FILED) open += b->count_by_stage[s];
-        json_array_append_new(counts,
-                              json_pack("{s:s, s:I}", "stage",
-                                        filed_suit_api_stage_name((enum filed_suit_api_stage)s),
-                                        "n", (json_int_t)b->count_by_stage[s]));
+        json_array_append_new(
+            counts, json_pack("{s:s, s:I}", "stage",
+                              name_of_suit_stage_shown_in_api((enum suit_stage_shown_in_api)s), "n",
+                              (json_int_t)b->count_by_stage[s]));
     }
     return json_pack("{s:s, s:O, s:o, s:b, s:o, s:o}", "name", b->name, "courts", b->courts,
                      "handed_in", json_of_date_or_null(beijing_date_or_none(b->filed_s)), "is_open",

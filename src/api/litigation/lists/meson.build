@@ -5,7 +5,7 @@ api_sources += files(
   'filed_suits_page.c',
   'suit_with_status.c',
   'suit_handover_page.c',
-  'restore_followup_page.c',
+  'tasks_after_backup_restore_page.c',
   'suit_draft_review_page.c',
   'dashboard_calendar.c',
   'dashboard_todo_rows.c',

@@ -9,7 +9,7 @@
 #include "api/litigation/suit/suit_view.h"
 #include "api/socket_command_helpers.h"
 #include "app/audit_note.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "base/beijing.h"
@@ -37,8 +37,8 @@ static enum gz_err hash_review_queue_version(void *ctx, struct hasher *version)
     const struct review_queue_query *x = ctx;
     uint64_t                         changes;
     TRY(review_queue_version(x->reviewer.queue, &changes));
-    cache_version_add_number(version, changes);
-    cache_version_add_number(version, (uint64_t)date_to_days(x->today));
+    cache_version_hash_number(version, changes);
+    cache_version_hash_number(version, (uint64_t)date_to_days(x->today));
     return GZ_OK;
 }
 
@@ -58,13 +58,13 @@ static enum gz_err get_review_queue(void *ctx, struct page_call *call, json_t **
     const char *name = x.group_max == REVIEW_LISTED_MAX ? "reviews" : "reviews?rows=all";
     const struct cached_response_request q = {.route_key = bytes_str(name),
                                               .permit = &call->permit,
-                                              .is_poll = page_is_poll(call),
+                                              .is_poll = page_request_is_polling_for_changes(call),
                                               .ctx = &x,
                                               .read_version = hash_review_queue_version,
                                               .build = build_review_queue};
     struct hash                          digest;
     (void)answer;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(response_cache_get(&p->answers, &q, &call->reply->body, &digest));
     return page_reply_if_changed(call, digest);
 }
@@ -83,10 +83,10 @@ static enum gz_err add_draft_document_json(void *list, const char *name, const s
  * "differences". */
 static enum gz_err add_draft_documents_to_json(struct loaded_suit *s, json_t *to)
 {
-    DEFER(parsed_suit_free) struct parsed_suit *opened = NULL;
-    DEFER(suit_edits_fini) struct suit_edits    edits = {0};
-    DEFER(json_unref) json_t                   *list = json_array();
-    struct bytes                                text;
+    DEFER(parsed_suit_free) struct parsed_suit                       *opened = NULL;
+    DEFER(suit_edits_fini) struct suit_manual_edits_and_court_replies edits = {0};
+    DEFER(json_unref) json_t                                         *list = json_array();
+    struct bytes                                                      text;
     TRY(loaded_suit_get_json_text(s, &text));
     TRY(suit_parse(text, &opened));
     TRY(suit_for_each_document_content(opened, add_draft_document_json, list));
@@ -103,7 +103,7 @@ static enum gz_err add_previous_draft_to_json(const struct litigation_context *l
 {
     DEFER(suit_fini) struct suit               former = {0};
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &former);
-    enum gz_err                                e = suit_get_reviewed_version(l->db, s, &former);
+    enum gz_err                                e = suit_get_last_reviewed_draft(l->db, s, &former);
     DEFER(json_unref)
     json_t *shown = json_pack("{s:I, s:b}", "version", (json_int_t)former.version, "was_returned",
                               former.state == SUIT_RETURNED);
@@ -120,12 +120,12 @@ static enum gz_err get_draft_for_review(void *ctx, struct page_call *call, json_
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(suit_view_fini) struct suit_view                       v = {0};
     json_t                                                      *page = NULL;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     TRY(suit_view_open(l, &call->permit, call->path_values[0], call->now, &v, &call->why));
     /* Updates this loan's cached list entry now, because the reviewer may open a new draft before
      * the background thread has added it to the lists. */
-    TRY(overviews_rebuild_for_loan(l, v.facts.matter_id));
+    TRY(list_summaries_rebuild_for_loan(l, v.facts.matter_id));
     TRY(review_queue_mark_opened(&r, &v.row, &call->why));
     TRY(suit_view_json(l, &call->who, &v, &page));
     DEFER(json_unref) json_t *shown = json_pack("{s:o}", "page", page);
@@ -153,7 +153,7 @@ static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_
     const bool                             is_return = strcmp(act, "return") == 0;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     (void)answer;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
     const struct suit_review_request review = {
@@ -168,8 +168,8 @@ static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act（approve、return）和看过的版本 version");
     if (!is_return)
-        TRY(review_queue_check_approval(&r, review.reference, review.version, REVIEW_SINGLY,
-                                        &call->why));
+        TRY(review_queue_check_may_approve_draft(&r, review.reference, review.version,
+                                                 REVIEW_SINGLY, &call->why));
     return suit_apply_review(l, &call->who, &review, call->now, &call->why);
 }
 
@@ -186,10 +186,11 @@ static enum gz_err approve_one_draft_of_batch(const struct suit_access_context *
                                                .version = draft_version_in_request(item)};
     enum gz_err                      e = suit_check_access_by_reference(v, review.reference, &why);
     if (e == GZ_OK)
-        e = review_queue_check_approval(r, review.reference, review.version, REVIEW_TOGETHER, &why);
+        e = review_queue_check_may_approve_draft(r, review.reference, review.version,
+                                                 REVIEW_TOGETHER, &why);
     if (e == GZ_OK) e = suit_apply_review(v->l, v->who, &review, clock_now(), &why);
     if (e == GZ_OK) return GZ_OK;
-    audit_note_mark_object_refused(err_name(e));
+    audit_note_mark_last_object_refused(err_name(e));
     if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_append(refused, row);
@@ -203,7 +204,7 @@ static enum gz_err post_bulk_approval(void *ctx, struct page_call *call, json_t 
     const size_t                           n = json_array_size(wanted);
     DEFER(json_unref) json_t              *refused = json_array();
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     if (n == 0 || n > REVIEW_LISTED_MAX)
         return refusef(&call->why, GZ_MALFORMED, "每次可批准 1 至 %d 件", REVIEW_LISTED_MAX);
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));

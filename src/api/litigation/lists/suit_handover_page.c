@@ -13,7 +13,7 @@ enum { HANDOVER_REASON_CHARACTERS = 150 };
 static enum gz_err read_officer_workloads(const struct litigation_pages_context *p,
                                           struct page_call *call, struct officer_caseloads *out)
 {
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     return officer_caseloads_read(p->board, p->days, &call->permit, date_in_beijing(call->now),
                                   out);
 }

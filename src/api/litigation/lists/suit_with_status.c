@@ -4,7 +4,7 @@
 #include "app/litigation/suit/amended_claim_total.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/file_suit.h"
-#include "app/litigation/filing/draft_change_requests.h"
+#include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/loan/loan_access_scope.h"
 #include "host/json_member.h"
 
@@ -26,7 +26,7 @@ enum gz_err suit_check_access_by_reference(const struct suit_access_context *v,
 {
     DEFER(suit_fini) struct suit s = {0};
     enum gz_err                  e = suit_get(v->l->db, reference, &s);
-    audit_note_set_next_suit(reference);
+    audit_note_set_suit_for_next_loan(reference);
     if (e == GZ_OK)
         e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, s.matter_id);
     return add_reason_if_suit_missing(e, why);
@@ -52,12 +52,12 @@ enum gz_err suit_with_status_load(const struct suit_access_context *v, struct su
     c->summary = json_object();
     if (c->summary == NULL) return GZ_MEMORY;
     suit_copy_summary_fields(c->summary, suit);
-    TRY(amended_claim_set_total_in_summary(&c->loaded, c->summary));
+    TRY(set_suit_summary_total_to_amended_claim(&c->loaded, c->summary));
     (void)(money_decode(json_member_bytes(c->summary, "total"), &c->amount_in_dispute) == GZ_OK);
     if (suit_has_unsent_documents(c->suit, &c->status))
         TRY(suit_changes_find_since_draft(v->l, &c->loaded, &c->changes));
-    suit_list_cache_copy_entered_outcome(v->suit_cache, c->suit->id, c->summary);
-    suit_status_apply_manual_entries(&c->status, c->summary);
+    copy_staff_entered_outcome_from_cache(v->suit_cache, c->suit->id, c->summary);
+    override_suit_status_with_staff_entries(&c->status, c->summary);
     return GZ_OK;
 }
 
@@ -105,12 +105,12 @@ static enum gz_err add_supplement_request_to_json(const struct litigation_contex
     if ((hash_eq(c->suit->content_hash, s->submitted_version_hash) && !s->has_new_seal) ||
         c->changes.rows != NULL)
         return GZ_OK;
-    TRY(suit_preview_supplement_answers(l, bytes_str(c->suit->reference), &answers));
+    TRY(suit_preview_reply_to_supplement_request(l, bytes_str(c->suit->reference), &answers));
     return answers == NULL || json_object_set_new(to, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err suit_add_changes_and_supplement_json(const struct litigation_context *l,
-                                                 struct suit_with_status *c, json_t *to)
+enum gz_err suit_add_loan_changes_and_court_requests(const struct litigation_context *l,
+                                                     struct suit_with_status *c, json_t *to)
 {
     TRY(add_loan_changes_to_json(l, c, to));
     return add_supplement_request_to_json(l, c, to);

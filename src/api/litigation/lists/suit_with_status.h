@@ -38,5 +38,5 @@ enum gz_err suit_with_status_load(const struct suit_access_context *v, struct su
 /* Adds the suit's details that are too slow to compute for lists: the loan's changes since drafting
  * ("changes", "is_settled") and any court request for missing material, with the bank's response
  * ("clerk_says", "replies", "answers"). */
-enum gz_err suit_add_changes_and_supplement_json(const struct litigation_context *l,
-                                                 struct suit_with_status *c, json_t *to);
+enum gz_err suit_add_loan_changes_and_court_requests(const struct litigation_context *l,
+                                                     struct suit_with_status *c, json_t *to);

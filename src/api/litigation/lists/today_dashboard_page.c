@@ -18,7 +18,7 @@
 static enum gz_err read_todos(const struct litigation_pages_context *p, struct db *db,
                               struct page_call *call, struct todo_list *l)
 {
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     if (l->viewer == NULL) l->viewer = &call->who;
     l->today = date_in_beijing(call->now);
     l->assignees.context = (struct assignee_lookup_context){p->bank, db, call->permit.head_branch};
@@ -34,19 +34,20 @@ struct dashboard_request {
     struct dashboard_inputs          sources;
 };
 
-/* Adds one pending work item's deadline to the version hash of the cached dashboard. Changes to
- * these items are not tracked in the database, but they are few enough to hash each time. */
+/* Adds a pending work item's deadline to the hash that detects when the cached dashboard is
+ * outdated. The database does not track changes to these items, but they are few enough to hash
+ * each time. */
 static enum gz_err hash_work_item_deadline(void *version, const struct work_item_deadline *due)
 {
     const struct bytes texts[] = {due->list_name, due->item_key, due->due_action};
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
-        cache_version_add_number(version, texts[i].n);
+        cache_version_hash_number(version, texts[i].n);
         hasher_add(version, texts[i]);
     }
-    cache_version_add_number(version, (uint64_t)due->loan_id);
-    cache_version_add_number(version, due->roles);
-    cache_version_add_number(version, (uint64_t)due->due_at.s);
-    cache_version_add_number(version, due->has_time_of_day);
+    cache_version_hash_number(version, (uint64_t)due->loan_id);
+    cache_version_hash_number(version, due->roles);
+    cache_version_hash_number(version, (uint64_t)due->due_at.s);
+    cache_version_hash_number(version, due->has_time_of_day);
     return GZ_OK;
 }
 
@@ -64,11 +65,11 @@ static enum gz_err hash_dashboard_version(void *ctx, struct hasher *version)
     TRY(deadline_cache_version(p->days, today, &days));
     TRY(table_change_count_get(x->db, CHANGES_OF_TODOS, &todos));
     TRY(robot_pending_work_counts_get(&p->answers, &loans, &x->sources.robots));
-    cache_version_add_number(version, suits.load_count);
-    cache_version_add_number(version, days);
-    cache_version_add_number(version, todos);
-    cache_version_add_number(version, (uint64_t)date_to_days(today));
-    cache_version_add_number(version, p->site->wants_import(p->site->ctx));
+    cache_version_hash_number(version, suits.load_count);
+    cache_version_hash_number(version, days);
+    cache_version_hash_number(version, todos);
+    cache_version_hash_number(version, (uint64_t)date_to_days(today));
+    cache_version_hash_number(version, p->site->wants_import(p->site->ctx));
     hasher_add(version,
                (struct bytes){(const uint8_t *)&x->sources.robots, sizeof x->sources.robots});
     return work_item_deadlines_visit_all(x->db, hash_work_item_deadline, version);
@@ -79,7 +80,7 @@ static enum gz_err hash_dashboard_version(void *ctx, struct hasher *version)
  * object. */
 static enum gz_err serialize_dashboard_for_cache(json_t *answer, struct buf *out)
 {
-    DEFER(json_unref) json_t *moving = dashboard_detach_progress_fields(answer);
+    DEFER(json_unref) json_t *moving = dashboard_extract_job_progress_fields(answer);
     TRY(json_add_text(moving, out));
     TRY(buf_add_byte(out, 0));
     return json_add_text(answer, out);
@@ -92,7 +93,7 @@ static enum gz_err reply_from_cached_dashboard(struct bytes                     
     const size_t              n = bytes_find(cached, 0);
     DEFER(json_unref) json_t *moving = json_loadb((const char *)cached.p, n, JSON_ALLOW_NUL, NULL);
     if (moving == NULL) return GZ_MEMORY;
-    dashboard_add_progress_to_json(progress, moving);
+    dashboard_add_background_job_progress(progress, moving);
     TRY(page_write_json(reply, 200, moving));
     reply->body.p[reply->body.n - 1] = ',';
     return buf_add(&reply->body, bytes_slice(cached, n + 1 + strlen("{"), cached.n));
@@ -128,7 +129,8 @@ static enum gz_err get_cached_dashboard(struct dashboard_request *x, struct buf 
     const struct cached_response_request q = {.route_key = buf_bytes(&name),
                                               .permit = x->sources.permit,
                                               .is_shared = true,
-                                              .is_poll = page_is_poll(x->call),
+                                              .is_poll =
+                                                  page_request_is_polling_for_changes(x->call),
                                               .ctx = x,
                                               .read_version = hash_dashboard_version,
                                               .build = build_dashboard_for_cache};
@@ -141,9 +143,9 @@ static struct hash dashboard_version_tag(struct hash                          di
     struct hasher mark;
     hasher_init(&mark, SUITE_GM);
     hasher_add(&mark, BYTES_OF(digest.b));
-    cache_version_add_number(&mark, progress->records.received);
-    cache_version_add_number(&mark, progress->records.unpublished);
-    cache_version_add_number(&mark, progress->loans_to_screen);
+    cache_version_hash_number(&mark, progress->records.received);
+    cache_version_hash_number(&mark, progress->records.unpublished);
+    cache_version_hash_number(&mark, progress->loans_to_screen);
     return hasher_end(&mark);
 }
 
@@ -155,7 +157,7 @@ static enum gz_err get_dashboard(void *ctx, struct page_call *call, json_t **ans
     DB_SESSION(db, p->bank->pool);
     struct dashboard_request x = {p, call, db, {.page = p, .permit = &call->permit}};
     TRY(todo_display_options_parse(call->request, &x.sources.view, &call->why));
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     struct dashboard_job_progress progress = {.loans_to_screen =
                                                   suit_list_cache_unscreened_count(p->board)};
     TRY(get_cached_dashboard(&x, &text, &digest));
@@ -164,7 +166,7 @@ static enum gz_err get_dashboard(void *ctx, struct page_call *call, json_t **ans
                                 call->now, &progress.records));
     const struct hash mark = dashboard_version_tag(digest, &progress);
     (void)answer;
-    if (!page_has_version_tag(call, mark))
+    if (!page_client_has_current_version(call, mark))
         TRY(reply_from_cached_dashboard(buf_bytes(&text), &progress, call->reply));
     return page_reply_if_changed(call, mark);
 }

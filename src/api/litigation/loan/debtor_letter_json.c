@@ -4,7 +4,7 @@
 
 #include "api/ui_action_button.h"
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/notice/letter_deadline_effect.h"
+#include "app/litigation/notice/letter_effect_on_deadlines.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/notice/draft_debtor_letters.h"
 #include "base/beijing.h"
@@ -248,10 +248,11 @@ static json_t *letter_sending_details_json(const struct letter_with_delivery *o)
     if (r == NULL) return NULL;
     const struct voucher_record *newest = o->delivery.outcome != NULL ? o->delivery.outcome : r;
     return json_pack("{s:o*, s:o*, s:o*, s:o, s:b}", "channel",
-                     json_of_bytes_if_any(loan_field_value(&o->facts, r, "channel")), "target",
-                     json_of_bytes_if_any(loan_field_value(&o->facts, r, "target")), "tracking",
-                     json_of_bytes_if_any(loan_field_value(&o->facts, r, "delivery_source")),
-                     "record", json_of_bytes_if_any(newest->id), "is_reported",
+                     json_of_bytes_unless_empty(loan_field_value(&o->facts, r, "channel")),
+                     "target", json_of_bytes_unless_empty(loan_field_value(&o->facts, r, "target")),
+                     "tracking",
+                     json_of_bytes_unless_empty(loan_field_value(&o->facts, r, "delivery_source")),
+                     "record", json_of_bytes_unless_empty(newest->id), "is_reported",
                      o->delivery.unmatched_report != NULL && o->delivery.state != LETTER_ARRIVED);
 }
 
@@ -284,7 +285,7 @@ enum gz_err debtor_letter_detail_json(const struct debtor_letter_action_context 
     struct date                                   due = {0};
     TRY(loan_history_read(d->l, o->facts.matter_id, today, &history));
     TRY(o->delivery.state == LETTER_ARRIVED
-            ? describe_delivered_letter_effect(history, o->letter, today, &effect)
+            ? describe_effect_of_delivered_letter(history, o->letter, today, &effect)
             : describe_effect_if_letter_delivered(history, o->letter, today, &due, &effect));
     DEFER(json_unref)
     json_t *page =
@@ -294,9 +295,9 @@ enum gz_err debtor_letter_detail_json(const struct debtor_letter_action_context 
     json_object_set_new(page, "line_kinds",
                         letter_line_styles_json(json_object_get(o->letter, "rows")));
     json_t *more = json_pack(
-        "{s:o, s:o*, s:s*, s:o*, s:o}", "effect", json_of_bytes_if_any(buf_bytes(&effect)), "due",
-        json_of_date_if_any(due), "outdated", why_letter_is_outdated(o, history, today), "sent",
-        letter_sending_details_json(o), "acts",
+        "{s:o, s:o*, s:s*, s:o*, s:o}", "effect", json_of_bytes_unless_empty(buf_bytes(&effect)),
+        "due", json_of_date_unless_unset(due), "outdated",
+        why_letter_is_outdated(o, history, today), "sent", letter_sending_details_json(o), "acts",
         account_role_allows(d->who, ACT_NOTICE_WRITE)
             ? debtor_letter_actions_json(o, history, today)
             : json_array());

@@ -8,6 +8,7 @@
  * letter must meet, if that deadline is near. */
 enum gz_err debtor_letter_list_json(const struct debtor_letter_action_context *d,
                                     struct deadline_cache *deadlines, json_t **out);
-/* Returns a Notice object: one letter with the actions that the user may take now. */
+/* Encodes one letter to a debtor, with the actions that the user may take now (API schema
+ * Notice). */
 enum gz_err debtor_letter_detail_json(const struct debtor_letter_action_context *d,
                                       const struct letter_with_delivery *o, json_t **out);

@@ -100,7 +100,7 @@ static enum gz_err open_letter_request_context(const struct litigation_pages_con
                                                struct page_call                      *call,
                                                struct debtor_letter_request_context  *out)
 {
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(litigation_context_acquire(p->site->pool, &out->l, &call->why));
     out->letter_context =
         (struct debtor_letter_action_context){out->l, &call->who, &call->permit, call->now};

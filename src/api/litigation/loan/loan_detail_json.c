@@ -78,11 +78,11 @@ static void add_debt_and_stage_to_loan_row(const struct litigation_context *l,
     DEFER(loaded_suit_fini) struct loaded_suit    loaded = loaded_suit_init(l->bank, l->db, &s);
     if (loan_history_build_from_records(l, f, today, &history) != GZ_OK) return;
     json_t *owed = debt_full_json(history, NULL, today);
-    if (json_member_flag(owed, "is_sold")) set_debt_sale_details(f, history, owed);
+    if (json_member_bool(owed, "is_sold")) set_debt_sale_details(f, history, owed);
     json_object_set_new(row, "owed", owed);
     add_fulfilled_plan_to_loan_row(history, today, row);
     if (suit_get_newest_of_loan(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
-        (void)(suit_stage_add_to_json(&loaded, history, today, row) == GZ_OK);
+        (void)(add_suit_stage_to_page_json(&loaded, history, today, row) == GZ_OK);
 }
 
 json_t *loan_row_json(const struct litigation_context *l, const struct loan_facts *f,
@@ -167,7 +167,7 @@ static enum gz_err append_named_field_to_summary(const struct kind           *ki
     const struct bytes text = strcmp(name, "party.name") == 0
                                   ? bytes_str(record_party_display_name(f, r, &pool))
                                   : loan_field_value(f, r, name);
-    TRY(pool_check_allocations(&pool));
+    TRY(pool_check_for_failed_allocation(&pool));
     return append_field_to_record_summary(kind_field_named(kind, bytes_str(name)), text, out);
 }
 
@@ -227,7 +227,7 @@ static json_t *total_repaid_json(const struct loan_facts *f)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     struct loan_sums                         all = {0};
-    if (loan_claim_classify_records(f, &c) != GZ_OK) return NULL;
+    if (loan_claim_classify_records_by_loan_note(f, &c) != GZ_OK) return NULL;
     for (const struct loan_entry *e = c.calculation.entries;
          e < c.calculation.entries + c.calculation.entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
@@ -281,7 +281,7 @@ json_t *loan_page_json(const struct litigation_context *l, const struct loan_fac
         PUT_IF_ANY("repaid", total_repaid_json(f)), PUT("people", loan_parties_json(f)),
         PUT_IF_ANY("awaits_review", unreviewed_loan_statuses_json(l->db, f)),
         PUT("additions", account_role_allows(who, ACT_SUIT_AMEND)
-                             ? add_record_buttons_json(l, f, today)
+                             ? buttons_for_adding_records_json(l, f, today)
                              : json_array()));
 }
 
@@ -312,8 +312,9 @@ static json_t *field_correction_json(struct db *db, const struct kind_field *fie
                      "why", json_of_bytes(voucher_recorded(current->by, BYTES_LIT("reason"))));
 }
 
-/* A record has a timestamp field and a date-only field for the same value. Returns true for the
- * field whose type does not fit the stored value, so that the page shows the value only once. */
+/* The time of an event has two field definitions, a timestamp and a date, which share one stored
+ * value. Returns true for the one that does not fit the value, so that the page shows it only
+ * once. */
 static bool is_redundant_time_field(const struct kind_field *field, struct bytes text)
 {
     return (voucher_is_same_field(field->name, BYTES_LIT("occurred_at")) ||
@@ -340,7 +341,8 @@ json_t *loan_record_json(const struct litigation_context *l, const struct loan_f
     for (size_t i = 0; kind != NULL && i < kind->fields_n; i++) {
         const struct kind_field  *field = &kind->fields[i];
         DEFER(json_unref) json_t *name = json_of_bytes(field->name);
-        const struct voucher_text now = loan_field_with_correction(f, r, json_string_value(name));
+        const struct voucher_text now =
+            loan_field_value_and_its_correction(f, r, json_string_value(name));
         if (is_redundant_time_field(field, now.text)) continue;
         /* An empty identity number is not shown as an editable field. Staff fill it in by choosing
          * the party from a list (指明当事人). */

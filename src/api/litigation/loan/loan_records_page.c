@@ -45,8 +45,8 @@ static enum gz_err add_loan_to_search_results(void *ctx, const struct loan_facts
     DEFER(loan_facts_fini) struct loan_facts all = {0};
     const char                              *why;
     const bool                               is_whole =
-        loan_facts_read_with_unpublished(x->l->bank, x->l->db, false, bytes_str(named->matter),
-                                         &all, &why) == GZ_OK;
+        loan_facts_read_with_unpublished_records(x->l->bank, x->l->db, false,
+                                                 bytes_str(named->matter), &all, &why) == GZ_OK;
     json_t *row = loan_row_json(x->l, is_whole ? &all : named, is_whole, x->today);
     json_member_set(row, "found_in", match->display_text);
     if (match->masked_field != NULL)
@@ -76,7 +76,7 @@ static enum gz_err add_suit_to_search_results(void *ctx, const struct cached_sui
         return GZ_OK;
     const char *numbered = strstr(s->overview_json, member);
     if (!contains_search_text(x, s->reference) && !contains_search_text(x, numbered)) return GZ_OK;
-    DEFER(json_unref) json_t *brief = cached_suit_overview(s);
+    DEFER(json_unref) json_t *brief = cached_suit_list_summary(s);
     const char               *number = json_string_value(json_path_get(brief, "filed/case_number"));
     if (number == NULL) number = json_string_value(json_object_get(brief, "entered_case_number"));
     if (!contains_search_text(x, s->reference) && !contains_search_text(x, number)) return GZ_OK;
@@ -110,9 +110,9 @@ static enum gz_err get_loan_search_results(void *ctx, struct page_call *call, js
                                      {0}};
     const struct loan_search    search = {
            l->bank, l->db, &call->permit, &x, add_loan_to_search_results, x.rows_max};
-    TRY(loan_search_index_try_update(l->bank, l->db, &is_behind));
+    TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     TRY(loans_find(&search, text, &has_more, &call->why));
-    audit_note_set_listed_count(json_array_size(x.loans));
+    audit_note_set_number_of_items_listed(json_array_size(x.loans));
     TRY(loan_search_normalise_text(text, &x.normalised_query));
     if (has_digit(buf_bytes(&x.normalised_query)))
         TRY(suit_list_cache_each(p->board, &call->permit, &(struct list_cache_cursor){0},
@@ -148,7 +148,7 @@ static enum gz_err open_loan_request_context(const struct litigation_pages_conte
     enum gz_err                      e = search_matter(l->db, call->path_values[0], &id);
     if (e == GZ_OK) e = loan_check_user_access_and_audit(l->bank, l->db, &call->permit, id);
     if (e == GZ_OK)
-        e = (wanted == ALL_RECORDS ? loan_facts_read_with_unpublished : loan_facts_read)(
+        e = (wanted == ALL_RECORDS ? loan_facts_read_with_unpublished_records : loan_facts_read)(
             l->bank, l->db, false, call->path_values[0], &out->facts, &why);
     if (e != GZ_OK) (void)buf_add_str(&call->why, why);
     return e;

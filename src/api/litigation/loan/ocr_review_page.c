@@ -55,7 +55,8 @@ static size_t count_doubtful_ocr_fields(const json_t *fields)
     return n;
 }
 
-/* Returns the fields that the list and the scan's own page have in common. */
+/* Encodes the details of a scanned document that both the list of scans and the scan's own page
+ * show. */
 static json_t *scanned_document_json(const struct scanned_document_row *p,
                                      const json_t                      *description)
 {
@@ -89,7 +90,7 @@ static enum gz_err add_scan_list_row(void *ctx, const struct scanned_document_ro
     if (e == GZ_ERASED) return GZ_OK; /* The loan's data were destroyed, and the scan with them. */
     TRY(e);
     json_t *row = scanned_document_json(p, about);
-    overview_copy_borrower_name(v->l->bank, v->l->db, p->matter_id, row);
+    copy_borrower_name_from_list_summary(v->l->bank, v->l->db, p->matter_id, row);
     return json_append(v->rows, row);
 }
 
@@ -355,8 +356,8 @@ static enum gz_err post_confirm_ocr_result(void *ctx, struct page_call *call, js
     return run_ocr_review_action(ctx, call, confirm_ocr_result, answer);
 }
 
-static enum gz_err check_ocr_result(const struct scan_request_context *v, int64_t id,
-                                    json_t *answer, struct buf *why)
+static enum gz_err validate_ocr_corrections(const struct scan_request_context *v, int64_t id,
+                                            json_t *answer, struct buf *why)
 {
     const struct scan_confirmation a = scan_confirmation_from_body(v->call->body, id);
     json_t                        *found = NULL;
@@ -364,9 +365,9 @@ static enum gz_err check_ocr_result(const struct scan_request_context *v, int64_
     return json_object_update_new(answer, found) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err post_check_ocr_result(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_validate_ocr_corrections(void *ctx, struct page_call *call, json_t **answer)
 {
-    return run_ocr_review_action(ctx, call, check_ocr_result, answer);
+    return run_ocr_review_action(ctx, call, validate_ocr_corrections, answer);
 }
 
 static enum gz_err discard_ocr_result(const struct scan_request_context *v, int64_t id,
@@ -386,7 +387,7 @@ const struct page_route scan_routes[] = {
     {"GET /api/recognitions", get_scanned_documents},
     {"GET /api/recognitions/{id}", get_scanned_document},
     {"GET /api/recognitions/{id}/pages/{page}", get_scanned_document},
-    {"POST /api/recognitions/check", post_check_ocr_result},
+    {"POST /api/recognitions/check", post_validate_ocr_corrections},
     {"POST /api/recognitions/confirm", post_confirm_ocr_result},
     {"POST /api/recognitions/drop", post_discard_ocr_result},
 };

@@ -1,7 +1,7 @@
 #include "api/litigation/loan/personal_data_access_routes.h"
 
 #include "api/litigation/loan/export_requests_json.h"
-#include "api/stated_reason_parser.h"
+#include "api/action_reason_parser.h"
 #include "api/sensitive_action_checks.h"
 #include "app/audit_note.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
@@ -54,8 +54,9 @@ static enum gz_err post_reveal_masked_field(void *ctx, struct page_call *call, j
     DEFER(buf_fini) struct buf                                   reason = {0};
     struct bytes                                                 text = {0};
     /* Revealing a masked field always needs a stated reason. The generic access check demands one
-     * only under real-name management (`people: named`), so this handler checks it too. */
-    TRY(request_read_stated_reason(call->request, call->body, &reason));
+     * only if staff must use real-name accounts (setting `people: named`), so this handler checks
+     * it too. */
+    TRY(request_read_reason_for_action(call->request, call->body, &reason));
     if (!text_says_something(buf_bytes(&reason)))
         return sensitive_action_write_refusal(call, VERDICT_REASON, "请选择查看理由");
     TRY(acquire_litigation_context(ctx, call, &l));
@@ -101,7 +102,7 @@ static enum gz_err post_export_request(void *ctx, struct page_call *call, json_t
     DB_BEGIN(l->db);
     TRY(export_request_add(l->db, &x, buf_bytes(&selection)));
     audit_note_add_accessed_object(bytes_str(export_request_number(&x, number)));
-    audit_note_set_listed_count((size_t)x.rows_n);
+    audit_note_set_number_of_items_listed((size_t)x.rows_n);
     TRY(db_commit(l->db));
     *answer = json_pack("{ss}", "number", number);
     return GZ_OK;
@@ -166,7 +167,7 @@ static enum gz_err download_export(void *ctx, struct page_call *call, json_t **a
                  export_time_text(call->now.s, at), export_request_number(&x, number)));
     reading.act = ACT_EXPORT_ASK; /* Each loan must still be in the user's access scope. */
     const struct export_context w = {l, &reading, call->now, &call->why};
-    audit_note_set_listed_count((size_t)x.rows_n);
+    audit_note_set_number_of_items_listed((size_t)x.rows_n);
     TRY(export_write_archive(&w, x.kind, buf_bytes(&selection), buf_bytes(&watermark),
                              &call->reply->body));
     TRY(change_export_request_state(l->db, call, EXPORT_DOWNLOADED));

@@ -295,10 +295,10 @@ static void settlement_list_builder_fini(struct settlement_list_builder *x)
     buf_fini(&x->items);
 }
 
-/* Sorts the items into their groups. *awaiting_user_count receives the number of items that await
- * this user. */
-static json_t *settlement_groups_json(struct settlement_list_builder *x,
-                                      size_t                         *awaiting_user_count)
+/* Groups the settlements by status: awaiting this user, awaiting others, running, or ended.
+ * *awaiting_user_count receives the size of the first group. */
+static json_t *settlements_grouped_by_status_json(struct settlement_list_builder *x,
+                                                  size_t *awaiting_user_count)
 {
     static const char *const names[GROUPS_N] = {"待处理", "待他方办理", "履行中", "已结束"};
     struct listed_settlement *all = (void *)x->items.p;
@@ -325,7 +325,7 @@ enum gz_err settlement_list_json(struct deadline_cache *deadlines, const struct 
     TRY(deadline_cache_each_settlement(deadlines, permit,
                                        date_to_days(today) - SETTLEMENT_LISTED_DAYS,
                                        add_settlement_to_listing, &x));
-    DEFER(json_unref) json_t *groups = settlement_groups_json(&x, &mine);
+    DEFER(json_unref) json_t *groups = settlements_grouped_by_status_json(&x, &mine);
     DEFER(json_unref) json_t *left = format_yuan_sum("", money_of_fen(x.outstanding_fen));
     if (left == NULL) return GZ_MEMORY;
     *out = json_pack(

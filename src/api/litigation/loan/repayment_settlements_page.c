@@ -10,13 +10,12 @@
 
 /* Refuses callers who are not staff. Borrowers have the same settlement permissions, but must use
  * the phone pages, which check whose loan it is. */
-static enum gz_err require_staff_and_acquire_context(const struct litigation_pages_context *p,
-                                                     struct page_call                      *call,
-                                                     struct litigation_context            **l)
+static enum gz_err require_staff_and_get_litigation_context(
+    const struct litigation_pages_context *p, struct page_call *call, struct litigation_context **l)
 {
     if (!account_role_allows(&call->who, ACT_SUIT_READ))
         return refuse(&call->why, GZ_DENIED, PERMISSION_REFUSAL);
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     return litigation_context_acquire(p->site->pool, l, &call->why);
 }
 
@@ -33,7 +32,7 @@ static enum gz_err list_settlements(void *ctx, struct page_call *call, json_t **
 {
     const struct litigation_pages_context                       *p = ctx;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    TRY(require_staff_and_acquire_context(p, call, &l));
+    TRY(require_staff_and_get_litigation_context(p, call, &l));
     return settlement_list_json(p->days, &call->who, &call->permit, date_in_beijing(call->now),
                                 answer);
 }
@@ -43,17 +42,17 @@ static enum gz_err get_settlement(void *ctx, struct page_call *call, json_t **an
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
     int64_t                                                      loan_id;
-    TRY(require_staff_and_acquire_context(ctx, call, &l));
+    TRY(require_staff_and_get_litigation_context(ctx, call, &l));
     TRY(find_loan_with_access_check(l, call, &loan_id));
     TRY(settlement_load_and_update(l, loan_id, &c));
     return json_assign_or_fail_if_null(answer, settlement_panel_json(&c, &call->who));
 }
 
-static enum gz_err post_settlement_event(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_action_on_settlement(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     struct settlement_request r = {.who = &call->who, .permit = &call->permit, .body = call->body};
-    TRY(require_staff_and_acquire_context(ctx, call, &l));
+    TRY(require_staff_and_get_litigation_context(ctx, call, &l));
     TRY(find_loan_with_access_check(l, call, &r.loan_id));
     return settlement_perform_action(l, &r, answer, &call->why);
 }
@@ -61,6 +60,6 @@ static enum gz_err post_settlement_event(void *ctx, struct page_call *call, json
 const struct page_route settlements_page_routes[] = {
     {"GET /api/settlements", list_settlements},
     {"GET /api/settlements/{id}", get_settlement},
-    {"POST /api/settlements/{id}/events", post_settlement_event},
+    {"POST /api/settlements/{id}/events", post_action_on_settlement},
 };
 const size_t settlements_page_routes_n = COUNT_OF(settlements_page_routes);

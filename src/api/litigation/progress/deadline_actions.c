@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "api/ui_action_button.h"
-#include "app/litigation/lists/motions_for_deadlines.h"
+#include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/lists/determine_suit_stage.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/manual_event_forms.h"
@@ -16,10 +16,10 @@
 #include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
 
-/* The remedies for each kind of deadline. `events` names the events that meet or extend it, and
- * `debtor_letter_kind_of_json` the letter that does so. `waiver_label` is the button for waiving
- * it; NULL if none is offered. */
-static const struct deadline_remedies {
+/* The ways to deal with each kind of deadline. `events` names the events that meet or extend the
+ * deadline, and `letter_kind` the letter that does so. `waiver_label` is the label of the button
+ * that waives it; NULL if none is offered. */
+static const struct options_for_meeting_deadline {
     const char *events, *letter_kind, *waiver_label;
     /* True if the events that meet this deadline name the bank as their party. */
     bool        is_party_bank;
@@ -103,7 +103,7 @@ static json_t *form_field_choices(const struct deadline_action_context *o, const
         return frozen_asset_names(o->loan);
     if (m->type == ENTERED_CHOICE) return choice_labels_json(m);
     if (m->is_list || (m->type != ENTERED_PARTY && m->type != ENTERED_LOAN_NOTE)) return NULL;
-    json_t *list = manual_entry_choice_labels(o->loan->history, m->type);
+    json_t *list = list_party_note_or_asset_names(o->loan->history, m->type);
     if (field->may_be_bank) json_array_insert_new(list, 0, json_string(ENTERED_BANK));
     return list;
 }
@@ -131,13 +131,13 @@ static bool can_omit_event_form_field(const struct deadline_action_context *o,
                                       const json_t                         *choices)
 {
     const enum manual_entry_field_type type = field->definition->type;
-    DEFER(json_unref) json_t          *all = manual_entry_choice_labels(o->loan->history, type);
+    DEFER(json_unref) json_t          *all = list_party_note_or_asset_names(o->loan->history, type);
     if (field->definition->is_list) return json_array_size(all) < (type == ENTERED_ASSET ? 1 : 2);
     return choices != NULL && field->is_optional && json_array_size(choices) < 2;
 }
 
-/* Builds one form field, or returns NULL if it need not be asked. `previous_values` holds the
- * values of the entry being corrected, or is NULL. */
+/* Builds one field of the form for entering an event by hand, or returns NULL if the field can be
+ * left out. `previous_values` holds the values of the event being corrected, or is NULL. */
 static json_t *event_form_field_json(const struct deadline_action_context *o, const char *event,
                                      const struct manual_form_field_spec *field, json_t *choices,
                                      const json_t *previous_values)
@@ -148,7 +148,7 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
     if (known == NULL && can_omit_event_form_field(o, field, choices)) return NULL;
     const bool is_optional = field->is_optional && !m->is_list && strcmp(m->key, "suit") != 0;
     const bool is_draft = strcmp(event, "filed") == 0 && choices != NULL;
-    if (known == NULL && m->is_list) known = manual_entry_choice_labels_joined(history, m->type);
+    if (known == NULL && m->is_list) known = join_party_note_or_asset_names(history, m->type);
     if (known == NULL && (is_draft || (json_array_size(choices) == 1 && !field->is_optional)))
         known = json_incref(json_array_get(choices, 0));
     const enum form_type type = m->type == ENTERED_DATE    ? TYPED_ANY_DAY
@@ -163,8 +163,9 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
 /* Returns the value of a prefilled field, which the page sends back with the action. An asset is
  * identified by its key, because two assets may share a name. A party is identified by name, so
  * that its identity number stays on the server. */
-static json_t *prefilled_value(const struct loan_history *history, const json_t *initial_values,
-                               const struct manual_entry_field *m)
+static json_t *prefilled_value_of_form_field(const struct loan_history       *history,
+                                             const json_t                    *initial_values,
+                                             const struct manual_entry_field *m)
 {
     const char *text = json_member_str(initial_values, m->key);
     return m->type == ENTERED_ASSET && text[0] != 0
@@ -202,7 +203,8 @@ static json_t *event_entry_form_action(const struct deadline_action_context *o,
         if (at.definition->type == ENTERED_MONEY &&
             !form_asks_for_overpaid_amount(o, initial_values, corrected))
             continue;
-        json_t *value = prefilled_value(o->loan->history, initial_values, at.definition);
+        json_t *value =
+            prefilled_value_of_form_field(o->loan->history, initial_values, at.definition);
         if (json_object_set_new(with, at.definition->key, value) == 0) continue;
         DEFER(json_unref) json_t *choices = form_field_choices(o, form->event, &at);
         const bool                is_asked =
@@ -227,8 +229,8 @@ static json_t *event_entry_form_action(const struct deadline_action_context *o,
         .fields = proof});
 }
 
-json_t *actions_to_enter_events_json(const struct deadline_action_context *o,
-                                     const char *event_names, const json_t *initial_values)
+json_t *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
+                                           const char *event_names, const json_t *initial_values)
 {
     json_t *actions = json_array();
     char    word[64];
@@ -242,8 +244,8 @@ json_t *actions_to_enter_events_json(const struct deadline_action_context *o,
     return actions;
 }
 
-json_t *actions_to_enter_any_event_json(const struct deadline_action_context *o,
-                                        struct bytes wanted_events, json_t *wanted_keys)
+json_t *buttons_to_enter_all_loan_events_json(const struct deadline_action_context *o,
+                                              struct bytes wanted_events, json_t *wanted_keys)
 {
     json_t *actions = json_array();
     for (size_t i = 0; account_role_allows(o->who, ACT_SUIT_ENTER) && i < entered_forms_n; i++) {
@@ -255,17 +257,18 @@ json_t *actions_to_enter_any_event_json(const struct deadline_action_context *o,
     return actions;
 }
 
-static json_t *deadline_action_request_fields(const struct loan_history *history,
-                                              const struct deadline     *row)
+static json_t *request_fields_identifying_deadline(const struct loan_history *history,
+                                                   const struct deadline     *row)
 {
-    json_t *with = deadline_key_fields(row);
+    json_t *with = deadline_identifying_fields_json(row);
     if (row->party[0] != 0)
         json_object_set_new(with, "party", manual_entry_party_label(history, row->party));
     return with;
 }
 
-static void add_write_letter_link(const struct deadline_action_context *o,
-                                  const struct deadline_remedies *remedies, json_t *actions)
+static void add_write_letter_link(const struct deadline_action_context      *o,
+                                  const struct options_for_meeting_deadline *remedies,
+                                  json_t                                    *actions)
 {
     const char *loan = o->loan->facts.matter;
     DEFER(json_unref)
@@ -280,10 +283,10 @@ static void add_write_letter_link(const struct deadline_action_context *o,
     json_array_insert_new(actions, 0, ui_action_button_json(&a));
 }
 
-json_t *deadline_motion_link_json(const struct deadline_action_context *o,
-                                  const struct deadline                *row)
+json_t *link_to_motion_meeting_deadline_json(const struct deadline_action_context *o,
+                                             const struct deadline                *row)
 {
-    const struct motion_for_deadline *m = motion_that_meets_deadline(o->loan->history, row);
+    const struct motion_to_meet_deadline *m = motion_that_meets_deadline(o->loan->history, row);
     if (m == NULL || !account_role_allows(o->who, ACT_SUIT_DRAFT)) return NULL;
     DEFER(json_unref)
     json_t *to = json_sprintf("/suits/%s?motion=%s", deadline_suit_reference(row),
@@ -308,12 +311,12 @@ static void add_hearing_link(const struct deadline_action_context *o, const stru
     json_array_insert_new(actions, 0, ui_action_button_json(&a));
 }
 
-static void add_court_inquiry_action(const struct deadline_action_context *o,
-                                     const struct deadline *row, json_t *actions)
+static void add_button_to_record_inquiry_to_court(const struct deadline_action_context *o,
+                                                  const struct deadline *row, json_t *actions)
 {
     const struct ui_action_button a = {
         .key = "asked",
-        .extra_body_fields = deadline_action_request_fields(o->loan->history, row),
+        .extra_body_fields = request_fields_identifying_deadline(o->loan->history, row),
         .name = "登记已询问",
         .says = "本项 7 天内不再列入“待办事项”。",
         .fields = FORM_FIELDS({"reason", "法院答复", .is_optional = true})};
@@ -335,70 +338,73 @@ json_t *deadline_waiver_action(const struct deadline_action_context *o, const st
         return NULL;
     const struct ui_action_button a = {
         .key = "waive",
-        .extra_body_fields = deadline_action_request_fields(o->loan->history, row),
+        .extra_body_fields = request_fields_identifying_deadline(o->loan->history, row),
         .name = name,
         .says = "经另一人复核同意后，本项不再提醒；此前期限照常计算。",
         .fields = reason_fields};
     return ui_action_button_json(&a);
 }
 
-/* Returns the names of the events that staff may enter for a deadline. There are two special cases:
- * - A suspended deadline allows only service on the defendant, or the end of enforcement.
- * - If a demand letter could meet the deadline but a suit is already drafted, only filing that suit
- * is allowed. */
-static const char *events_for_deadline(const struct deadline_action_context *o,
-                                       const struct deadline                *row)
+/* Returns the names of the events that staff may enter by hand to meet a deadline. If a suit has
+ * suspended the deadline, only "served" or "enforcement_ended" is allowed. If a demand letter could
+ * meet the deadline but a suit is already drafted, only "filed" is allowed. */
+static const char *event_names_allowed_for_deadline(const struct deadline_action_context *o,
+                                                    const struct deadline                *row)
 {
-    const struct deadline_remedies *remedies = &remedies_by_deadline[row->code];
+    const struct options_for_meeting_deadline *remedies = &remedies_by_deadline[row->code];
     if (row->state == DEADLINE_SUSPENDED_BY_SUIT)
         return remedies->letter_kind == NULL ? "enforcement_ended" : "served";
     return remedies->letter_kind != NULL && o->unfiled_suit_reference != NULL ? "filed"
                                                                               : remedies->events;
 }
 
-static bool is_service_no_longer_awaited(const struct deadline_action_context *o,
-                                         const struct deadline                *row)
+static bool is_serving_defendants_no_longer_needed(const struct deadline_action_context *o,
+                                                   const struct deadline                *row)
 {
     return row->state == DEADLINE_SUSPENDED_BY_SUIT &&
            remedies_by_deadline[row->code].letter_kind != NULL &&
            !suit_awaits_service_on_defendants(o->loan->history, row->suit);
 }
 
-const char *deadline_remedy_events(const struct deadline_action_context *o,
-                                   const struct deadline                *row)
+const char *event_names_that_satisfy_deadline(const struct deadline_action_context *o,
+                                              const struct deadline                *row)
 {
-    return remedies_by_deadline[row->code].events == NULL || is_service_no_longer_awaited(o, row)
+    return remedies_by_deadline[row->code].events == NULL ||
+                   is_serving_defendants_no_longer_needed(o, row)
                ? ""
-               : events_for_deadline(o, row);
+               : event_names_allowed_for_deadline(o, row);
 }
 
 /* Returns the action with which staff enter the court's receipt for a paid fee. The array is empty
  * if the fee appears in the court's status reports, because the court then confirms the payment
  * there. */
-static json_t *fee_receipt_entry_actions(const struct deadline_action_context *o,
-                                         const struct deadline *row, const json_t *initial_values)
+static json_t *actions_to_enter_court_fee_receipt(const struct deadline_action_context *o,
+                                                  const struct deadline                *row,
+                                                  const json_t *initial_values)
 {
     if (loan_history_suit_by_reference(o->loan->history, row->suit)->fee_sent.amount > 0)
         return json_array();
-    json_t *actions = actions_to_enter_events_json(o, "fee_paid", initial_values);
+    json_t *actions = buttons_to_enter_named_events_json(o, "fee_paid", initial_values);
     json_object_update_new(json_array_get(actions, 0),
                            JSON_OBJECT_OF(PUT("name", "登记法院收据"),
                                           PUT("says", "法院确认收到该笔诉讼费后，请登记。")));
     return actions;
 }
 
-json_t *deadline_remedy_actions(const struct deadline_action_context *o, const struct deadline *row)
+json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context *o,
+                                           const struct deadline                *row)
 {
-    const struct deadline_remedies *remedies = &remedies_by_deadline[row->code];
+    const struct options_for_meeting_deadline *remedies = &remedies_by_deadline[row->code];
     if (remedies->events == NULL) return json_array();
-    DEFER(json_unref) json_t *known = deadline_key_fields(row);
-    if (row->is_paid) return fee_receipt_entry_actions(o, row, known);
+    DEFER(json_unref) json_t *known = deadline_identifying_fields_json(row);
+    if (row->is_paid) return actions_to_enter_court_fee_receipt(o, row, known);
     if (remedies->is_party_bank) json_object_set_new(known, "party", json_string(EVENT_BANK));
-    json_t *actions = actions_to_enter_events_json(o, events_for_deadline(o, row), known);
+    json_t *actions =
+        buttons_to_enter_named_events_json(o, event_names_allowed_for_deadline(o, row), known);
     /* Once no more documents are to be served on the defendants, the action that records service is
      * useless. Existing API clients still expect the action, so it is marked "is_past" rather than
      * removed. */
-    if (is_service_no_longer_awaited(o, row))
+    if (is_serving_defendants_no_longer_needed(o, row))
         json_object_set_new(json_array_get(actions, 0), "is_past", json_true());
     /* A letter to the guarantor does not preserve a general guarantee. Only a suit against the
      * borrower does. */
@@ -407,25 +413,25 @@ json_t *deadline_remedy_actions(const struct deadline_action_context *o, const s
         loan_history_party_by_key(o->loan->history, row->party)->mode == GUARANTEE_MODE_GENERAL;
     if (remedies->letter_kind != NULL && account_role_allows(o->who, ACT_SUIT_DRAFT) && !is_general)
         add_write_letter_link(o, remedies, actions);
-    json_array_insert_new(actions, 0, deadline_motion_link_json(o, row));
+    json_array_insert_new(actions, 0, link_to_motion_meeting_deadline_json(o, row));
     if (row->code == LAST_DAY_HEARING) add_hearing_link(o, row, actions);
     if (row->who == DEADLINE_OF_COURT && row->state != DEADLINE_RUNNING &&
         row->rests_until.year == 0 && account_role_allows(o->who, ACT_SUIT_ENTER))
-        add_court_inquiry_action(o, row, actions);
+        add_button_to_record_inquiry_to_court(o, row, actions);
     json_array_append_new(actions, deadline_waiver_action(o, row));
     return actions;
 }
 
-static void append_action_on_manual_entry(struct ui_action_button    a,
-                                          const struct manual_entry *entry, json_t *actions)
+static void add_button_for_manually_entered_event(struct ui_action_button    a,
+                                                  const struct manual_entry *entry, json_t *actions)
 {
     a.extra_body_fields = json_pack("{s:s}", "record", entry->record);
     a.fields = a.is_primary ? NULL : reason_fields;
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-json_t *manual_entry_actions_json(const struct deadline_action_context *o,
-                                  const struct manual_entry            *entry)
+json_t *actions_on_manually_entered_event_json(const struct deadline_action_context *o,
+                                               const struct manual_entry            *entry)
 {
     static const struct ui_action_button confirm = {
         .key = "confirm",
@@ -443,14 +449,14 @@ json_t *manual_entry_actions_json(const struct deadline_action_context *o,
         strcmp(entry->entered_by, o->who->name) != 0) {
         struct ui_action_button consent = confirm;
         if (is_status) consent.says = "同意后即登记该贷款状态并上链，不可删除。";
-        append_action_on_manual_entry(consent, entry, actions);
-        append_action_on_manual_entry(back, entry, actions);
+        add_button_for_manually_entered_event(consent, entry, actions);
+        add_button_for_manually_entered_event(back, entry, actions);
         return actions;
     }
     if (!account_role_allows(o->who, ACT_SUIT_ENTER)) return actions;
     DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", entry->suit);
     if (event_kind_may_be_entered_by_hand(entry->kind))
         json_array_append_new(actions, event_entry_form_action(o, entry->form, known, entry));
-    append_action_on_manual_entry(undo, entry, actions);
+    add_button_for_manually_entered_event(undo, entry, actions);
     return actions;
 }

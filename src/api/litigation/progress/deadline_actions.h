@@ -12,29 +12,29 @@ struct deadline_action_context {
     const json_t                *unfiled_suit_reference;
 };
 /* Returns the actions that meet or extend a deadline, prefilled from the deadline. */
-json_t *deadline_remedy_actions(const struct deadline_action_context *o,
-                                const struct deadline                *row);
+json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context *o,
+                                           const struct deadline                *row);
 /* Returns the link to the motion that meets the deadline. NULL: there is no such motion, or the
  * user may not draft motions. */
-json_t *deadline_motion_link_json(const struct deadline_action_context *o,
-                                  const struct deadline                *row);
+json_t *link_to_motion_meeting_deadline_json(const struct deadline_action_context *o,
+                                             const struct deadline                *row);
 /* Returns the action that waives the deadline. NULL: it cannot be waived, or not by this user. */
 json_t *deadline_waiver_action(const struct deadline_action_context *o, const struct deadline *row);
 /* Returns the space-separated names of the events that can still meet or extend the deadline. */
-const char *deadline_remedy_events(const struct deadline_action_context *o,
-                                   const struct deadline                *row);
+const char *event_names_that_satisfy_deadline(const struct deadline_action_context *o,
+                                              const struct deadline                *row);
 /* Returns an action for entering each of the space-separated `event_names`. `initial_values` holds
  * prefilled fields, such as the suit or asset. */
-json_t     *actions_to_enter_events_json(const struct deadline_action_context *o,
-                                         const char *event_names, const json_t *initial_values);
+json_t     *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
+                                               const char *event_names, const json_t *initial_values);
 /* Returns an action for each event that staff can enter for the loan. For each of these events that
  * `wanted_events` names, the action's key is also appended to `wanted_keys`. */
-json_t     *actions_to_enter_any_event_json(const struct deadline_action_context *o,
-                                            struct bytes wanted_events, json_t *wanted_keys);
+json_t     *buttons_to_enter_all_loan_events_json(const struct deadline_action_context *o,
+                                                  struct bytes wanted_events, json_t *wanted_keys);
 /* Returns the actions on a manual entry: correcting and revoking it or, for a pending waiver, the
  * reviewer's approval and rejection. */
-json_t     *manual_entry_actions_json(const struct deadline_action_context *o,
-                                      const struct manual_entry            *entry);
+json_t     *actions_on_manually_entered_event_json(const struct deadline_action_context *o,
+                                                   const struct manual_entry            *entry);
 /* Returns a suit's display name: its case number, or its reference until it has one. The result is
  * borrowed. */
 const char *suit_case_number_or_reference(const struct loan_history *history,

@@ -19,7 +19,7 @@
 
 struct deadline_request {
     struct litigation_context *l;
-    struct suit                suit; /* id 0: the path names a loan, not a suit. */
+    struct suit                suit; /* Its id is 0 if the URL names a loan instead of a suit. */
     struct loaded_suit         loaded;
     struct loan_deadlines      loan;
 };
@@ -68,20 +68,21 @@ static const struct deadline_action_handler {
     /* `success_message` is shown after the action succeeds. `loan_status_message` replaces it if
      * the action concerns a loan's sale or write-off. */
     const char *action_name, *success_message, *loan_status_message;
-    enum gz_err (*run)(struct deadline_action_request *x);
+    enum gz_err (*run)(struct staff_action_on_deadline_request *x);
 } days_steps[] = {
     {"enter", "已登记，期限已重新计算。", NULL, enter_manual_loan_event},
     {"take_back", "已撤销，期限已重新计算。", "已撤销。", revoke_manual_loan_event},
     {"asked", "已记录。", NULL, record_deadline_inquiry_to_court},
-    {"name_party", "已指明当事人，期限已重新计算。", NULL, resolve_unclear_record_party},
+    {"name_party", "已指明当事人，期限已重新计算。", NULL, assign_party_to_ambiguous_record},
     {"waive", "已提交复核。同意前本项照常提醒。", NULL, request_waiver_of_right},
     {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。",
-     confirm_waiver_or_status_change},
+     approve_waiver_or_loan_status_change},
     {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。",
-     reject_waiver_or_status_change},
-    {"prefer", "已改按本行的登记计算。", NULL, prefer_manual_entry_over_docket},
+     reject_waiver_or_loan_status_change},
+    {"prefer", "已改按本行的登记计算。", NULL, let_manual_entry_override_court_docket},
     {"verify", "已确认。", NULL, confirm_manual_entry},
-    {"difference", "差额已确认。此后到账的款项仍可登记。", NULL, confirm_enforcement_shortfall},
+    {"difference", "差额已确认。此后到账的款项仍可登记。", NULL,
+     confirm_debt_unrecovered_by_enforcement},
 };
 
 static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_t **answer)
@@ -96,8 +97,8 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
                       "name_party、prefer、verify、difference");
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request x = {
         .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
         .deadlines = &c.loan,
         .input = call->body,
@@ -106,7 +107,7 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
     const struct manual_entry_form *form =
         manual_entry_form_of_event(json_member_str(call->body, "event"));
     if (step->run == enter_manual_loan_event && form != NULL)
-        audit_note_set_item_label(form->title);
+        audit_note_set_label_of_handled_item(form->title);
     TRY(step->run(&x));
     c.l->on_new_records(c.l->ctx);
     const struct manual_entry *about =

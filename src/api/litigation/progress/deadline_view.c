@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "api/litigation/progress/unresolved_suit_questions.h"
-#include "app/litigation/lists/motions_for_deadlines.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "api/litigation/progress/open_questions_about_suits.h"
+#include "app/litigation/lists/motions_that_meet_deadlines.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/manual_event_forms.h"
@@ -15,7 +15,7 @@
 #include "host/json_ref.h"
 #include "litigation/deadline/deadline_types.h"
 #include "store/litigation/motion_row.h"
-#include "api/litigation/progress/next_decision_prompt.h"
+#include "api/litigation/progress/next_decision_on_suit_prompt.h"
 
 static json_t *deadline_row_json(const struct loan_history *history, const struct deadline *row)
 {
@@ -49,14 +49,14 @@ static json_t *deadline_row_json(const struct loan_history *history, const struc
 static json_t *motion_status_text(struct db *db, const struct loan_history *history,
                                   const struct deadline *row)
 {
-    DEFER(suit_fini) struct suit      s = {0};
-    DEFER(buf_fini) struct buf        heads = {0};
-    const struct motion_for_deadline *m = motion_that_meets_deadline(history, row);
+    DEFER(suit_fini) struct suit          s = {0};
+    DEFER(buf_fini) struct buf            heads = {0};
+    const struct motion_to_meet_deadline *m = motion_that_meets_deadline(history, row);
     if (m == NULL || suit_get(db, bytes_str(deadline_suit_reference(row)), &s) != GZ_OK ||
         motion_heads_of_suit(db, s.id, &heads) != GZ_OK)
         return NULL;
-    const struct latest_motion_states p = latest_motion_states_of(&heads);
-    const enum motion_state           state = unfiled_motion_state(&p, m->kind);
+    const struct latest_motion_states p = newest_motion_state_per_kind(&heads);
+    const enum motion_state           state = motion_state_if_not_yet_filed(&p, m->kind);
     if (state != 0)
         return json_sprintf("%s：%s。以法院收件为准。", motion_kind_title(m->kind),
                             motion_state_label(state));
@@ -69,7 +69,7 @@ static json_t *deadline_rows_json(struct db *db, const struct deadline_action_co
     json_t *list = json_array();
     POOL_EACH(row, o->loan->rows) {
         json_t *shown = deadline_row_json(o->loan->history, row),
-               *acts = deadline_remedy_actions(o, row);
+               *acts = actions_to_meet_or_extend_deadline(o, row);
         json_t *motion = motion_status_text(db, o->loan->history, row);
         /* The deadline's first action normally links to the form for writing a motion. Once the
          * motion exists, the action links to the motion itself. */
@@ -100,7 +100,7 @@ static const struct deadline *find_waived_deadline(const struct deadline_rows *r
     DEFER(pool_fini) struct memory_pool texts = {0};
     const struct loan_event             waiver = manual_entry_to_event(entry->field_values, &texts);
     POOL_EACH(row, *rows)
-        if (pool_check_allocations(&texts) == GZ_OK &&
+        if (pool_check_for_failed_allocation(&texts) == GZ_OK &&
             deadline_matches_event_in_period(row, &waiver))
             return row;
     return NULL;
@@ -135,15 +135,15 @@ json_t *manual_entry_title_json(const struct manual_entry *entry)
                : json_string(title);
 }
 
-static json_t *manual_entry_json(struct db *db, const struct deadline_action_context *o,
-                                 const struct manual_entry *entry)
+static json_t *manually_entered_event_json(struct db *db, const struct deadline_action_context *o,
+                                           const struct manual_entry *entry)
 {
     static const char *const states[] = {"counts", "replaced", "taken_back", "waits", "sent_back"};
     DEFER(wiped_buf_fini) struct buf description = {0}, misfit = {0};
     DEFER(json_unref) json_t        *read = NULL;
     if (manual_entry_describe_fields(o->loan->history, entry, &description) != GZ_OK) return NULL;
     const bool fits =
-        manual_entry_parse_stored(o->loan->history, entry->field_values, &read, &misfit) == GZ_OK;
+        parse_stored_manual_entry(o->loan->history, entry->field_values, &read, &misfit) == GZ_OK;
     return JSON_OBJECT_OF(
         PUT("record", entry->record), PUT("on", json_string(iso_date_text_of(entry->on).text)),
         PUT("title", manual_entry_title_json(entry)), PUT("says", buf_bytes(&description)),
@@ -154,7 +154,7 @@ static json_t *manual_entry_json(struct db *db, const struct deadline_action_con
         PUT_IF(entry->answered_by != NULL, "answer",
                json_pack("{s:o, s:s}", "by", account_holder_name_json(db, entry->answered_by),
                          "reason", entry->answer_reason)),
-        PUT("acts", manual_entry_actions_json(o, entry)));
+        PUT("acts", actions_on_manually_entered_event_json(o, entry)));
 }
 
 json_t *deadline_waiver_json(struct db *db, const struct deadline_action_context *o,
@@ -166,12 +166,12 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_action_context
     const struct optional_amount owed = debt_total_owed_on_day(history, NULL, history->day);
     return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",
                      history->borrower, "total", owed.is_known ? json_of_money(owed.sum) : NULL,
-                     "entry", manual_entry_json(db, o, entry), "row",
+                     "entry", manually_entered_event_json(db, o, entry), "row",
                      row == NULL ? NULL : deadline_row_json(history, row), "is_status", is_status);
 }
 
 /* Maps each suit that ended without a judgment to the date and manner of its end. */
-static json_t *suit_endings_json(const struct loan_history *history)
+static json_t *suits_ended_without_judgment_json(const struct loan_history *history)
 {
     json_t *ends = json_object();
     POOL_EACH(suit, history->suits) {
@@ -194,18 +194,18 @@ enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded
     const struct unresolved_suit_questions questions =
         list_unresolved_suit_questions(o->loan, &pool);
     json_t *next = NULL;
-    TRY(pool_check_allocations(&pool));
+    TRY(pool_check_for_failed_allocation(&pool));
     TRY(append_possible_event_names(o, &events));
-    if (s != NULL) TRY(next_decision_json(l, s, o, &questions, &next));
+    if (s != NULL) TRY(prompt_for_next_decision_on_suit_json(l, s, o, &questions, &next));
     json_t *asks = json_array(), *entered = json_array(), *possible = json_array();
-    POOL_EACH(q, questions) json_array_append_new(asks, suit_question_json(o, q));
+    POOL_EACH(q, questions) json_array_append_new(asks, question_to_staff_about_suit_json(o, q));
     POOL_EACH(entry, o->loan->manual_entries)
-        json_array_append_new(entered, manual_entry_json(l->db, o, entry));
+        json_array_append_new(entered, manually_entered_event_json(l->db, o, entry));
     *out = JSON_OBJECT_OF(
         PUT("loan", o->loan->facts.matter), PUT("rows", deadline_rows_json(l->db, o)),
-        PUT("asks", asks), PUT("ends", suit_endings_json(o->loan->history)),
+        PUT("asks", asks), PUT("ends", suits_ended_without_judgment_json(o->loan->history)),
         PUT("suits", loan_suit_list_json(l->db, o->loan)), PUT("entered", entered),
-        PUT("acts", actions_to_enter_any_event_json(o, buf_bytes(&events), possible)),
+        PUT("acts", buttons_to_enter_all_loan_events_json(o, buf_bytes(&events), possible)),
         PUT("possible", possible), PUT_IF_ANY("next", next));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -1,6 +1,6 @@
 #include "api/litigation/progress/decided_suit_page.h"
 
-#include "api/litigation/progress/post_judgment_stages.h"
+#include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/progress/judgment_debt_view.h"
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/suit_list_page.h"

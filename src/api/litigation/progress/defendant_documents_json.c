@@ -4,7 +4,7 @@
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/motion/stored_motion.h"
-#include "app/plaintiff_responses.h"
+#include "app/plaintiff_response_to_defendant.h"
 #include "base/chinese_date.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -23,7 +23,8 @@ static void append_labelled_text_if_set(json_t *list, const char *label, const c
 
 /* Lists the defendant's objections, merging those with the same reason, because one answer by the
  * defendant can fill several rows of the defence form. */
-static enum gz_err add_evidence_objections(const struct statement_of_defence *d, json_t *list)
+static enum gz_err add_objections_from_defence_to_list(const struct statement_of_defence *d,
+                                                       json_t                            *list)
 {
     bool is_shown[DEFENCE_ROWS] = {0};
     for (size_t i = 0; i < DEFENCE_ROWS; i++) {
@@ -44,13 +45,13 @@ static enum gz_err add_evidence_objections(const struct statement_of_defence *d,
     return GZ_OK;
 }
 
-/* Summarises a defendant's answer. An undecodable answer is skipped, since staff can still open the
- * document itself. */
+/* Summarises a defendant's statement of defence. If it cannot be decoded it is skipped, since staff
+ * can still open the document itself. */
 static enum gz_err add_defence_answer_fields(const json_t *answer, json_t *list)
 {
     DEFER(defence_fini) struct statement_of_defence d = {0};
     if (answer == NULL || defence_decode(answer, &d) != GZ_OK) return GZ_OK;
-    TRY(add_evidence_objections(&d, list));
+    TRY(add_objections_from_defence_to_list(&d, list));
     if (d.acceleration_notice.stance == DEFENCE_AGREES)
         append_labelled_text_if_set(list, DEFENCE_NOTICE, "确认已送达");
     if (d.acceleration_notice.stance == DEFENCE_OBJECTS)
@@ -94,11 +95,12 @@ static enum gz_err add_defendant_document_fields(const json_t *content, json_t *
 
 /* Returns a new object that says which kind of response the bank can give to a defendant's
  * document, and whether it has done so. NULL if no response was given and none is possible now. */
-static json_t *bank_response_status_json(struct forwarded_document f, const json_t *given_responses)
+static json_t *bank_response_status_json(struct defendant_document_docket_entry f,
+                                         const json_t                          *given_responses)
 {
-    const enum plaintiff_response_kind kind = forwarded_document_response_kind(f);
+    const enum plaintiff_response_kind kind = plaintiff_response_kind_for_document(f);
     const bool                         is_given =
-        defendant_document_ref_find(given_responses, forwarded_document_ref(f)) != NULL;
+        defendant_document_ref_find(given_responses, defendant_document_ref_from_docket(f)) != NULL;
     if (kind == RESPONSE_KINDS || (!is_given && !forwarded_document_awaits_response(f)))
         return NULL;
     return json_pack("{s:s, s:b}", "kind", plaintiff_response_kind_code(kind), "is_given",
@@ -123,7 +125,7 @@ static bool is_defendant_document_late(const struct suit_progress_inputs *s,
     if (!docket_entry_has_code(e, DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION)) ||
         served == NULL || served->on.year == 0 ||
         date_decode(json_member_bytes(stored, "came_on"), &came_on) != GZ_OK)
-        return json_member_flag(stored, "late");
+        return json_member_bool(stored, "late");
     return date_to_days(came_on) >
            date_to_days(defence_deadline_of_party(&s->docket, e->party, served->on).date);
 }
@@ -150,7 +152,8 @@ enum gz_err defendant_documents_json(const struct litigation_context *l, const s
         json_t *paper = json_pack(
             "{s:o, s:b, s:O, s:o*}", "step", suit_progress_step_json(s, e), "is_late",
             is_defendant_document_late(s, e, stored), "statements", statements, "response",
-            bank_response_status_json((struct forwarded_document){status, &s->docket, e}, given));
+            bank_response_status_json(
+                (struct defendant_document_docket_entry){status, &s->docket, e}, given));
         if (json_array_insert_new(list, 0, paper) != 0) return GZ_MEMORY;
     }
     if (f.id == 0) return GZ_OK;

@@ -22,14 +22,14 @@ static json_t *liable_parties_json(const struct judgment_debt_summary *d)
     POOL_EACH(one, d->liable) {
         const struct liable_party *as = &one->judged;
         json_array_append_new(
-            list,
-            JSON_OBJECT_OF(
-                PUT("part", liability_codes[as->liability]),
-                PUT_FEN_IF_ANY(as->is_principal_limit ? "max_principal" : "max", as->limit),
-                PUT("name", one->name), PUT_IF_ANY("gone_on", json_of_date_if_any(one->ceased_on)),
-                PUT("is_less", one->is_less_than_claimed),
-                PUT_IF(one->has_used_part_of_cap, "max_left", money_of_fen(one->limit_left)),
-                PUT_IF_ANY("bankrupt_on", json_of_date_if_any(one->bankrupt_on))));
+            list, JSON_OBJECT_OF(
+                      PUT("part", liability_codes[as->liability]),
+                      PUT_FEN_IF_ANY(as->is_principal_limit ? "max_principal" : "max", as->limit),
+                      PUT("name", one->name),
+                      PUT_IF_ANY("gone_on", json_of_date_unless_unset(one->ceased_on)),
+                      PUT("is_less", one->is_less_than_claimed),
+                      PUT_IF(one->has_used_part_of_cap, "max_left", money_of_fen(one->limit_left)),
+                      PUT_IF_ANY("bankrupt_on", json_of_date_unless_unset(one->bankrupt_on))));
     }
     return list;
 }
@@ -44,8 +44,9 @@ static json_t *asset_leads_json(const struct suit_in_history *suit)
     return list;
 }
 
-/* Returns the fields that exist only once the judgment's operative part is entered. */
-static json_t *operative_part_fields(const struct judgment_debt_summary *d)
+/* Returns the JSON fields with the amounts awarded and still owed. They exist only once staff have
+ * entered what the judgment orders. */
+static json_t *awarded_and_owed_amounts_json(const struct judgment_debt_summary *d)
 {
     const struct judgment_debt_amounts *o = &d->owed;
 
@@ -57,8 +58,8 @@ static json_t *operative_part_fields(const struct judgment_debt_summary *d)
     return JSON_OBJECT_OF(
         PUT_IF(d->is_estimate, "is_estimate", json_true()),
         PUT_IF(d->calculated.sums.lacks_late_penalty_figures, "is_penalty_open", json_true()),
-        PUT_IF_ANY("stopped_on", json_of_date_if_any(d->interest_stopped_on)), PUT("owed", owed),
-        PUT_FEN("due", o->overdue), PUT_FEN_IF_ANY("overpaid", o->overpaid),
+        PUT_IF_ANY("stopped_on", json_of_date_unless_unset(d->interest_stopped_on)),
+        PUT("owed", owed), PUT_FEN("due", o->overdue), PUT_FEN_IF_ANY("overpaid", o->overpaid),
         PUT("given", awarded_amounts_json(d->operative_part)),
         PUT("liable", liable_parties_json(d)), PUT("is_less", d->is_less_than_claimed),
         PUT("orders", json_incref(d->orders)));
@@ -78,10 +79,11 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
         PUT("leads", asset_leads_json(d->suit)),
         PUT_IF(c->is_in_force, "effective_on", c->effective_on),
         PUT_IF(c->is_in_force, "pay_by", c->pay_by),
-        PUT_IF_ANY("enforce_from", json_of_date_if_any(d->enforce_from)),
+        PUT_IF_ANY("enforce_from", json_of_date_unless_unset(d->enforce_from)),
         PUT("is_paid", d->is_paid), PUT_IF(d->is_paid, "paid_on", date_of_days(c->sums.paid_on)),
         PUT_IF(c->is_sold, "is_sold", json_true()));
-    if (d->operative_part == NULL || json_object_update_new(debt, operative_part_fields(d)) == 0)
+    if (d->operative_part == NULL ||
+        json_object_update_new(debt, awarded_and_owed_amounts_json(d)) == 0)
         return debt;
     json_decref(debt);
     return NULL;

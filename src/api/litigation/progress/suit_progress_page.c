@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "api/litigation/progress/suit_progress_request.h"
+#include "api/litigation/progress/suit_progress_request_context.h"
 #include "api/litigation/progress/suit_progress_stages.h"
 #include "api/litigation/progress/defendant_documents_json.h"
 #include "api/litigation/progress/hearing_calendar.h"
@@ -83,7 +83,7 @@ static enum gz_err post_assign_hearing_attendee(void *ctx, struct page_call *cal
 static enum gz_err read_all_hearings(const struct litigation_pages_context *p,
                                      struct page_call *call, struct hearing_list *l)
 {
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     l->who = &call->permit;
     return hearing_list_read(l, p->days, date_in_beijing(call->now));
 }

@@ -1,11 +1,11 @@
 /* The API for a suit's progress at court (data/api/pages/bank/course.json). ID is a suit's
- * reference, or a loan's handle together with the parameter `suit`.
+ * reference, or a loan's ID together with the parameter `suit`.
  *
- *   GET suits/ID/course: the suit's stages, newest first
- *   GET suits/ID/hearing: the next hearing, with the action that assigns an attendee
- *   POST suits/ID/hearing {"who"}: assigns the attendee
- *   GET hearings: all upcoming hearings
- *   GET hearings/calendar: the same as a calendar file; ?whose=mine for the user's own */
+ * GET suits/ID/course: the suit's stages, newest first
+ * GET suits/ID/hearing: the next hearing, with the action that assigns an attendee
+ * POST suits/ID/hearing {"who"}: assigns the attendee
+ * GET hearings: all upcoming hearings
+ * GET hearings/calendar: the same as a calendar file; ?whose=mine for the user's own */
 #pragma once
 #include "api/page_site.h"
 

@@ -6,7 +6,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/lists/determine_suit_stage.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -58,9 +58,10 @@ static void set_stage_message(struct suit_stage_builder *g, const char *message)
     json_member_set(g->json, "says", bytes_str(message));
 }
 
-/* Adds a labelled fact unless `text` is empty. Takes ownership of `text`. */
-static void add_fact_to_stage(struct suit_stage_builder *g, const char *name, json_t *text,
-                              const char *tone)
+/* Adds a line with the label `name` and the value `text` to a stage of the suit's progress page,
+ * unless `text` is empty. Takes ownership of `text`. */
+static void add_labelled_text_to_suit_stage(struct suit_stage_builder *g, const char *name,
+                                            json_t *text, const char *tone)
 {
     DEFER(json_unref) json_t *own = text;
     if (json_string_length(own) > 0)
@@ -69,8 +70,8 @@ static void add_fact_to_stage(struct suit_stage_builder *g, const char *name, js
 }
 
 /* Adds a link to the URL `path_prefix` + the suit's reference + `path_suffix`. */
-static void add_stage_link(struct suit_stage_builder *g, const char *label, const char *path_prefix,
-                           const char *path_suffix)
+static void add_link_to_suit_stage(struct suit_stage_builder *g, const char *label,
+                                   const char *path_prefix, const char *path_suffix)
 {
     DEFER(json_unref)
     json_t *to = json_sprintf("%s%s%s", path_prefix, g->source->reference, path_suffix);
@@ -90,7 +91,7 @@ static json_t *format_day_phrase(const struct suit_stage_builder *g, const char 
     return json_sprintf("%s%s%s", prefix, date_in_chinese(d).text, suffix);
 }
 
-static bool is_suit_past_trial(const struct suit_stage_builder *g)
+static bool is_suit_decided_or_ended(const struct suit_stage_builder *g)
 {
     return suit_event_ending_without_judgment(g->history, g->source->reference) != NULL ||
            suit_has_known_decision(g->history, g->source->reference);
@@ -107,11 +108,11 @@ static void fill_filing_stage(struct suit_stage_builder *g)
         set_stage_state(g, "ok", number[0] == 0 ? "已立案" : number,
                         iso_date_text_of(accepted->on).text);
     else if (filed != NULL)
-        set_stage_state(g, is_suit_past_trial(g) ? "wait" : "info",
-                        is_suit_past_trial(g) ? "法院曾收件" : "法院已收件，尚未立案",
+        set_stage_state(g, is_suit_decided_or_ended(g) ? "wait" : "info",
+                        is_suit_decided_or_ended(g) ? "法院曾收件" : "法院已收件，尚未立案",
                         iso_date_text_of(filed->on).text);
-    add_fact_to_stage(g, "法院", json_string(g->suit->court), NULL);
-    add_fact_to_stage(g, "审判员", json_string(g->suit->course.judge), NULL);
+    add_labelled_text_to_suit_stage(g, "法院", json_string(g->suit->court), NULL);
+    add_labelled_text_to_suit_stage(g, "审判员", json_string(g->suit->course.judge), NULL);
 }
 
 static void fill_court_fee_stage(struct suit_stage_builder *g)
@@ -145,10 +146,10 @@ static void fill_court_fee_stage(struct suit_stage_builder *g)
         set_stage_message(g, "本行多缴了诉讼费：请向法院申请退费。");
     if (row == NULL) return;
     json_object_set_new(g->json, "is_last_day", json_true());
-    add_fact_to_stage(g, "付款", json_string(row->fee_sent), NULL);
+    add_labelled_text_to_suit_stage(g, "付款", json_string(row->fee_sent), NULL);
     set_stage_message(g, is_due ? "逾期未缴的，按撤诉处理。" : FEE_SENT_ADVICE "。");
     if (is_due && g->source->court_record != NULL)
-        add_stage_link(g, "查看缴款码", "/filings?case=", "");
+        add_link_to_suit_stage(g, "查看缴款码", "/filings?case=", "");
 }
 
 /* Returns the latest docket entry about a failed attempt to serve documents on this party or on an
@@ -166,20 +167,21 @@ static const struct docket_entry *find_failed_service(const struct suit_stage_bu
 
 /* Returns whether an amendment was filed after the last failed attempt to serve a defendant. The
  * bank gives the court a new address by filing an amendment. */
-static bool amended_since_failed_service(const struct suit_stage_builder *g)
+static bool is_suit_amended_since_failed_service(const struct suit_stage_builder *g)
 {
     const uint64_t codes = DOCKET_BIT(AMENDMENT) | DOCKET_BIT(SERVICE_FAILED);
     return docket_entry_has_code(docket_find_last_entry(&g->source->docket, codes, 0),
                                  DOCKET_BIT(AMENDMENT));
 }
 
-struct defendant_service_tally {
+struct served_defendant_counts {
     size_t      served, failed;
     const char *last_served_on;
 };
 
-static void add_defendant_service_fact(struct suit_stage_builder *g, const json_t *service_dates,
-                                       const char *party, struct defendant_service_tally *tally)
+static void add_service_status_of_defendant(struct suit_stage_builder *g,
+                                            const json_t *service_dates, const char *party,
+                                            struct served_defendant_counts *tally)
 {
     DEFER(json_unref) json_t  *name = manual_entry_party_label(g->history, party);
     const char                *on = json_member_str(service_dates, party);
@@ -188,7 +190,7 @@ static void add_defendant_service_fact(struct suit_stage_builder *g, const json_
     if (failure != NULL && failure->on.year != 0) {
         tally->failed++;
         const bool is_named = failure->party != 0;
-        add_fact_to_stage(
+        add_labelled_text_to_suit_stage(
             g, json_string_value(name),
             format_day_phrase(g, "", failure->on,
                               is_named ? "未能送达" : "有被告未能送达，法院未指明具体被告"),
@@ -196,7 +198,8 @@ static void add_defendant_service_fact(struct suit_stage_builder *g, const json_
         return;
     }
     if (on[0] == 0)
-        return add_fact_to_stage(g, json_string_value(name), json_string("尚未送达"), NULL);
+        return add_labelled_text_to_suit_stage(g, json_string_value(name), json_string("尚未送达"),
+                                               NULL);
     const struct deadline *row = find_suit_deadline(g, LAST_DAY_ANSWER, party);
     DEFER(json_unref)
     json_t *answer =
@@ -204,22 +207,22 @@ static void add_defendant_service_fact(struct suit_stage_builder *g, const json_
     tally->served++;
     if (strcmp(on, tally->last_served_on) > 0) tally->last_served_on = on;
     DEFER(json_unref) json_t *rest = json_sprintf("送达%s", json_string_value(answer));
-    add_fact_to_stage(g, json_string_value(name),
-                      format_day_phrase(g, "", day, json_string_value(rest)), NULL);
+    add_labelled_text_to_suit_stage(g, json_string_value(name),
+                                    format_day_phrase(g, "", day, json_string_value(rest)), NULL);
 }
 
 static void fill_service_stage(struct suit_stage_builder *g)
 {
     DEFER(json_unref) json_t *sued = defendant_service_dates_json(g->history, g->source->reference);
-    struct defendant_service_tally count = {.last_served_on = ""};
+    struct served_defendant_counts count = {.last_served_on = ""};
     const char                    *party;
     json_t                        *on;
     if (last_suit_event_of_kinds(g, ON(ACCEPTED) | ON(SERVED)) == NULL) return;
-    json_object_foreach(sued, party, on) add_defendant_service_fact(g, sued, party, &count);
+    json_object_foreach(sued, party, on) add_service_status_of_defendant(g, sued, party, &count);
     const size_t open = json_object_size(sued) - count.served;
     if (open == 0) return set_stage_state(g, "ok", "已全部送达", count.last_served_on);
-    if (is_suit_past_trial(g)) return set_stage_state(g, "wait", "无全部送达的记录", "");
-    if (count.failed > 0 && amended_since_failed_service(g))
+    if (is_suit_decided_or_ended(g)) return set_stage_state(g, "wait", "无全部送达的记录", "");
+    if (count.failed > 0 && is_suit_amended_since_failed_service(g))
         return set_stage_state(g, "info", "已提交变更申请，待法院再次送达", "");
     DEFER(json_unref)
     json_t *state = count.failed > 0 ? json_sprintf("%zu 名被告未能送达", count.failed)
@@ -229,8 +232,8 @@ static void fill_service_stage(struct suit_stage_builder *g)
     set_stage_message(g, "请先更正该被告的地址和电话，再起草申请书告知法院。无法查明新地址的，"
                          "请申请公告送达。");
     if (!account_role_allows(g->source->action_context.who, ACT_SUIT_DRAFT)) return;
-    add_stage_link(g, "更正地址", "/suits/", "?view=parties");
-    add_stage_link(g, "向法院告知新地址", "/suits/", "?motion=amendment");
+    add_link_to_suit_stage(g, "更正地址", "/suits/", "?view=parties");
+    add_link_to_suit_stage(g, "向法院告知新地址", "/suits/", "?motion=amendment");
 }
 
 /* --- the stages from asset preservation to the end of the suit -------------------------------- */
@@ -246,9 +249,9 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
         const bool is_over = row->state == DEADLINE_EXPIRED;
         frozen += !is_over;
         if (first == NULL && !is_over) first = row;
-        add_fact_to_stage(g, row->asset_name,
-                          format_day_phrase(g, "至", row->latest, is_over ? "，已失效" : ""),
-                          is_over ? "bad" : NULL);
+        add_labelled_text_to_suit_stage(
+            g, row->asset_name, format_day_phrase(g, "至", row->latest, is_over ? "，已失效" : ""),
+            is_over ? "bad" : NULL);
     }
     if (first == NULL) return;
     const bool is_near = first->level != DEADLINE_QUIET;
@@ -258,7 +261,8 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
     json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, "申请。");
     set_stage_state(g, is_near ? "warn" : "ok", json_string_value(state), "");
     set_stage_message(g, json_string_value(text));
-    json_array_append_new(g->actions, deadline_motion_link_json(&g->source->action_context, first));
+    json_array_append_new(g->actions,
+                          link_to_motion_meeting_deadline_json(&g->source->action_context, first));
 }
 
 static void fill_upcoming_hearing(struct suit_stage_builder          *g,
@@ -273,15 +277,15 @@ static void fill_upcoming_hearing(struct suit_stage_builder          *g,
     else set_stage_state(g, "info", "待开庭", on.text);
     json_member_set(g->json, "hour", bytes_str(h->hour));
     set_stage_message(g, "无人到庭的，按撤诉处理。");
-    add_fact_to_stage(g, "地点", json_sprintf("%s%s", h->court, h->room), NULL);
-    add_fact_to_stage(g, "审判员", json_string(h->judge), NULL);
+    add_labelled_text_to_suit_stage(g, "地点", json_sprintf("%s%s", h->court, h->room), NULL);
+    add_labelled_text_to_suit_stage(g, "审判员", json_string(h->judge), NULL);
     (void)buf_add_all(&attendee, h->attendee.person,
                       hearing_is_moved(h) ? "（按原开庭日期指定，请告知其已改期）" : "",
                       clash == NULL ? "" : "：");
     if (clash != NULL) (void)hearing_describe_clash(h, clash, &attendee);
-    add_fact_to_stage(g, "出庭人员", json_of_bytes(buf_bytes(&attendee)),
-                      clash == NULL ? NULL : "bad");
-    add_fact_to_stage(g, "携带材料", hearing_checklist_json(h, c->suit_json), NULL);
+    add_labelled_text_to_suit_stage(g, "出庭人员", json_of_bytes(buf_bytes(&attendee)),
+                                    clash == NULL ? NULL : "bad");
+    add_labelled_text_to_suit_stage(g, "携带材料", hearing_checklist_json(h, c->suit_json), NULL);
     if (account_role_allows(g->source->action_context.who, ACT_SUIT_ASSIGN))
         json_array_append_new(
             g->actions, hearing_assign_attendee_action(&c->all_hearings, h, &c->attendee_choices));
@@ -302,13 +306,16 @@ static void fill_hearing_stage(struct suit_stage_builder *g)
                         iso_date_text_of(set->until).text);
         json_member_set(g->json, "hour", set->time);
         if (is_past)
-            add_fact_to_stage(g, "指定的出庭人员", json_string(g->source->attendee->person), NULL);
+            add_labelled_text_to_suit_stage(g, "指定的出庭人员",
+                                            json_string(g->source->attendee->person), NULL);
     } else if (proof != NULL) {
         set_stage_state(g, "info", "尚未排期", "");
     }
     if (proof == NULL) return;
-    add_fact_to_stage(g, "举证期限", format_day_phrase(g, "至", proof->last, ""), NULL);
-    json_array_append_new(g->actions, deadline_motion_link_json(&g->source->action_context, proof));
+    add_labelled_text_to_suit_stage(g, "举证期限", format_day_phrase(g, "至", proof->last, ""),
+                                    NULL);
+    json_array_append_new(g->actions,
+                          link_to_motion_meeting_deadline_json(&g->source->action_context, proof));
 }
 
 static void fill_suit_ended_stage(struct suit_stage_builder *g)
@@ -320,12 +327,12 @@ static void fill_suit_ended_stage(struct suit_stage_builder *g)
                     iso_date_text_of(end->on).text);
     const struct deadline *refusal = find_suit_deadline(g, LAST_DAY_REFUSAL, NULL);
     if (refusal != NULL)
-        json_array_append_new(g->actions,
-                              deadline_motion_link_json(&g->source->action_context, refusal));
+        json_array_append_new(
+            g->actions, link_to_motion_meeting_deadline_json(&g->source->action_context, refusal));
 }
 
 /* The stages of a suit, each with the function that sets its status. For a stage without a
- * function, only the steps are listed here, and post_judgment_stages.h supplies the status. */
+ * function, only the steps are listed here, and post_judgment_stage_views.h supplies the status. */
 static const struct {
     const char *key, *name;
     void (*compose)(struct suit_stage_builder *g);

@@ -8,7 +8,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -39,7 +39,7 @@ static const struct {
 
 /* Returns the stage of a suit under which a step with this event code is shown. Unknown codes go
  * under the stage "filing". */
-static const char *stage_of_event_code(struct bytes code)
+static const char *suit_stage_of_event_code(struct bytes code)
 {
     for (size_t i = 0; code.n > 0 && i < COUNT_OF(staged_codes); i++)
         if (spaced_list_contains_word(bytes_str(staged_codes[i].codes), code))
@@ -130,11 +130,11 @@ static void set_hearing_time(const struct suit_progress_inputs *s, const struct 
 
 /* Returns a docket entry's stage. If the suit ended without a judgment, its decisions are
  * procedural rulings (on preservation, withdrawal or jurisdiction) and go under "ended". */
-static const char *stage_of_docket_entry(const struct suit_progress_inputs *s,
-                                         const struct docket_entry         *entry)
+static const char *suit_stage_of_docket_entry(const struct suit_progress_inputs *s,
+                                              const struct docket_entry         *entry)
 {
     const struct loan_history *history = s->action_context.loan->history;
-    const char                *stage = stage_of_event_code(bytes_str(entry->code_name));
+    const char                *stage = suit_stage_of_event_code(bytes_str(entry->code_name));
     if (entry->is_interlocutory) return "service";
     if (strcmp(stage, "judgment") != 0 || suit_has_known_decision(history, s->reference))
         return stage;
@@ -148,7 +148,7 @@ json_t *suit_progress_step_json(const struct suit_progress_inputs *s,
     const json_t *roster = suit_as_filed_participants_at(s->court_record, entry)->stored;
 
     json_t *step = JSON_OBJECT_OF(
-        PUT_IF_ANY("on", json_of_date_if_any(entry->on)),
+        PUT_IF_ANY("on", json_of_date_unless_unset(entry->on)),
         PUT("what", label[0] != 0 ? label : entry->code_name),
         PUT("says", docket_entry_details(s->court_record->status.stored, entry, roster)),
         PUT("papers", docket_entry_documents_json(s, entry)));
@@ -178,14 +178,15 @@ static void add_manually_entered_step(const struct suit_progress_inputs *s,
         json_pack("{s:s, s:o, s:s, s:o, s:b}", "on", iso_date_text_of(entry->on).text, "what",
                   manual_entry_title_json(entry), "says", "", "papers", papers, "is_entered", 1);
     json_member_set(step, "says", is_waiver ? bytes_str(entry->reason) : buf_bytes(&description));
-    insert_step_by_date(stages, stage_of_event_code(code), step);
+    insert_step_by_date(stages, suit_stage_of_event_code(code), step);
 }
 
 json_t *suit_progress_steps_json(const struct suit_progress_inputs *s)
 {
     json_t *stages = json_object();
     DOCKET_EACH(e, &s->docket)
-        insert_step_by_date(stages, stage_of_docket_entry(s, e), suit_progress_step_json(s, e));
+        insert_step_by_date(stages, suit_stage_of_docket_entry(s, e),
+                            suit_progress_step_json(s, e));
     POOL_EACH(entry, s->action_context.loan->manual_entries)
         add_manually_entered_step(s, entry, stages);
     return stages;

@@ -1,7 +1,7 @@
 /* Lists the steps of a suit by stage, from the court's docket and from the staff's manual entries.
  * Uses neither the clock nor the database. */
 #pragma once
-#include "api/litigation/progress/suit_progress_request.h"
+#include "api/litigation/progress/suit_progress_request_context.h"
 #include "api/litigation/progress/deadline_actions.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "store/litigation/hearing_goer.h"

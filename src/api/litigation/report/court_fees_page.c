@@ -62,8 +62,9 @@ static enum gz_err add_fee_row(const struct suit_report_entry *s, struct court_f
 
 /* Adds the suit to the lists of fees due and fees in transit. It may be in both if the court has
  * raised the fee. */
-static enum gz_err add_payment_rows(const struct suit_report_entry *s, struct date today,
-                                    struct court_fee_lists *sheet)
+static enum gz_err add_suit_to_due_and_in_transit_fees(const struct suit_report_entry *s,
+                                                       struct date                     today,
+                                                       struct court_fee_lists         *sheet)
 {
     const struct court_fee_status *fee = &s->figures.fee;
     const int32_t day = days_since_1970_or_zero(today), last = days_since_1970_or_zero(fee->pay_by);
@@ -122,12 +123,12 @@ static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     DEFER(court_fee_lists_fini) struct court_fee_lists           sheet = {0};
     (void)answer;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
                                                               today, has_open_fee, .ctx = NULL},
                                   &suits));
     for (size_t i = 0; i < suits.n; i++) {
-        TRY(add_payment_rows(suits.all[i], today, &sheet));
+        TRY(add_suit_to_due_and_in_transit_fees(suits.all[i], today, &sheet));
         TRY(add_refund_row(suits.all[i], today, &sheet));
     }
     return reply_with_court_fee_lists(&sheet, call->reply);
@@ -135,23 +136,23 @@ static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t
 
 /* Records one suit's fee payment or refund, or adds it to `refused`. A refusal does not stop the
  * rest of the batch, because those payments have really been made. */
-static enum gz_err record_fee_payment_or_refund(const struct litigation_context *l,
-                                                struct page_call                *call,
-                                                struct court_fee_entry entry, const json_t *item,
-                                                json_t *refused)
+static enum gz_err record_fee_payment_or_refund(const struct litigation_context   *l,
+                                                struct page_call                  *call,
+                                                struct court_fee_payment_or_refund entry,
+                                                const json_t *item, json_t *refused)
 {
     DEFER(buf_fini) struct buf why = {0};
     entry.loan = json_member_bytes(item, "loan");
     entry.suit = json_member_str(item, "reference");
     entry.displayed_due_fen = money_fen(json_member_money(item, "amount"));
-    audit_note_set_next_suit(bytes_str(entry.suit));
+    audit_note_set_suit_for_next_loan(bytes_str(entry.suit));
     const struct manual_record_context by = {l->bank, l->db, &call->who, &call->permit, call->now};
-    const enum gz_err                  e = enter_court_fee_event(l, &by, &entry, &why);
+    const enum gz_err                  e = record_court_fee_payment_or_refund(l, &by, &entry, &why);
     if (e == GZ_OK) {
         l->on_new_records(l->ctx);
         return GZ_OK;
     }
-    audit_note_mark_object_refused(err_name(e));
+    audit_note_mark_last_object_refused(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, "未能保存：请重试，仍失败的请联系运维人员"));
     json_t *row = json_pack("{s:s, s:s%}", "reference", entry.suit, "why", why.p, why.n);
     return json_append(refused, row);
@@ -172,8 +173,8 @@ static enum gz_err record_fee_payments_or_refunds(const struct litigation_pages_
     TRY(form_read(&form, fields, &call->why));
     if (n == 0 || n > FEE_BATCH_MAX)
         return refusef(&call->why, GZ_MALFORMED, "每次请选择 1 至 %d 笔", FEE_BATCH_MAX);
-    struct court_fee_entry entry = {is_refund,
-                                    .voucher_no = json_member_str(form.values, "voucher")};
+    struct court_fee_payment_or_refund entry = {
+        is_refund, .voucher_no = json_member_str(form.values, "voucher")};
     TRY(date_decode(json_member_bytes(form.values, "on"), &entry.on));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     for (size_t i = 0; i < n; i++)

@@ -34,7 +34,7 @@ static enum gz_err get_enforcement_report(void *ctx, struct page_call *call, jso
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     struct buf                                                  *body = &call->reply->body;
     (void)answer;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
                                                               date_in_beijing(call->now),
                                                               .is_wanted = is_suit_in_enforcement},

@@ -15,9 +15,9 @@
 static const char *const axis_names[RECOVERY_GROUPINGS_N] = {"month", "branch", "officer", "stage"};
 
 struct recovery_report_data {
-    struct report_period        period;
-    struct suit_report_snapshot suits;
-    struct former_officers      officers;
+    struct report_period            period;
+    struct suit_report_snapshot     suits;
+    struct former_officers_of_suits officers;
 };
 
 static void recovery_report_data_fini(struct recovery_report_data *r)
@@ -39,7 +39,7 @@ static enum gz_err read_recoveries(const struct litigation_pages_context *p, str
                                    struct recovery_report_data *out)
 {
     const struct date today = date_in_beijing(call->now);
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(report_query_parse_period(call, FROM_NEW_YEAR, &out->period));
     if (days_since_1970_or_zero(out->period.from) > days_since_1970_or_zero(today))
         return refuse(&call->why, GZ_MALFORMED, "起始日期晚于今日：请重新选择统计期间");
@@ -53,7 +53,7 @@ static enum gz_err read_recoveries(const struct litigation_pages_context *p, str
     return former_officers_read(db, &out->officers);
 }
 
-static json_t *recovery_figures_json(const struct recovery_figures *f)
+static json_t *recovery_figures_json(const struct debt_recovery_report_figures *f)
 {
     DEFER(json_unref) json_t *all = json_object();
     for (size_t i = 0; i < RECOVERY_FIGURES_N; i++) {
@@ -99,8 +99,8 @@ static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **an
 
 /* --- listing the events that make up one sum of the report ------------------------------------ */
 
-static enum gz_err parse_recovery_sum_selector(struct page_call            *call,
-                                               struct recovery_report_cell *sum)
+static enum gz_err parse_selected_report_cell(struct page_call            *call,
+                                              struct recovery_report_cell *sum)
 {
     const char *by = report_query_parameter(call, "by"),
                *name = report_query_parameter(call, "figure");
@@ -123,10 +123,10 @@ static json_t *recovered_payment_json(const struct suit_recovered_payment *r)
                           PUT("record", r->record), PUT("is_judged", r->is_judged));
 }
 
-static json_t *recovery_event_json(const struct recovery_event *e)
+static json_t *recovery_event_json(const struct debt_recovery_event *e)
 {
-    const struct suit_figures *suit = &e->suit->figures;
-    struct recovery_figures    own = recovery_event_figures(e);
+    const struct suit_figures          *suit = &e->suit->figures;
+    struct debt_recovery_report_figures own = report_figures_of_recovery_event(e);
     own.values[RECOVERY_RATE_CASH] = own.values[RECOVERY_RATE_BASE] = 0;
     return JSON_OBJECT_OF(
         PUT("suit", suit_report_row_json(e->suit)), PUT("officer", e->officer.name),
@@ -143,14 +143,14 @@ static enum gz_err get_recovery_events(void *ctx, struct page_call *call, json_t
     const size_t                rows_max = list_row_limit(call, REPORT_ROWS_SHOWN);
     struct recovery_report_cell sum;
     struct recovery_event_list  list;
-    TRY(parse_recovery_sum_selector(call, &sum));
+    TRY(parse_selected_report_cell(call, &sum));
     TRY(read_recoveries(ctx, call, &r));
     sum.period = r.period;
     TRY(recovery_list_events_in_cell((struct recovery_report_input){&r.suits, &r.officers}, sum,
                                      &list));
     for (size_t i = 0; i < list.n && i < rows_max; i++)
         TRY(json_append(rows, recovery_event_json(&list.all[i])));
-    audit_note_set_listed_count(json_array_size(rows));
+    audit_note_set_number_of_items_listed(json_array_size(rows));
     *answer = JSON_OBJECT_OF(PUT("rows", json_incref(rows)), PUT("count", list.n),
                              PUT("total", recovery_figures_json(&list.total)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -25,11 +25,11 @@ static bool is_suit_filed_in_period(const void *ctx, const struct suit_figures *
 
 /* Reads the period from the query and loads the suits filed in it. The default is this month and
  * the eleven before it. */
-static enum gz_err read_period_suits(const struct litigation_pages_context *p,
-                                     struct page_call *call, struct report_period *period,
-                                     struct suit_report_snapshot *out)
+static enum gz_err read_suits_filed_in_period(const struct litigation_pages_context *p,
+                                              struct page_call *call, struct report_period *period,
+                                              struct suit_report_snapshot *out)
 {
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(report_query_parse_period(call, FROM_TWELVE_MONTHS, period));
     return suit_report_snapshot_read(
         &(struct suit_report_query){p->board, p->days, &call->permit, date_in_beijing(call->now),
@@ -55,7 +55,7 @@ static enum gz_err add_grouped_report_rows(struct suit_report_snapshot *suits,
 {
     DEFER(json_unref) json_t       *list = json_array();
     struct report_group_totals_list lines = {0};
-    TRY(report_total_suits_by_group(suits, grouping, &lines));
+    TRY(report_sum_suit_figures_by_group(suits, grouping, &lines));
     POOL_EACH(line, lines) {
         json_t *row = json_pack("{s:s, s:s, s:o}", "key", line->group.key, "name", line->group.name,
                                 "figures", report_figures_json(line->values));
@@ -64,14 +64,14 @@ static enum gz_err add_grouped_report_rows(struct suit_report_snapshot *suits,
     return json_object_set(to, axis_names[grouping], list) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err get_reports(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_suit_statistics(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context                       *p = ctx;
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     struct report_period                                         period;
     struct report_group_totals                                   total;
-    TRY(read_period_suits(p, call, &period, &suits));
-    TRY(report_total_of_suits(&suits, &total));
+    TRY(read_suits_filed_in_period(p, call, &period, &suits));
+    TRY(report_sum_figures_of_all_suits(&suits, &total));
     DEFER(json_unref)
     json_t *report = json_pack("{s:o, s:o, s:o, s:I}", "from", json_of_date(period.from), "to",
                                json_of_date(period.to), "total", report_figures_json(total.values),
@@ -117,16 +117,17 @@ static enum gz_err filter_suits_to_report_cell(struct page_call            *call
     return GZ_OK;
 }
 
-static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_suits_behind_report_figure(void *ctx, struct page_call *call,
+                                                  json_t **answer)
 {
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     DEFER(json_unref) json_t                                    *rows = json_array();
     const size_t               rows_max = list_row_limit(call, REPORT_ROWS_SHOWN);
     struct report_period       period;
     struct report_group_totals total;
-    TRY(read_period_suits(ctx, call, &period, &suits));
+    TRY(read_suits_filed_in_period(ctx, call, &period, &suits));
     TRY(filter_suits_to_report_cell(call, &suits));
-    TRY(report_total_of_suits(&suits, &total));
+    TRY(report_sum_figures_of_all_suits(&suits, &total));
     for (size_t i = 0; i < suits.n && i < rows_max; i++) {
         const struct suit_report_entry *s = suits.all[i];
 
@@ -137,13 +138,13 @@ static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **
                       report_figures_json(s->figures.values));
         TRY(json_append(rows, row));
     }
-    audit_note_set_listed_count(json_array_size(rows));
+    audit_note_set_number_of_items_listed(json_array_size(rows));
     *answer = json_pack("{s:O, s:o}", "rows", rows, "total", report_figures_json(total.values));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 const struct page_route reports_page_routes[] = {
-    {"GET /api/reports", get_reports},
-    {"GET /api/reports/suits", get_report_suits},
+    {"GET /api/reports", get_suit_statistics},
+    {"GET /api/reports/suits", get_suits_behind_report_figure},
 };
 const size_t reports_page_routes_n = COUNT_OF(reports_page_routes);

@@ -32,7 +32,8 @@ void stamping_page_fini(struct stamping_page_context *p)
     json_decref(p->page_counts);
 }
 
-/* The context of one request on the sealing page, with the suits that the request concerns. */
+/* The context of one request on the page for stamping documents, with the suits that the request
+ * concerns. */
 struct stamping_page_request {
     struct stamping_page_context *page;
     struct page_call             *call;
@@ -54,18 +55,18 @@ static enum gz_err stamping_request_begin(void *ctx, struct page_call *call,
                                         .call = call,
                                         .page_count_deadline_ms =
                                             clock_monotonic_ms() + SEALS_COUNTING_MS};
-    TRY(litigation_pages_require_set_up(c->page->suits, call));
+    TRY(litigation_pages_require_feature_available(c->page->suits, call));
     return litigation_context_acquire(c->page->suits->site->pool, &c->l, &call->why);
 }
 
-static enum gz_err add_suit_to_request_if_allowed(struct stamping_page_request *c,
-                                                  struct bytes                  reference)
+static enum gz_err select_suit_for_stamping_if_allowed(struct stamping_page_request *c,
+                                                       struct bytes                  reference)
 {
     DEFER(suit_fini) struct suit s = {0};
     if (c->suit_count == SCAN_BATCH_SUITS_MAX)
         return refuse(&c->call->why, GZ_LIMIT, "每次最多办理 200 件：请分次办理");
     enum gz_err e = reference.n == 0 ? GZ_MISSING : suit_get(c->l->db, reference, &s);
-    audit_note_set_next_suit(reference);
+    audit_note_set_suit_for_next_loan(reference);
     if (e == GZ_OK)
         e = loan_check_user_access_and_audit(c->l->bank, c->l->db, &c->call->permit, s.matter_id);
     if (e == GZ_MISSING) return refuse(&c->call->why, e, "该编号的案件不存在：请刷新页面");
@@ -73,8 +74,8 @@ static enum gz_err add_suit_to_request_if_allowed(struct stamping_page_request *
     return e;
 }
 
-static unsigned cached_page_count(struct stamping_page_context *p, const char *key,
-                                  unsigned page_count)
+static unsigned store_or_get_cached_page_count(struct stamping_page_context *p, const char *key,
+                                               unsigned page_count)
 {
     TURN_TAKE(p->lock);
     if (json_object_size(p->page_counts) >= SEALS_COUNTED_MAX) json_object_clear(p->page_counts);
@@ -91,24 +92,25 @@ static unsigned count_document_pages(void *ctx, const struct litigation_context 
     DEFER(buf_fini) struct buf    pdf = {0};
     char                          key[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(p->text_hash.b), key);
-    size_t pages = cached_page_count(c->page, key, 0);
+    size_t pages = store_or_get_cached_page_count(c->page, key, 0);
     if (pages > 0 || clock_monotonic_ms() > c->page_count_deadline_ms) return (unsigned)pages;
     if (court_document_render_pdf(l->fonts, &p->unrendered_document, &pdf) != GZ_OK) return 0;
     if (pdf_count_pages(buf_bytes(&pdf), &pages) != GZ_OK) return 0;
-    return cached_page_count(c->page, key, (unsigned)pages);
+    return store_or_get_cached_page_count(c->page, key, (unsigned)pages);
 }
 
-static enum gz_err read_suit_seal_state(struct stamping_page_request *c, int64_t id,
-                                        struct suit_seal_summary *out)
+static enum gz_err read_stamping_status_of_suit(struct stamping_page_request *c, int64_t id,
+                                                struct suit_seal_summary *out)
 {
-    DEFER(suit_fini) struct suit           s = {0};
-    const struct seal_page_request_context v = {c->l, &c->call->who, c, count_document_pages};
+    DEFER(suit_fini) struct suit                 s = {0};
+    const struct stamping_status_request_context v = {c->l, &c->call->who, c, count_document_pages};
     TRY(suit_get_by_id(c->l->db, id, &s));
     return suit_seal_summary_build(&v, &s, out);
 }
 
-static enum gz_err reply_with_seal_list(const struct stamping_page_request *c, json_t *rows,
-                                        bool is_required, json_t **answer)
+static enum gz_err reply_with_stamping_status_of_suits(const struct stamping_page_request *c,
+                                                       json_t *rows, bool is_required,
+                                                       json_t **answer)
 {
     const int64_t only = c->suit_count == 0 ? 0 : c->suits[0];
     *answer = json_pack(
@@ -118,8 +120,9 @@ static enum gz_err reply_with_seal_list(const struct stamping_page_request *c, j
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* Appends the suit's ID to the buffer `ctx` if the suit may be waiting for seals. */
-static enum gz_err collect_suit_awaiting_seal(void *ctx, const struct cached_suit *s)
+/* Appends the suit's ID to the buffer `ctx` if its documents may still need the bank's official
+ * seal. */
+static enum gz_err collect_suit_awaiting_stamping(void *ctx, const struct cached_suit *s)
 {
     const bool is_wanted = filed_suit_needs_documents(s->derived.progress);
     if (s->metadata.state != SUIT_APPROVED || !s->derived.is_included_in_lists || s->is_changed)
@@ -128,9 +131,9 @@ static enum gz_err collect_suit_awaiting_seal(void *ctx, const struct cached_sui
     return buf_add(ctx, (struct bytes){(const uint8_t *)&s->metadata.id, sizeof s->metadata.id});
 }
 
-/* Lists the suits that await seals, oldest first. The cache of suits yields the newest first, so
- * the loop runs backwards. */
-static enum gz_err get_suits_awaiting_seals(void *ctx, struct page_call *call, json_t **answer)
+/* Lists the suits whose documents await the bank's official seal, oldest first. The cache of suits
+ * yields the newest first, so the loop runs backwards. */
+static enum gz_err get_suits_awaiting_stamping(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(stamping_request_fini) struct stamping_page_request c = {0};
     DEFER(json_unref) json_t                                 *rows = json_array();
@@ -138,29 +141,29 @@ static enum gz_err get_suits_awaiting_seals(void *ctx, struct page_call *call, j
     struct list_cache_cursor                                  cursor = {0};
     TRY(stamping_request_begin(ctx, call, &c));
     TRY(suit_list_cache_each(c.page->suits->board, &call->permit, &cursor,
-                             collect_suit_awaiting_seal, &waiting));
+                             collect_suit_awaiting_stamping, &waiting));
     const int64_t *ids = (const void *)waiting.p;
     const size_t n = waiting.n / sizeof *ids, rows_max = list_row_limit(call, SCAN_BATCH_SUITS_MAX);
     c.unlisted_count = n > rows_max ? n - rows_max : 0;
     for (size_t i = n; i-- > c.unlisted_count;) {
         struct suit_seal_summary suit;
-        TRY(read_suit_seal_state(&c, ids[i], &suit));
+        TRY(read_stamping_status_of_suit(&c, ids[i], &suit));
         if (suit.awaits_sealing) TRY(json_append(rows, suit.suit_json));
         else json_decref(suit.suit_json);
     }
-    return reply_with_seal_list(&c, rows, official_seals_are_required(c.l), answer);
+    return reply_with_stamping_status_of_suits(&c, rows, official_seals_are_required(c.l), answer);
 }
 
-static enum gz_err get_suit_seals(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_stamping_status_of_suit(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(stamping_request_fini) struct stamping_page_request c = {0};
     DEFER(json_unref) json_t                                 *rows = json_array();
     TRY(stamping_request_begin(ctx, call, &c));
-    TRY(add_suit_to_request_if_allowed(&c, call->path_values[0]));
+    TRY(select_suit_for_stamping_if_allowed(&c, call->path_values[0]));
     struct suit_seal_summary suit;
-    TRY(read_suit_seal_state(&c, c.suits[0], &suit));
+    TRY(read_stamping_status_of_suit(&c, c.suits[0], &suit));
     TRY(json_append(rows, suit.suit_json));
-    return reply_with_seal_list(&c, rows, suit.are_seals_required, answer);
+    return reply_with_stamping_status_of_suits(&c, rows, suit.are_seals_required, answer);
 }
 
 static enum gz_err mark_reply_as_pdf(struct http_reply *reply)
@@ -170,14 +173,14 @@ static enum gz_err mark_reply_as_pdf(struct http_reply *reply)
     return GZ_OK;
 }
 
-static enum gz_err get_sealed_document(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(stamping_request_fini) struct stamping_page_request  c = {0};
     DEFER(suit_fini) struct suit                               s = {0};
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     (void)answer;
     TRY(stamping_request_begin(ctx, call, &c));
-    TRY(add_suit_to_request_if_allowed(&c, call->path_values[0]));
+    TRY(select_suit_for_stamping_if_allowed(&c, call->path_values[0]));
     TRY(suit_get_by_id(c.l->db, c.suits[0], &s));
     TRY(suit_seal_checklist_read(c.l, &s, &seals));
     const struct document_seal_status *p =
@@ -209,7 +212,7 @@ static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_re
         if (!(seals.unsealed_n == 0 && c->suit_count == 1 ? p->needs_seal
                                                           : document_lacks_required_seal(p)))
             continue;
-        TRY(pdf_join_list_add(print_job, &pdf));
+        TRY(pdf_join_list_add_empty_buffer(print_job, &pdf));
         TRY(court_document_render_pdf(c->l->fonts, &p->unrendered_document, pdf));
     }
     return GZ_OK;
@@ -224,7 +227,7 @@ static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, jso
     TRY(stamping_request_begin(ctx, call, &c));
     for (struct bytes rest = bytes_str(asked == NULL ? "" : asked); rest.n > 0;) {
         const size_t n = bytes_find(rest, ',');
-        TRY(add_suit_to_request_if_allowed(&c, bytes_slice(rest, 0, n)));
+        TRY(select_suit_for_stamping_if_allowed(&c, bytes_slice(rest, 0, n)));
         rest = bytes_slice(rest, n < rest.n ? n + 1 : n, rest.n);
     }
     for (size_t i = 0; i < c.suit_count; i++)
@@ -234,42 +237,43 @@ static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, jso
     return mark_reply_as_pdf(call->reply);
 }
 
-/* Seals one suit, or adds it to `refused`. A refusal does not stop the other suits. */
-static enum gz_err seal_suit_or_list_refusal(const struct stamping_page_request *c, int64_t suit_id,
-                                             json_t *refused)
+/* Puts the bank's official seal on one suit's documents, or adds the suit to `refused`. A refusal
+ * does not stop the other suits. */
+static enum gz_err stamp_suit_documents_or_list_refusal(const struct stamping_page_request *c,
+                                                        int64_t suit_id, json_t *refused)
 {
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   why = {0};
     TRY(suit_get_by_id(c->l->db, suit_id, &s));
-    audit_note_set_next_suit(bytes_str(s.reference));
+    audit_note_set_suit_for_next_loan(bytes_str(s.reference));
     audit_note_loan(s.matter_id);
     enum gz_err e = suit_check_sealing_allowed(c->l, &s, &why);
     if (e == GZ_OK)
         e = suit_check_and_seal_documents(c->l, &c->call->who, &s,
                                           parse_documents_to_seal(c->call->body), &why);
     if (e == GZ_OK) return GZ_OK;
-    audit_note_mark_object_refused(err_name(e));
+    audit_note_mark_last_object_refused(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", s.reference, "why", why.p, why.n);
     return json_append(refused, row);
 }
 
-/* Drops the suits that can no longer be sealed. A page that was open for long may name suits that
- * have been filed since. */
-static enum gz_err filter_to_sealable_suits(struct stamping_page_request *c)
+/* Drops the suits whose documents can no longer get the bank's official seal. A page that was open
+ * for long may name suits that have been filed since. */
+static enum gz_err keep_only_suits_that_can_be_stamped(struct stamping_page_request *c)
 {
     size_t n = 0;
-    audit_note_clear_objects();
+    audit_note_clear_accessed_objects();
     for (size_t i = 0; i < c->suit_count; i++) {
         DEFER(suit_fini) struct suit s = {0};
         TRY(suit_get_by_id(c->l->db, c->suits[i], &s));
         c->call->why.n = 0;
         const enum gz_err e = suit_check_sealing_allowed(c->l, &s, &c->call->why);
-        audit_note_set_next_suit(bytes_str(s.reference));
+        audit_note_set_suit_for_next_loan(bytes_str(s.reference));
         audit_note_loan(s.matter_id);
         if (e != GZ_CONFLICT) TRY(e);
         if (e == GZ_OK) c->suits[n++] = s.id;
-        else audit_note_mark_object_refused(err_name(e));
+        else audit_note_mark_last_object_refused(err_name(e));
     }
     if (n == 0) return GZ_CONFLICT;
     c->call->why.n = 0;
@@ -279,7 +283,7 @@ static enum gz_err filter_to_sealable_suits(struct stamping_page_request *c)
 
 static enum gz_err accept_stamped_scan_upload(struct stamping_page_request *c)
 {
-    TRY(filter_to_sealable_suits(c));
+    TRY(keep_only_suits_that_can_be_stamped(c));
     DEFER(suit_fini) struct suit s = {0};
     struct bytes                 files[FILES_MAX];
     struct scan_batch_upload     o = {
@@ -294,8 +298,8 @@ static enum gz_err accept_stamped_scan_upload(struct stamping_page_request *c)
         o.files_n++;
     if (o.files_n == 0) return refuse(&c->call->why, GZ_MALFORMED, "请选择盖章后的扫描件");
     TRY(suit_get_by_id(c->l->db, c->suits[0], &s));
-    /* The suit is checked now only if the upload is for a single suit. In a bulk upload, one suit
-     * that has changed must not block the others. */
+    /* Whether the documents may be stamped is checked here only if the upload is for a single suit.
+     * In a bulk upload, one suit that has changed must not block the others. */
     if (c->suit_count == 1)
         TRY(suit_check_documents_may_be_sealed(c->l, &c->call->who, &s, &c->call->why));
     return scan_batch_queue_add_upload(c->page->scan_batches, &o, &c->call->why);
@@ -303,13 +307,13 @@ static enum gz_err accept_stamped_scan_upload(struct stamping_page_request *c)
 
 static enum gz_err confirm_scan_is_stamped(const struct stamping_page_request *c)
 {
-    DEFER(suit_fini) struct suit          s = {0};
-    const struct manual_seal_confirmation word = {
+    DEFER(suit_fini) struct suit                    s = {0};
+    const struct staff_confirmation_of_stamped_scan word = {
         .document = command_request_string_field(c->call->body, "paper"),
         .viewed_scan_ms = json_member_int(c->call->body, "seen")};
     TRY(suit_get_by_id(c->l->db, c->suits[0], &s));
     TRY(suit_check_sealing_allowed(c->l, &s, &c->call->why));
-    return document_scan_confirm_seal(c->l, &c->call->who, &s, &word, &c->call->why);
+    return accept_scan_that_staff_confirm_is_stamped(c->l, &c->call->who, &s, &word, &c->call->why);
 }
 
 static enum gz_err post_stamping_action(void *ctx, struct page_call *call, json_t **answer)
@@ -323,24 +327,24 @@ static enum gz_err post_stamping_action(void *ctx, struct page_call *call, json_
     TRY(stamping_request_begin(ctx, call, &c));
     JSON_EACH(item, references) {
         const char *reference = json_string_value(item);
-        TRY(add_suit_to_request_if_allowed(&c, bytes_str(reference == NULL ? "" : reference)));
+        TRY(select_suit_for_stamping_if_allowed(&c, bytes_str(reference == NULL ? "" : reference)));
     }
     if (c.suit_count > 0 && bytes_eq(act, BYTES_LIT("scan"))) return accept_stamped_scan_upload(&c);
     if (c.suit_count == 1 && bytes_eq(act, BYTES_LIT("vouch"))) return confirm_scan_is_stamped(&c);
     if (c.suit_count == 0 || !bytes_eq(act, BYTES_LIT("seal")))
         return refuse(&c.call->why, GZ_MALFORMED, "请写明 act（seal、scan、vouch）和 references");
-    /* Clears the suits noted for the audit log so far. Otherwise sealing the first suit would log
-     * all of them as sealed. */
-    audit_note_clear_objects();
+    /* Empties the list of suits that this request's audit log entry will name. Otherwise stamping
+     * the first suit's documents would log all the suits as stamped. */
+    audit_note_clear_accessed_objects();
     for (size_t i = 0; i < c.suit_count; i++)
-        TRY(seal_suit_or_list_refusal(&c, c.suits[i], refused));
+        TRY(stamp_suit_documents_or_list_refusal(&c, c.suits[i], refused));
     return GZ_OK;
 }
 
 const struct page_route seal_routes[] = {
-    {"GET /api/seals", get_suits_awaiting_seals},
-    {"GET /api/seals/{reference}", get_suit_seals},
-    {"GET /api/seals/{reference}/{name}", get_sealed_document},
+    {"GET /api/seals", get_suits_awaiting_stamping},
+    {"GET /api/seals/{reference}", get_stamping_status_of_suit},
+    {"GET /api/seals/{reference}/{name}", get_stamped_document},
     {"GET /api/seal-prints", get_documents_to_print},
     {"POST /api/seals", post_stamping_action},
 };

@@ -2,7 +2,7 @@
  * (data/api/pages/bank/seals.json). */
 #pragma once
 #include "api/litigation/suit_list_page.h"
-#include "app/litigation/filing/scan_batch_queue.h"
+#include "app/litigation/filing/stamped_scan_upload_queue.h"
 
 enum {
     /* The time that one request may spend rendering documents to count their pages. The next
@@ -13,10 +13,10 @@ enum {
 
 struct stamping_page_context {
     struct litigation_pages_context *suits;
-    struct scan_batch_queue
-                   *scan_batches; /* The uploaded scans. Owned; NULL if suits are not configured. */
-    pthread_mutex_t lock;
-    json_t         *page_counts; /* Caches documents' page counts by the digest of their text. */
+    struct scan_batch_queue *scan_batches; /* The queue of uploaded scans, which this struct owns.
+                                              NULL if litigation is off. */
+    pthread_mutex_t          lock;
+    json_t *page_counts; /* Caches documents' page counts by the digest of their text. */
 };
 void stamping_page_init(struct stamping_page_context *p, struct litigation_pages_context *suits);
 void stamping_page_fini(struct stamping_page_context *p);

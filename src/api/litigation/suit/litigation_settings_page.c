@@ -40,11 +40,11 @@ struct settings_forms_builder {
 /* Returns the settings with which to prefill a form. The plaintiff is the lender, not the
  * sub-branch, so a sub-branch without plaintiff details gets those of another sub-branch of the
  * same lender. */
-static const json_t *prefilled_settings(const struct settings_forms_builder *p,
-                                        const struct setting_form           *form)
+static const json_t *prefilled_settings(const struct settings_forms_builder   *p,
+                                        const struct settings_form_definition *form)
 {
-    const struct setting_field *first = setting_fields;
-    const json_t               *lender = json_path_get(p->branch_or_template, "for/lender");
+    const struct settings_form_field_definition *first = setting_fields;
+    const json_t *lender = json_path_get(p->branch_or_template, "for/lender");
     while (!setting_form_has_field(form, first)) first++;
     if (!bytes_starts(bytes_str(first->path), BYTES_LIT("plaintiff/")) ||
         setting_value_as_text(first, p->current_settings)[0] != 0 ||
@@ -58,8 +58,9 @@ static const json_t *prefilled_settings(const struct settings_forms_builder *p,
     return p->current_settings;
 }
 
-static const char *prefilled_setting_text(const struct settings_forms_builder *p,
-                                          const struct setting_field *f, const json_t *row)
+static const char *prefilled_setting_text(const struct settings_forms_builder         *p,
+                                          const struct settings_form_field_definition *f,
+                                          const json_t                                *row)
 {
     const char *own = setting_value_as_text(f, row);
     if (own[0] == 0 && strcmp(f->path, "plaintiff/name") == 0)
@@ -68,8 +69,9 @@ static const char *prefilled_setting_text(const struct settings_forms_builder *p
                                                                                    : own;
 }
 
-static json_t *settings_form_action_json(const struct settings_forms_builder *p,
-                                         const struct setting_form *form, const char *verb)
+static json_t *settings_form_action_json(const struct settings_forms_builder   *p,
+                                         const struct settings_form_definition *form,
+                                         const char                            *verb)
 {
     DEFER(json_unref) json_t *name = json_sprintf("%s%s", verb, form->name);
     DEFER(json_unref)
@@ -77,7 +79,8 @@ static json_t *settings_form_action_json(const struct settings_forms_builder *p,
         "%s保存后立即生效；尚未提交法院且内容因此变化的案件，须重新起草。", form->hint);
     const json_t *row = prefilled_settings(p, form);
     json_t       *fields = json_array();
-    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(fields, setting_field_json(f, prefilled_setting_text(p, f, row)));
     return ui_action_button_json(&(struct ui_action_button){
@@ -92,12 +95,13 @@ static json_t *settings_form_action_json(const struct settings_forms_builder *p,
         .fields = strcmp(form->list_key, "branches") == 0 ? change_fields : change_fields + 1});
 }
 
-static json_t *settings_form_json(const struct settings_forms_builder *p,
-                                  const struct setting_form           *form)
+static json_t *settings_form_json(const struct settings_forms_builder   *p,
+                                  const struct settings_form_definition *form)
 {
     const bool is_lacking = setting_form_is_incomplete(form, p->current_settings, p->now);
     json_t    *values = json_array();
-    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(
                 values, json_pack("{s:s, s:s, s:o}", "path", f->path, "label", f->label, "text",
@@ -108,7 +112,7 @@ static json_t *settings_form_json(const struct settings_forms_builder *p,
         p->may_change ? settings_form_action_json(p, form, is_lacking ? "补填" : "修改") : NULL);
 }
 
-static enum gz_err add_branch_or_template_forms(struct settings_forms_builder *p)
+static enum gz_err add_settings_forms_to_branch_or_template(struct settings_forms_builder *p)
 {
     const char   *list = json_member_str(p->branch_or_template, "list");
     const json_t *names = json_object_get(p->branch_or_template, "for");
@@ -156,13 +160,13 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
     bool                                                         is_behind = false;
     TRY(litigation_context_acquire(((struct case_site *)ctx)->pool, &l, &call->why));
     if (loan != NULL) TRY(read_requested_loan(l, call, bytes_str(loan), &asked));
-    TRY(loan_search_index_try_update(l->bank, l->db, &is_behind));
+    TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     TRY(settings_list_branches_and_templates(l, loan == NULL ? NULL : &asked, &places));
     JSON_EACH(place, places) {
         struct settings_forms_builder p = {l->settings, place, .now = call->now};
         p.may_change = settings_user_may_change(&call->permit, places,
                                                 json_object_get(p.branch_or_template, "for"));
-        TRY(add_branch_or_template_forms(&p));
+        TRY(add_settings_forms_to_branch_or_template(&p));
     }
     *answer = json_pack("{s:O, s:o, s:b}", "places", places, "history", settings_history_json(l),
                         "is_behind", is_behind);

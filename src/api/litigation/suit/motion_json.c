@@ -33,12 +33,12 @@ static void motion_view_fini(struct motion_view *v)
 static enum gz_err ensure_loan_snapshot_loaded(const struct motion_action_context *w,
                                                struct motion_loan_snapshot        *loan_snapshot)
 {
-    return loan_snapshot->history != NULL ? GZ_OK : motion_snapshot_read(w, loan_snapshot);
+    return loan_snapshot->history != NULL ? GZ_OK : motion_read_loan_snapshot(w, loan_snapshot);
 }
 
 /* Turns a refusal, which comes with a message in `why`, into GZ_OK, so that the page shows the
  * message. Internal errors have no message and are passed on. */
-static enum gz_err ignore_error_if_explained(enum gz_err e, const struct buf *why)
+static enum gz_err ignore_error_that_has_user_message(enum gz_err e, const struct buf *why)
 {
     return why->n > 0 ? GZ_OK : e;
 }
@@ -50,8 +50,8 @@ static enum gz_err add_new_motion_form(const struct motion_suit_context *suit,
     DEFER(buf_fini) struct buf why = {0};
     json_t                    *act = NULL;
     const char                *code = motion_kind_code(kind);
-    TRY(ignore_error_if_explained(motion_build_form_with_court_file(suit, kind, file, &act, &why),
-                                  &why));
+    TRY(ignore_error_that_has_user_message(
+        motion_build_form_reusing_case_file(suit, kind, file, &act, &why), &why));
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:{s:s}}", "key", code, "event", "draft", "with", "kind", code));
     json_t *offer =
@@ -107,7 +107,8 @@ static enum gz_err offer_motion_redraft_action(const struct motion_view *v)
     struct motion_suit_context suit = v->loan_snapshot->suit;
     json_t                    *act = NULL;
     suit.previous_answers = json_object_get(v->motion->drafted, "answers");
-    TRY(ignore_error_if_explained(motion_build_form(&suit, v->motion->kind, &act, &why), &why));
+    TRY(ignore_error_that_has_user_message(motion_build_form(&suit, v->motion->kind, &act, &why),
+                                           &why));
     if (act == NULL) return GZ_OK;
     const bool is_next = v->outdated_reason.n > 0 || v->motion->state == MOTION_RETURNED ||
                          v->motion->state == MOTION_UNTAKEN;
@@ -211,7 +212,7 @@ static enum gz_err add_filing_error_texts(void *list, const struct filing_todo *
      * already shows it. */
     if (t->task == FILING_TASK_REQUEST_REFUSED) return GZ_OK;
     if (json_array_size(defects) == 0)
-        json_array_append_new(list, json_string(filing_task_message(t->task)));
+        json_array_append_new(list, json_string(filing_staff_task_message(t->task)));
     JSON_EACH(defect, defects) json_array_append(list, json_object_get(defect, "detail"));
     return GZ_OK;
 }
@@ -271,7 +272,7 @@ static enum gz_err load_motion_view(struct motion_view *v)
     if (!motion_state_allows_action(m->state, MOTION_ACTION_DRAFT)) return GZ_OK;
     TRY(motion_choose_filing_channel(v->action_context, &v->route));
     TRY(ensure_loan_snapshot_loaded(v->action_context, v->loan_snapshot));
-    return ignore_error_if_explained(
+    return ignore_error_that_has_user_message(
         motion_check_up_to_date(&v->loan_snapshot->suit, m->kind, m->text, &v->outdated_reason),
         &v->outdated_reason);
 }
@@ -287,8 +288,9 @@ enum gz_err motion_json(const struct motion_action_context *w,
     struct account            drafter;
     TRY(load_motion_view(&v));
     TRY(account_get_by_id(w->l->db, m->row.drafted_by, &drafter));
-    TRY(motion_add_seal_status_to_json(&(struct seal_page_request_context){.l = w->l, .who = w->by},
-                                       &v.seals, m->state, papers, of_seals));
+    TRY(motion_add_seal_status_to_json(
+        &(struct stamping_status_request_context){.l = w->l, .who = w->by}, &v.seals, m->state,
+        papers, of_seals));
     TRY(offer_all_motion_actions(&v, of_seals));
     DEFER(json_unref)
     json_t *shown = JSON_OBJECT_OF(

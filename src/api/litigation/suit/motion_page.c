@@ -29,7 +29,7 @@ struct motion_request {
 static void motion_request_fini(struct motion_request *c)
 {
     motion_action_context_fini(&c->action_context);
-    motion_snapshot_fini(&c->loan_snapshot);
+    motion_loan_snapshot_fini(&c->loan_snapshot);
     suit_fini(&c->suit);
     litigation_context_release(&c->l);
 }
@@ -37,7 +37,7 @@ static void motion_request_fini(struct motion_request *c)
 static enum gz_err begin_motion_request(void *ctx, struct page_call *call, struct motion_request *c)
 {
     const struct litigation_pages_context *p = ctx;
-    TRY(litigation_pages_require_set_up(p, call));
+    TRY(litigation_pages_require_feature_available(p, call));
     TRY(litigation_context_acquire(p->site->pool, &c->l, &call->why));
     c->site = p->site;
     c->call = call;
@@ -75,7 +75,7 @@ static enum gz_err append_motion_json(struct motion_request *c, const char *refe
 
 static void clear_cached_suit_data(struct motion_request *c)
 {
-    motion_snapshot_fini(&c->loan_snapshot);
+    motion_loan_snapshot_fini(&c->loan_snapshot);
     c->loan_snapshot = (struct motion_loan_snapshot){0};
 }
 
@@ -104,8 +104,8 @@ static enum gz_err get_suit_motions(void *ctx, struct page_call *call, json_t **
 
 /* Appends a pending motion. A damaged or destroyed loan is skipped, so that it does not hide the
  * other loans' motions. */
-static enum gz_err add_waiting_motion(struct motion_request *c, const struct motion_head *head,
-                                      json_t *list)
+static enum gz_err add_pending_motion_to_list(struct motion_request    *c,
+                                              const struct motion_head *head, json_t *list)
 {
     clear_cached_suit_data(c);
     enum gz_err e = suit_get_by_id(c->l->db, head->suit_id, &c->suit);
@@ -116,7 +116,7 @@ static enum gz_err add_waiting_motion(struct motion_request *c, const struct mot
     return e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
 }
 
-static enum gz_err get_waiting_motions(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_pending_motions(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(motion_request_fini) struct motion_request c = {0};
     DEFER(buf_fini) struct buf                       list = {0};
@@ -130,7 +130,7 @@ static enum gz_err get_waiting_motions(void *ctx, struct page_call *call, json_t
     const size_t rows_max = list_row_limit(call, MOTIONS_LISTED_MAX);
     for (; i < n && json_array_size(motions) < rows_max; i++)
         if (state == NULL || strcmp(state, motion_state_name(heads[i].state)) == 0)
-            TRY(add_waiting_motion(&c, &heads[i], motions));
+            TRY(add_pending_motion_to_list(&c, &heads[i], motions));
     *answer = json_pack("{s:O, s:b, s:o}", "motions", motions, "has_more", i < n, "piles",
                         motion_scan_batches_json(&c, 0));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -162,7 +162,7 @@ static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, js
     if (text_to_u64(call->path_values[2], seals.n, &number) != GZ_OK || number == 0)
         return refuse(c.action_context.why, GZ_MISSING, "本申请无此文书");
     struct document_seal_status *p = &seals.documents[number - 1];
-    audit_note_set_item_label(p->title);
+    audit_note_set_label_of_handled_item(p->title);
     if (p->has_scanned_pages && http_query(call->request, "scan") != NULL)
         TRY(document_scan_to_pdf(c.l, &c.suit, p->text_hash, pdf));
     else if (p->sealed_version.state != SEAL_NONE && http_query(call->request, "plain") == NULL)
@@ -173,38 +173,39 @@ static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, js
     return GZ_OK;
 }
 
-static enum gz_err run_draft_motion(struct motion_request *c)
+static enum gz_err create_or_update_motion_draft(struct motion_request *c)
 {
     return motion_create_or_update_draft(&c->action_context, c->action_context.motion.kind,
                                          c->call->body);
 }
 
-static enum gz_err run_submit_for_review(struct motion_request *c)
+static enum gz_err submit_motion_for_review(struct motion_request *c)
 {
     return motion_submit_for_review(&c->action_context);
 }
 
-static enum gz_err run_approve_motion(struct motion_request *c)
+static enum gz_err approve_requested_motion(struct motion_request *c)
 {
     return motion_approve(&c->action_context);
 }
 
-static enum gz_err run_return_to_drafter(struct motion_request *c)
+static enum gz_err return_motion_to_drafter(struct motion_request *c)
 {
     return motion_return_to_drafter(&c->action_context, json_member_bytes(c->call->body, "reason"));
 }
 
-static enum gz_err run_abandon_motion(struct motion_request *c)
+static enum gz_err abandon_requested_motion(struct motion_request *c)
 {
     return motion_discard(&c->action_context, json_member_bytes(c->call->body, "reason"));
 }
 
-static enum gz_err run_seal_motion(struct motion_request *c)
+static enum gz_err stamp_motion_with_official_seal(struct motion_request *c)
 {
-    return motion_apply_official_seal(&c->action_context, parse_documents_to_seal(c->call->body));
+    return stamp_motion_via_signing_service(&c->action_context,
+                                            parse_documents_to_seal(c->call->body));
 }
 
-static enum gz_err run_upload_stamped_scans(struct motion_request *c)
+static enum gz_err upload_stamped_scans_of_motion(struct motion_request *c)
 {
     const struct documents_to_seal_selection scope = parse_documents_to_seal(c->call->body);
     struct bytes                             files[SCANS_MAX];
@@ -218,20 +219,20 @@ static enum gz_err run_upload_stamped_scans(struct motion_request *c)
     return motion_upload_stamped_scans(&c->action_context, o);
 }
 
-static enum gz_err run_confirm_stamped_scans(struct motion_request *c)
+static enum gz_err confirm_motion_scans_are_stamped(struct motion_request *c)
 {
-    const struct manual_seal_confirmation word = {
+    const struct staff_confirmation_of_stamped_scan word = {
         .document = json_member_bytes(c->call->body, "paper"),
         .viewed_scan_ms = json_member_int(c->call->body, "seen")};
     return motion_confirm_hand_stamped_scans(&c->action_context, &word);
 }
 
-static enum gz_err run_file_motion(struct motion_request *c)
+static enum gz_err queue_motion_for_filing(struct motion_request *c)
 {
     return motion_queue_filing(&c->action_context);
 }
 
-static enum gz_err run_file_in_person(struct motion_request *c)
+static enum gz_err mark_motion_as_filed_in_person(struct motion_request *c)
 {
     struct bytes scan;
     TRY(read_form_field_upload(c->call, "proof", &scan));
@@ -245,16 +246,16 @@ static const struct motion_action_handler {
     const char *action_name, *success_message;
     enum gz_err (*run)(struct motion_request *c);
 } motion_steps[] = {
-    {"draft", "已起草：请查看文书后提交复核。", run_draft_motion},
-    {"submit", "已提交复核。", run_submit_for_review},
-    {"approve", "已批准。", run_approve_motion},
-    {"return", "已退回。", run_return_to_drafter},
-    {"drop", "已放弃。", run_abandon_motion},
-    {"seal", "已盖章。", run_seal_motion},
-    {"scan", "扫描件已上传。", run_upload_stamped_scans},
-    {"vouch", "已记录。", run_confirm_stamped_scans},
-    {"file", "已发出，以法院收件为准。", run_file_motion},
-    {"counter", "已登记。", run_file_in_person},
+    {"draft", "已起草：请查看文书后提交复核。", create_or_update_motion_draft},
+    {"submit", "已提交复核。", submit_motion_for_review},
+    {"approve", "已批准。", approve_requested_motion},
+    {"return", "已退回。", return_motion_to_drafter},
+    {"drop", "已放弃。", abandon_requested_motion},
+    {"seal", "已盖章。", stamp_motion_with_official_seal},
+    {"scan", "扫描件已上传。", upload_stamped_scans_of_motion},
+    {"vouch", "已记录。", confirm_motion_scans_are_stamped},
+    {"file", "已发出，以法院收件为准。", queue_motion_for_filing},
+    {"counter", "已登记。", mark_motion_as_filed_in_person},
 };
 
 static enum gz_err run_motion_action_and_reply(struct motion_request              *c,
@@ -263,7 +264,7 @@ static enum gz_err run_motion_action_and_reply(struct motion_request            
 {
     char    reference[FILING_REFERENCE_MAX + 1];
     json_t *shown = NULL;
-    audit_note_set_item_label(motion_kind_title(c->action_context.motion.kind));
+    audit_note_set_label_of_handled_item(motion_kind_title(c->action_context.motion.kind));
     TRY(handler->run(c));
     memcpy(reference, c->action_context.motion.row.reference, sizeof reference);
     TRY(load_motion_by_reference(c, bytes_str(reference)));
@@ -306,7 +307,7 @@ static enum gz_err post_motion_action(void *ctx, struct page_call *call, json_t 
 }
 
 const struct page_route motion_routes[] = {
-    {"GET /api/motions", get_waiting_motions},
+    {"GET /api/motions", get_pending_motions},
     {"GET /api/suits/{id}/motions", get_suit_motions},
     {"POST /api/suits/{id}/motions", post_new_motion},
     {"GET /api/suits/{id}/motions/{motion}", get_motion},

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "api/litigation/suit/draft_problem_actions.h"
+#include "api/litigation/suit/buttons_to_fix_suit_draft.h"
 #include "api/litigation/suit/next_steps_panel_state.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/history/suit_progress.h"
@@ -31,7 +31,7 @@ static size_t count_requested_changes(const struct next_steps_panel_state *n,
     return count;
 }
 
-static json_t *requested_changes_title(const struct next_steps_panel_state *n)
+static json_t *panel_title_for_requested_changes(const struct next_steps_panel_state *n)
 {
     const bool   is_returned = n->view->row.state == SUIT_RETURNED;
     const bool   is_taken = n->view->status.progress.stage == STAGE_SUPPLEMENT;
@@ -62,7 +62,7 @@ static json_t *suit_panel_title(const struct next_steps_panel_state *n)
         return n->blocking_count > 0 ? json_sprintf("起草前有 %zu 处待处理", n->blocking_count)
                                      : json_string("可以起草，起草后由另一人复核");
     if (s->state == SUIT_RETURNED || (s->state == SUIT_APPROVED && n->court_awaits_corrections))
-        return requested_changes_title(n);
+        return panel_title_for_requested_changes(n);
     if (n->is_outdated) return json_sprintf("第 %llu 版起草后记录有变更，须重新起草", version);
     if (stops > 0) return json_sprintf("第 %llu 版有 %zu 处待处理", version, stops);
     if (n->needs_new_draft)
@@ -75,7 +75,7 @@ static json_t *suit_panel_title(const struct next_steps_panel_state *n)
                                                 : "复核已通过，可以提交法院");
 }
 
-static const char *unreported_loan_change_message(const struct next_steps_panel_state *n)
+static const char *advice_on_reporting_loan_changes(const struct next_steps_panel_state *n)
 {
     const enum motion_state *state = n->view->status.motions.state;
     if (motion_state_is_at_court(state[MOTION_AMENDMENT]) ||
@@ -90,8 +90,8 @@ static const char *suit_panel_message(const struct next_steps_panel_state *n)
     if (s->state == SUIT_DROPPED) return s->note;
     if (n->is_at_court)
         return n->view->task.from_seq != 0
-                   ? suit_outdated_remedy_text(n->view->task.change_reason_bits)
-                   : unreported_loan_change_message(n);
+                   ? remedy_text_for_outdated_suit(n->view->task.change_reason_bits)
+                   : advice_on_reporting_loan_changes(n);
     if (n->is_settled)
         return n->view->status.is_filed ? "不能继续起诉：请复核人撤诉。"
                                         : "不能继续起诉：请放弃起诉。";
@@ -109,7 +109,7 @@ static const char *suit_panel_message(const struct next_steps_panel_state *n)
     return n->view->may.file.refusal;
 }
 
-static void add_draft_action(const struct next_steps_panel_state *n, json_t *actions)
+static void add_button_to_draft_suit(const struct next_steps_panel_state *n, json_t *actions)
 {
     const struct suit *s = &n->view->row;
     const bool         is_asked = s->state == SUIT_RETURNED || n->court_awaits_corrections;
@@ -129,7 +129,8 @@ static void add_draft_action(const struct next_steps_panel_state *n, json_t *act
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-static void add_review_actions(const struct next_steps_panel_state *n, json_t *actions)
+static void add_buttons_to_review_or_return_draft(const struct next_steps_panel_state *n,
+                                                  json_t                              *actions)
 {
     static const struct form_field lines[] = {
         {"reason", "修改意见", TYPED_LONG, .hint = "每行一项，起草人逐项答复。最多 166 个字。"},
@@ -144,7 +145,7 @@ static void add_review_actions(const struct next_steps_panel_state *n, json_t *a
     json_array_append_new(actions, ui_action_button_json(&back));
 }
 
-static void add_filing_actions(const struct next_steps_panel_state *n, json_t *actions)
+static void add_buttons_to_file_with_court(const struct next_steps_panel_state *n, json_t *actions)
 {
     const bool is_supplement = n->view->status.progress.stage == STAGE_SUPPLEMENT;
     const struct ui_action_button file = {
@@ -158,7 +159,7 @@ static void add_filing_actions(const struct next_steps_panel_state *n, json_t *a
 static void add_motion_action(const struct next_steps_panel_state *n, enum motion_kind kind,
                               json_t *actions)
 {
-    const enum motion_state state = unfiled_motion_state(&n->view->status.motions, kind);
+    const enum motion_state state = motion_state_if_not_yet_filed(&n->view->status.motions, kind);
     const char             *title = motion_kind_title(kind), *reference = n->view->row.reference;
     DEFER(json_unref)
     json_t *name = state == 0 ? json_sprintf("起草%s", title)
@@ -173,9 +174,11 @@ static void add_motion_action(const struct next_steps_panel_state *n, enum motio
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-/* After a sale of the debt, the buyer applies to replace the bank, so the bank drafts no motion.
- * The added button links to the filings page, where staff record how the court was informed. */
-static void add_change_plaintiff_action(const struct next_steps_panel_state *n, json_t *actions)
+/* Adds a button for a suit whose debt was sold. The buyer applies to replace the bank as plaintiff,
+ * so the bank drafts no motion. The button links to the page where staff record how the court was
+ * informed. */
+static void add_button_to_substitute_plaintiff(const struct next_steps_panel_state *n,
+                                               json_t                              *actions)
 {
     DEFER(json_unref) json_t     *to = json_sprintf("/filings?case=%s", n->view->row.reference);
     const struct ui_action_button a = {.key = "substitute",
@@ -185,11 +188,10 @@ static void add_change_plaintiff_action(const struct next_steps_panel_state *n, 
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-/* Adds buttons for drafting the motions that tell the court about changes made after filing. A
- * change that staff made by hand creates no to-do task, so its button stays until the court has
- * received such a motion.
- * Staff who decide not to tell the court record that on the filings page. */
-static void add_motion_actions(const struct next_steps_panel_state *n, json_t *actions)
+/* Adds buttons for drafting the motions that tell the court about changes to the loan after filing.
+ * A button stays until the court has received such a motion, or until staff record on the filings
+ * page that they will not tell the court. */
+static void add_buttons_to_draft_motions(const struct next_steps_panel_state *n, json_t *actions)
 {
     bool is_wanted[MOTION_KINDS] = {0};
     JSON_EACH(change, n->loan_changes) {
@@ -202,7 +204,7 @@ static void add_motion_actions(const struct next_steps_panel_state *n, json_t *a
         is_wanted[n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT] = true;
     if (!n->is_settled && n->view->task.from_seq != 0 &&
         (n->view->task.change_reason_bits & CHANGE_SOLD) != 0)
-        add_change_plaintiff_action(n, actions);
+        add_button_to_substitute_plaintiff(n, actions);
     for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++)
         if (is_wanted[kind]) add_motion_action(n, kind, actions);
 }
@@ -211,16 +213,17 @@ static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
 {
     const struct suit *s = &n->view->row;
     json_t            *actions = json_array();
-    if (s->state == SUIT_DRAFTED && n->view->may.approve.is_granted) add_review_actions(n, actions);
+    if (s->state == SUIT_DRAFTED && n->view->may.approve.is_granted)
+        add_buttons_to_review_or_return_draft(n, actions);
     if (next_steps_panel_has_work_left(n) && !n->needs_new_draft && n->view->may.file.is_granted)
-        add_filing_actions(n, actions);
+        add_buttons_to_file_with_court(n, actions);
     if (next_steps_panel_has_work_left(n) && !n->is_settled && n->view->may.draft.is_granted)
-        add_draft_action(n, actions);
+        add_button_to_draft_suit(n, actions);
     if (next_steps_panel_has_work_left(n) && s->id != 0 && n->view->may.drop.is_granted &&
         n->view->status.progress.stage != STAGE_SUPPLEMENT)
-        draft_problem_offer_abandon_suit(n->is_settled, actions);
+        draft_problem_add_abandon_suit_button(n->is_settled, actions);
     if (n->is_at_court && account_role_allows(&n->call->who, ACT_SUIT_DRAFT))
-        add_motion_actions(n, actions);
+        add_buttons_to_draft_motions(n, actions);
     const bool is_dropped = s->state == SUIT_DROPPED;
     DEFER(json_unref)
     json_t                       *to = is_dropped ? json_sprintf("/suits/%s", n->view->facts.matter)
@@ -257,15 +260,15 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
     const struct change_request_answer end =
         change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
     if (next_steps_panel_has_work_left(&n) && end.is_given)
-        return json_put(page, "now", next_steps_panel_not_suing_json(&n, &end));
+        return json_put(page, "now", next_steps_panel_for_decision_not_to_sue(&n, &end));
     TRY(next_steps_panel_list_problems(&n));
     const struct date due = n.is_at_court ? v->task.due : v->status.status->supplement.due_by;
     json_t *now = json_pack("{s:o, s:s, s:o*, s:O, s:O, s:o, s:o}", "title", suit_panel_title(&n),
-                            "says", suit_panel_message(&n), "due", json_of_date_if_any(due),
+                            "says", suit_panel_message(&n), "due", json_of_date_unless_unset(due),
                             "demands", n.problems_json, "changes", n.loan_changes, "fixed",
                             automatic_corrections_json(&n), "acts", suit_panel_actions_json(&n));
     if (v->row.state == SUIT_APPROVED && next_steps_panel_has_work_left(&n) && !n.is_outdated &&
-        (!n.needs_new_draft || court_status_lacks_only_seal(v->status.status)))
+        (!n.needs_new_draft || court_status_asks_only_for_missing_seal(v->status.status)))
         json_object_set_new(now, "may_seal", json_true());
     if (n.screening_today.facts.rows.unpublished > 0)
         json_object_set_new(now, "is_unsigned", json_true());

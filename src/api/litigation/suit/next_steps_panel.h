@@ -12,8 +12,8 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
 /* Stores the staff's response, taken from the request's body, to a problem or requested change that
  * holds up a suit's draft. GZ_MALFORMED: the response is invalid. GZ_CONFLICT: the problem no
  * longer exists, or nothing was edited. call->why has the details. */
-enum gz_err draft_problem_store_answer(const struct litigation_context *l, struct page_call *call,
-                                       struct suit_view *v);
+enum gz_err draft_problem_store_staff_response(const struct litigation_context *l,
+                                               struct page_call *call, struct suit_view *v);
 /* Refuses to redraft a returned suit (GZ_CONFLICT) if a requested change is unanswered and the new
  * draft would equal the returned one. The check applies only to the web page's action "draft",
  * because other API clients cannot answer such requests. */

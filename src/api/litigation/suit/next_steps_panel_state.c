@@ -28,7 +28,7 @@ bool next_steps_panel_has_work_left(const struct next_steps_panel_state *n)
     return !n->is_at_court && n->view->row.state != SUIT_DROPPED;
 }
 
-static void carry_over_screening_overrides(struct next_steps_panel_state *n)
+static void copy_check_overrides_to_new_draft(struct next_steps_panel_state *n)
 {
     const struct screening_results *own = &n->view->problems.findings,
                                    *todays = &n->screening_today.findings;
@@ -39,8 +39,8 @@ static void carry_over_screening_overrides(struct next_steps_panel_state *n)
         if (f->override_reason == NULL ||
             screening_find_override_reason(&n->open_items, todays, f->id).is_given)
             continue;
-        DEFER(json_unref) json_t *then = screening_text_to_override(own, f->id);
-        DEFER(json_unref) json_t *today = screening_text_to_override(todays, f->id);
+        DEFER(json_unref) json_t *then = screening_joined_reasons_for_code(own, f->id);
+        DEFER(json_unref) json_t *today = screening_joined_reasons_for_code(todays, f->id);
         if (json_equal(then, today))
             json_object_set_new(n->screening_overrides,
                                 screening_finding_definition_of(f->id)->code,
@@ -49,8 +49,8 @@ static void carry_over_screening_overrides(struct next_steps_panel_state *n)
     screening_results_override(&n->screening_today.findings, n->screening_overrides);
 }
 
-/* Checks whether the bank could sue on the loan today. Unlike real drafting (suit_draft_prepare),
- * this waits for nothing and gathers no evidence. */
+/* Checks whether the bank could sue on the loan today. It is a quick preview: unlike real drafting
+ * (suit_draft_prepare), it never waits and gathers no evidence. */
 static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
 {
     DEFER(buf_fini) struct buf          why = {0};
@@ -65,16 +65,17 @@ static enum gz_err screen_loan_for_new_draft(struct next_steps_panel_state *n)
         TRY(suit_validate_documents(s->suit, true, &s->findings));
     }
     screening_apply_stored_overrides(&n->open_items, &s->findings);
-    carry_over_screening_overrides(n);
+    copy_check_overrides_to_new_draft(n);
     return GZ_OK;
 }
 
-/* The court may have asked only for the bank's missing stamp on the documents. This marks that
- * request as answered once the documents have been stamped again. */
-static void mark_stamp_request_answered(struct next_steps_panel_state *n)
+/* A court may ask for nothing but the bank's missing stamp on the documents. This marks such a
+ * request as fulfilled once the documents have been stamped again. */
+static void mark_court_stamp_request_as_fulfilled(struct next_steps_panel_state *n)
 {
     if (n->open_items.items.n == 0 || n->open_items.items.all[0].answer.is_given) return;
-    if (n->view->status.has_new_seal && court_status_lacks_only_seal(n->view->status.status))
+    if (n->view->status.has_new_seal &&
+        court_status_asks_only_for_missing_seal(n->view->status.status))
         n->open_items.items.all[0].answer =
             (struct change_request_answer){.is_given = true, .action = "已盖章。"};
 }
@@ -93,12 +94,12 @@ enum gz_err next_steps_panel_load(struct next_steps_panel_state *n)
     n->is_settled = n->is_outdated && n->view->problems.changes.is_settled;
     n->screening_overrides = json_object();
     if (!next_steps_panel_has_work_left(n)) n->open_items.items.n = 0;
-    if (!n->court_awaits_corrections) mark_stamp_request_answered(n);
+    if (!n->court_awaits_corrections) mark_court_stamp_request_as_fulfilled(n);
     n->needs_new_draft = next_steps_panel_has_work_left(n) && !n->is_settled &&
                          (s->id == 0 || s->state == SUIT_RETURNED || n->is_outdated ||
                           (s->state == SUIT_APPROVED && n->court_awaits_corrections) ||
                           count_blocking_screening_results(&n->view->problems.findings) > 0 ||
-                          change_request_answers_outdate_draft(&n->open_items, s));
+                          is_draft_outdated_by_staff_answers(&n->open_items, s));
     if (n->needs_new_draft ||
         (next_steps_panel_has_work_left(n) && account_role_allows(&n->call->who, ACT_SUIT_DRAFT)))
         TRY(screen_loan_for_new_draft(n));

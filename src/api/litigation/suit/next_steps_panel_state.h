@@ -4,7 +4,7 @@
 #include "api/litigation/suit/suit_view.h"
 #include "api/page_site.h"
 #include "app/litigation/correction/next_draft_preview.h"
-#include "app/litigation/filing/draft_change_requests.h"
+#include "app/litigation/filing/requested_changes_to_draft.h"
 
 struct next_steps_panel_state {
     const struct litigation_context *l;
@@ -41,14 +41,15 @@ void next_steps_panel_fini(
 enum gz_err next_steps_panel_load(struct next_steps_panel_state *n);
 /* Returns whether the bank still has work to do on the suit's documents. */
 bool        next_steps_panel_has_work_left(const struct next_steps_panel_state *n);
-/* Counts the pre-suit checks that failed and prevent suing. A record that is only waiting for the
- * courts' signatures does not count as a failure. */
+/* Counts the pre-suit checks that failed and prevent suing. An evidence record that is merely not
+ * yet published on the chain does not count as a failure. */
 size_t      count_blocking_screening_results(const struct screening_results *findings);
 
 /* Fills n->problems_json with the suit's problems and requested changes, and sets n->blocking_count
- * to the number that block a draft. This function and the next are in draft_problem_list.c. */
+ * to the number that block a draft. This function and the next are in
+ * problems_in_suit_draft_json.c. */
 enum gz_err next_steps_panel_list_problems(struct next_steps_panel_state *n);
 /* Returns the whole panel as JSON, for a loan on which staff have decided not to sue through this
  * system. */
-json_t     *next_steps_panel_not_suing_json(const struct next_steps_panel_state *n,
-                                            const struct change_request_answer  *decision);
+json_t     *next_steps_panel_for_decision_not_to_sue(const struct next_steps_panel_state *n,
+                                                     const struct change_request_answer  *decision);

@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "api/litigation/suit/suit_correction_actions.h"
+#include "api/litigation/suit/suit_correction_buttons.h"
 #include "api/page_form_upload.h"
-#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/correction/correct_suit.h"
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/draft/suit_fact_provenance.h"
@@ -38,7 +38,7 @@ static void fact_correction_page_fini(struct fact_correction_page_state *p)
 struct fact_sheet {
     json_t *json, *entries, *actions;
 };
-struct fact_sheet_entry {
+struct fact_row_on_correction_page {
     json_t *json, *value, *actions;
 };
 
@@ -59,25 +59,26 @@ static struct fact_sheet fact_sheet_new(const struct fact_correction_page_state 
                                add_empty_actions_array(p, shown)};
 }
 
-/* Appends a labelled value to a sheet. Takes ownership of `value`. */
-static struct fact_sheet_entry add_fact_sheet_entry(const struct fact_correction_page_state *p,
-                                                    struct fact_sheet sheet, const char *label,
-                                                    json_t *value)
+/* Appends a labelled value to a group of facts on the page. Takes ownership of `value`. */
+static struct fact_row_on_correction_page add_fact_sheet_entry(
+    const struct fact_correction_page_state *p, struct fact_sheet sheet, const char *label,
+    json_t *value)
 {
     json_t *shown = json_pack("{s:s, s:o}", "label", label, "value", value);
-    if (json_array_append_new(sheet.entries, shown) != 0) return (struct fact_sheet_entry){0};
-    return (struct fact_sheet_entry){shown, value, add_empty_actions_array(p, shown)};
+    if (json_array_append_new(sheet.entries, shown) != 0)
+        return (struct fact_row_on_correction_page){0};
+    return (struct fact_row_on_correction_page){shown, value, add_empty_actions_array(p, shown)};
 }
 
 /* Returns the latest row of the correction history about this field of the defendant, or of the
  * suit if `defendant` is NULL. */
-static json_t *find_correction_row(const struct fact_correction_page_state *p,
-                                   const json_t *defendant, const char *member)
+static json_t *find_latest_correction_of_field(const struct fact_correction_page_state *p,
+                                               const json_t *defendant, const char *field_name)
 {
     json_t *found = NULL;
     JSON_EACH(row, p->correction_history) {
         const char *key = json_member_str(row, "party");
-        if (strcmp(json_member_str(row, "member"), member) == 0 &&
+        if (strcmp(json_member_str(row, "member"), field_name) == 0 &&
             (defendant == NULL ? key[0] == 0
                                : next_draft_find_defendant(&p->draft, key) == defendant))
             found = row;
@@ -102,18 +103,21 @@ static json_t *find_list_item_correction(const struct fact_correction_page_state
         p, json_object_get(suit_manual_edit_that_added_item(p->draft.corrections, item), "slot"));
 }
 
-static bool has_corrected_value(struct fact_sheet_entry entry, const json_t *correction)
+static bool is_shown_value_from_correction(struct fact_row_on_correction_page entry,
+                                           const json_t                      *correction)
 {
     return bytes_starts(json_member_bytes(correction, "after"), json_string_bytes(entry.value));
 }
 
-/* Shows where a fact's value comes from. If the value is that of `correction`, the fact's latest
- * manual correction, the JSON field "changed" is set to the correction. Otherwise the field
- * "source" names the record `source`, or the settings if that is NULL. */
-static void set_fact_origin(struct fact_sheet_entry entry, json_t *correction, const json_t *source)
+/* Tells the page where a displayed value of the suit comes from. If it comes from the manual
+ * correction `correction`, the JSON field "changed" is set to that correction. Otherwise the field
+ * "source" names the loan record `source`, or the suit settings if that is NULL. */
+static void set_source_of_displayed_fact(struct fact_row_on_correction_page entry,
+                                         json_t *correction, const json_t *source)
 {
     if (json_string_length(entry.value) == 0) return;
-    if (has_corrected_value(entry, correction)) json_object_set(entry.json, "changed", correction);
+    if (is_shown_value_from_correction(entry, correction))
+        json_object_set(entry.json, "changed", correction);
     else if (source == NULL) json_object_set_new(entry.json, "source", json_string("诉讼设置"));
     else
         json_object_set_new(entry.json, "source",
@@ -143,17 +147,18 @@ static void add_party_fact_to_sheet(const struct fact_correction_page_state *p,
     /* No document prints the identity number of a firm's head, so the page omits it if empty. If
      * set, it must be correctable, because an invalid number prevents generating the documents. */
     if (value == NULL && strcmp(fact->suit_field, "head/id_number") == 0) return;
-    const struct fact_sheet_entry entry =
+    const struct fact_row_on_correction_page entry =
         add_fact_sheet_entry(p, sheet, fact->label, json_string(value == NULL ? "" : value));
-    json_t    *correction = find_correction_row(p, d, fact->suit_field);
+    json_t    *correction = find_latest_correction_of_field(p, d, fact->suit_field);
     /* A defendant whom staff added by hand has no source record, so no origin is shown for the
      * facts that were not corrected later. */
-    const bool is_added =
-        next_draft_party_record(&p->draft, d) == NULL && find_correction_row(p, d, "joins") != NULL;
-    if (!is_added || has_corrected_value(entry, correction))
-        set_fact_origin(entry, correction,
-                        defendant_field_source(p, defendant_index, fact->suit_field, entry.value));
-    correction_offer_fact_form(&p->draft, d, fact, entry.actions);
+    const bool is_added = next_draft_party_record(&p->draft, d) == NULL &&
+                          find_latest_correction_of_field(p, d, "joins") != NULL;
+    if (!is_added || is_shown_value_from_correction(entry, correction))
+        set_source_of_displayed_fact(
+            entry, correction,
+            defendant_field_source(p, defendant_index, fact->suit_field, entry.value));
+    correction_add_button_for_suit_fact(&p->draft, d, fact, entry.actions);
 }
 
 static void add_guarantee_to_fact_sheet(const struct fact_correction_page_state *p,
@@ -162,15 +167,15 @@ static void add_guarantee_to_fact_sheet(const struct fact_correction_page_state 
     const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
     const json_t *guarantee = json_object_get(d, "guarantee");
     if (guarantee == NULL && strcmp(json_member_str(d, "role"), "guarantor") != 0) return;
-    const struct fact_sheet_entry entry = add_fact_sheet_entry(
+    const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
         p, sheet, "保证合同", correction_form_display_text("guarantee", guarantee));
     const struct voucher_record *r = next_draft_party_record(&p->draft, d);
     const json_t *source = defendant_field_source(p, defendant_index, "guarantee/mode", NULL);
     if (source == NULL && loan_field_value(&p->draft.facts, r, "guarantee.mode").n > 0)
         source = defendant_field_source(p, defendant_index, "name", NULL);
-    set_fact_origin(entry, find_correction_row(p, d, "guarantee"), source);
-    correction_offer_defendant_form(&p->draft, d, "guarantee", guarantee != NULL ? "更正" : "填写",
-                                    entry.actions);
+    set_source_of_displayed_fact(entry, find_latest_correction_of_field(p, d, "guarantee"), source);
+    correction_add_defendant_form_button(&p->draft, d, "guarantee",
+                                         guarantee != NULL ? "更正" : "填写", entry.actions);
 }
 
 static json_t *describe_defendant(const json_t *defendant)
@@ -197,15 +202,15 @@ static json_t *defendant_fact_sheet_json(const struct fact_correction_page_state
     const bool                is_heir = json_object_get(d, "stands_for") != NULL;
     const struct fact_sheet   sheet = fact_sheet_new(p, json_string_value(label));
     json_object_set_new(sheet.json, "says", describe_defendant(d));
-    (void)json_object_set(sheet.json, "changed", find_correction_row(p, d, "joins"));
+    (void)json_object_set(sheet.json, "changed", find_latest_correction_of_field(p, d, "joins"));
     for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
         if (json_member_bytes(d, "kind").n > 0 &&
-            party_fact_applies_to_kind(f, json_member_str(d, "kind")))
+            party_fact_applies_to_party_kind(f, json_member_str(d, "kind")))
             add_party_fact_to_sheet(p, defendant_index, f, sheet);
     add_guarantee_to_fact_sheet(p, defendant_index, sheet);
-    correction_offer_defendant_form(&p->draft, d, "unsued", NULL, sheet.actions);
-    correction_offer_defendant_form(&p->draft, d, "successor", is_heir ? "添加债务承担人" : NULL,
-                                    sheet.actions);
+    correction_add_defendant_form_button(&p->draft, d, "unsued", NULL, sheet.actions);
+    correction_add_defendant_form_button(&p->draft, d, "successor",
+                                         is_heir ? "添加债务承担人" : NULL, sheet.actions);
     return sheet.json;
 }
 
@@ -217,26 +222,26 @@ static json_t *other_defendants_sheet_json(const struct fact_correction_page_sta
         if (strcmp(json_member_str(row, "member"), "sued") != 0 ||
             next_draft_find_defendant(&p->draft, key) != NULL)
             continue;
-        const struct fact_sheet_entry entry =
+        const struct fact_row_on_correction_page entry =
             add_fact_sheet_entry(p, sheet, json_member_str(row, "name"), json_string("不列为被告"));
-        set_fact_origin(entry, row, NULL);
-        correction_offer_form(
+        set_source_of_displayed_fact(entry, row, NULL);
+        correction_add_form_button(
             &p->draft,
             (struct correction_form_button){.form_name = "sued",
                                             .fixed_fields = json_pack("{s:s}", "party", key)},
             entry.actions);
     }
-    correction_offer_form(&p->draft, (struct correction_form_button){.form_name = "defendant"},
-                          sheet.actions);
+    correction_add_form_button(&p->draft, (struct correction_form_button){.form_name = "defendant"},
+                               sheet.actions);
     return sheet.json;
 }
 
-static void offer_list_item_correction(const struct fact_correction_page_state *p, const char *form,
-                                       const char *name, json_t *item,
-                                       struct fact_sheet_entry entry)
+static void add_button_to_correct_list_item(const struct fact_correction_page_state *p,
+                                            const char *form, const char *name, json_t *item,
+                                            struct fact_row_on_correction_page entry)
 {
     const json_t *known = name != NULL ? item : NULL;
-    correction_offer_form(
+    correction_add_form_button(
         &p->draft,
         (struct correction_form_button){form, name, json_pack("{s:O}", "item", item), known, NULL},
         entry.actions);
@@ -246,18 +251,18 @@ static json_t *asset_fact_sheet_json(const struct fact_correction_page_state *p)
 {
     const struct fact_sheet sheet = fact_sheet_new(p, "担保物");
     JSON_EACH(asset, json_object_get(p->draft.suit, "collateral")) {
-        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
             p, sheet, json_member_str(asset, "kind"), correction_form_display_text("thing", asset));
-        set_fact_origin(entry, find_list_item_correction(p, asset), NULL);
-        offer_list_item_correction(p, "thing", "更正", asset, entry);
-        offer_list_item_correction(p, "no_thing", NULL, asset, entry);
+        set_source_of_displayed_fact(entry, find_list_item_correction(p, asset), NULL);
+        add_button_to_correct_list_item(p, "thing", "更正", asset, entry);
+        add_button_to_correct_list_item(p, "no_thing", NULL, asset, entry);
     }
-    correction_offer_form(&p->draft, (struct correction_form_button){.form_name = "thing"},
-                          sheet.actions);
+    correction_add_form_button(&p->draft, (struct correction_form_button){.form_name = "thing"},
+                               sheet.actions);
     return sheet.json;
 }
 
-static json_t *remaining_facts_sheet_json(const struct fact_correction_page_state *p)
+static json_t *asset_freeze_and_other_facts_json(const struct fact_correction_page_state *p)
 {
     static const struct {
         const char *member, *label, *form, *undoing;
@@ -267,28 +272,28 @@ static json_t *remaining_facts_sheet_json(const struct fact_correction_page_stat
         party_fact_find_by_suit_field("", "contract/place");
     const struct fact_sheet sheet = fact_sheet_new(p, "保全及其他");
     for (size_t i = 0; i < COUNT_OF(groups); i++) {
-        const json_t                 *known = json_object_get(p->draft.suit, groups[i].member);
-        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+        const json_t *known = json_object_get(p->draft.suit, groups[i].member);
+        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
             p, sheet, groups[i].label, correction_form_display_text(groups[i].form, known));
         DEFER(json_unref) json_t *slot = json_sprintf("/%s", groups[i].member);
-        set_fact_origin(entry, find_correction_of_evidence(p, slot), NULL);
-        correction_offer_form(
+        set_source_of_displayed_fact(entry, find_correction_of_evidence(p, slot), NULL);
+        correction_add_form_button(
             &p->draft,
             (struct correction_form_button){.form_name = groups[i].form,
                                             .button_label = known != NULL ? "更正" : NULL,
                                             .initial_values = known},
             entry.actions);
         if (known != NULL)
-            correction_offer_form(&p->draft,
-                                  (struct correction_form_button){.form_name = groups[i].undoing},
-                                  entry.actions);
+            correction_add_form_button(
+                &p->draft, (struct correction_form_button){.form_name = groups[i].undoing},
+                entry.actions);
     }
-    const struct fact_sheet_entry entry = add_fact_sheet_entry(
+    const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
         p, sheet, place->label,
         json_string(json_member_str(json_object_get(p->draft.suit, "contract"), "place")));
-    set_fact_origin(entry, find_correction_row(p, NULL, place->suit_field),
-                    json_object_get(p->fact_sources, "/contract/place"));
-    correction_offer_fact_form(&p->draft, NULL, place, entry.actions);
+    set_source_of_displayed_fact(entry, find_latest_correction_of_field(p, NULL, place->suit_field),
+                                 json_object_get(p->fact_sources, "/contract/place"));
+    correction_add_button_for_suit_fact(&p->draft, NULL, place, entry.actions);
     return sheet.json;
 }
 
@@ -296,13 +301,13 @@ static json_t *cost_fact_sheet_json(const struct fact_correction_page_state *p)
 {
     const struct fact_sheet sheet = fact_sheet_new(p, "实现债权的费用");
     JSON_EACH(cost, p->draft.costs) {
-        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
             p, sheet, json_member_str(cost, "name"), correction_form_display_text("cost", cost));
-        set_fact_origin(entry, find_list_item_correction(p, cost), NULL);
-        offer_list_item_correction(p, "no_cost", NULL, cost, entry);
+        set_source_of_displayed_fact(entry, find_list_item_correction(p, cost), NULL);
+        add_button_to_correct_list_item(p, "no_cost", NULL, cost, entry);
     }
-    correction_offer_form(&p->draft, (struct correction_form_button){.form_name = "cost"},
-                          sheet.actions);
+    correction_add_form_button(&p->draft, (struct correction_form_button){.form_name = "cost"},
+                               sheet.actions);
     return sheet.json;
 }
 
@@ -317,7 +322,7 @@ static bool is_same_evidence_item(const struct fact_correction_page_state *p, co
         loan_record_by_evidence_number(&p->draft.facts, json_member_bytes(item, "id"));
     struct bytes id = json_member_bytes(item, "id");
     if (r == NULL || cited_records_find(&p->draft.facts, r, &cited) != GZ_OK) return false;
-    if (cited.n > 0) id = json_member_flag(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};
+    if (cited.n > 0) id = json_member_bool(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};
     return bytes_eq(id, json_member_bytes(evidence_ref, "id")) &&
            strcmp(json_member_str(item, "kind"), json_member_str(evidence_ref, "kind")) == 0 &&
            strcmp(json_member_str(item, "about"), json_member_str(evidence_ref, "about")) == 0;
@@ -345,7 +350,7 @@ static json_t *evidence_item_actions_json(const struct fact_correction_page_stat
         const bool is_out = is_evidence_excluded(p, item);
         json_t    *row = json_pack("{s:b}", "is_left_out", is_out),
                *actions = add_empty_actions_array(p, row);
-        if (!is_out) correction_offer_replace_evidence(&p->draft, item, actions);
+        if (!is_out) correction_add_replace_evidence_buttons(&p->draft, item, actions);
         json_array_append_new(list, row);
     }
     return list;
@@ -370,16 +375,16 @@ static json_t *evidence_fact_sheet_json(const struct fact_correction_page_state 
         if (!is_unused &&
             (json_object_get(named, "is_added") == NULL || is_evidence_in_draft(p, named)))
             continue;
-        const struct fact_sheet_entry entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
             p, sheet, is_unused ? "不采用" : "列入下一版本",
             called[0] != 0 ? json_string(called)
                            : evidence_display_name(json_member_str(named, "kind"),
                                                    json_member_str(named, "about")));
         (void)json_object_set(entry.json, "source", json_object_get(named, "proves"));
-        if (is_unused) offer_list_item_correction(p, "used", NULL, named, entry);
-        else correction_offer_replace_evidence(&p->draft, named, entry.actions);
+        if (is_unused) add_button_to_correct_list_item(p, "used", NULL, named, entry);
+        else correction_add_replace_evidence_buttons(&p->draft, named, entry.actions);
     }
-    correction_offer_add_evidence(&p->draft, "", "", sheet.actions);
+    correction_add_new_evidence_button(&p->draft, "", "", sheet.actions);
     return sheet.json;
 }
 
@@ -390,10 +395,10 @@ static json_t *custom_complaint_texts_json(const struct fact_correction_page_sta
     for (const struct complaint_custom_section *o = own_parts; o < own_parts + OWN_PARTS; o++) {
         json_t *part = json_pack(
             "{s:s, s:s, s:o, s:O*}", "name", o->name, "row",
-            complaint_form_row_of_custom_section(o, p->draft.suit), "text",
+            complaint_row_name_for_custom_section(o, p->draft.suit), "text",
             correction_field_display_text(&lines, json_object_get(p->draft.suit, o->suit_field)),
-            "changed", find_correction_row(p, NULL, o->suit_field));
-        correction_offer_complaint_text(&p->draft, o->key, add_empty_actions_array(p, part));
+            "changed", find_latest_correction_of_field(p, NULL, o->suit_field));
+        correction_add_complaint_text_button(&p->draft, o->key, add_empty_actions_array(p, part));
         json_array_append_new(list, part);
     }
     return list;
@@ -419,15 +424,15 @@ enum gz_err suit_correctable_facts_json(const struct litigation_context *l,
         return *out == NULL ? GZ_MEMORY : GZ_OK;
     }
     TRY(suit_field_source_records_json(&p.draft.facts, p.draft.suit, &p.fact_sources));
-    TRY(add_sources_of_collected_suit_fields(p.draft.collected, p.draft.suit, p.fact_sources));
-    TRY(suit_add_provenance_of_corrections(&p.draft.facts, p.draft.collected, p.draft.suit,
-                                           p.fact_sources));
+    TRY(add_provenance_of_robot_and_scan_values(p.draft.collected, p.draft.suit, p.fact_sources));
+    TRY(suit_add_provenance_of_corrected_values(&p.draft.facts, p.draft.collected, p.draft.suit,
+                                                p.fact_sources));
     json_t *defendants = json_array();
     for (size_t i = 0; i < json_array_size(json_object_get(p.draft.suit, "defendants")); i++)
         json_array_append_new(defendants, defendant_fact_sheet_json(&p, i));
     *out = json_pack("{s:O, s:o, s:[o, o, o], s:o, s:o, s:o, s:o}", "story", p.correction_history,
                      "defendants", defendants, "others", other_defendants_sheet_json(&p),
-                     asset_fact_sheet_json(&p), remaining_facts_sheet_json(&p), "costs",
+                     asset_fact_sheet_json(&p), asset_freeze_and_other_facts_json(&p), "costs",
                      cost_fact_sheet_json(&p), "evidence", evidence_fact_sheet_json(&p), "items",
                      evidence_item_actions_json(&p), "own", custom_complaint_texts_json(&p));
     return *out == NULL ? GZ_MEMORY : GZ_OK;

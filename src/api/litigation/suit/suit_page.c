@@ -9,8 +9,8 @@
 #include "api/litigation/suit/next_steps_panel.h"
 #include "api/litigation/suit/suit_view.h"
 #include "api/socket_command_helpers.h"
-#include "app/error_advice.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/error_advice_texts.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/suit/suit_evidence_list.h"
@@ -141,18 +141,19 @@ static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
     json_t *request = json_pack("{s:[s], s:O?, s:O?}", "loans", c->view.facts.matter, "answers",
                                 json_object_get(c->page->body, "answers"), "decisions",
                                 json_object_get(c->page->body, "decisions"));
-    struct overview_rebuild_result r = {0};
+    struct list_summary_rebuild_result r = {0};
     if (request == NULL) return GZ_MEMORY;
     TRY(suit_check_redraft_allowed(c->l, c->page, &c->view));
     TRY(suit_draft_command_json(c->l, &c->page->who, request, &drafts, &c->page->why));
     *answer = json_incref(json_array_get(json_object_get(drafts, "drafts"), 0));
-    return overviews_rebuild_stale_suits(c->l, 1, &r);
+    return list_summaries_rebuild_for_stale_suits(c->l, 1, &r);
 }
 
-static enum gz_err answer_draft_problem(struct suit_page_request *c, json_t **answer)
+static enum gz_err save_staff_response_to_draft_problem(struct suit_page_request *c,
+                                                        json_t                  **answer)
 {
     (void)answer;
-    return draft_problem_store_answer(c->l, c->page, &c->view);
+    return draft_problem_store_staff_response(c->l, c->page, &c->view);
 }
 
 static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
@@ -169,7 +170,7 @@ static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
             .action = acts[i].act,
             .reference = bytes_str(c->view.row.reference),
             .version = (uint64_t)json_member_int(body, "version"),
-            .are_warnings_confirmed = json_member_flag(body, "confirm"),
+            .are_warnings_confirmed = json_member_bool(body, "confirm"),
             .reason = command_request_string_field(body, "reason")};
         if (strcmp(act, acts[i].name) != 0) continue;
         /* The request must name the draft's version, so that a reviewer decides only on the draft
@@ -272,9 +273,11 @@ static enum gz_err post_draft_suit(void *ctx, struct page_call *call, json_t **a
     return load_suit_and_run_operation(ctx, call, draft_suit, SUIT_IS_OPTIONAL, answer);
 }
 
-static enum gz_err post_draft_problem_answer(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_response_to_problem_in_suit_draft(void *ctx, struct page_call *call,
+                                                          json_t **answer)
 {
-    return load_suit_and_run_operation(ctx, call, answer_draft_problem, SUIT_IS_OPTIONAL, answer);
+    return load_suit_and_run_operation(ctx, call, save_staff_response_to_draft_problem,
+                                       SUIT_IS_OPTIONAL, answer);
 }
 
 static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_t **answer)
@@ -302,7 +305,7 @@ const struct page_route suit_page_routes[] = {
     {"POST /api/suits/{id}/archive", post_suit_zip_export},
     {"POST /api/suits/{id}/verify", post_verify_evidence},
     {"POST /api/suits/{id}/draft", post_draft_suit},
-    {"POST /api/suits/{id}/answers", post_draft_problem_answer},
+    {"POST /api/suits/{id}/answers", post_response_to_problem_in_suit_draft},
     {"POST /api/suits/{id}/review", post_review_decision},
     {"POST /api/suits/{id}/check", post_precheck_at_court},
     {"POST /api/suits/{id}/file", post_file_suit},

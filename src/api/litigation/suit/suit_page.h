@@ -18,6 +18,6 @@
 #include "api/litigation/suit_commands.h"
 #include "api/page_site.h"
 
-/* The ctx of these routes' handlers is a struct case_site *. */
+/* The handlers of these routes take a struct case_site * as ctx. */
 extern const struct page_route suit_page_routes[];
 extern const size_t            suit_page_routes_n;

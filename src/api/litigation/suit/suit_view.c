@@ -5,9 +5,9 @@
 #include "app/audit_note.h"
 #include "app/docket_decoding.h"
 #include "app/docket_text.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/determine_suit_stage.h"
-#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
@@ -33,7 +33,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 #include "store/litigation/suit_handover.h"
 
 void suit_view_fini(struct suit_view *v)
@@ -107,7 +107,7 @@ enum gz_err suit_view_open(const struct litigation_context *l,
     out->today = date_in_beijing(now);
     out->loaded = loaded_suit_init(l->bank, l->db, &out->row);
     enum gz_err e = find_suit_or_loan_by_id(l->db, id, &out->row, &m);
-    audit_note_set_next_suit(bytes_str(out->row.reference));
+    audit_note_set_suit_for_next_loan(bytes_str(out->row.reference));
     /* The access check is skipped for a loan whose data were destroyed, because the page can show
      * only that fact. */
     if (e == GZ_OK && !matter_is_erased(&m))
@@ -204,14 +204,15 @@ static enum gz_err add_docket_to_history(const struct court_status *status, cons
         json_t *event =
             json_pack("{s:O, s:s+, s:s, s:s}", "at",
                       json_object_get(docket_entry_stored_json(status->stored, e), "at"), "what",
-                      label, docket_cancelled_suffix(e), "tone", "", "by", "法院");
+                      label, docket_entry_suffix_if_cancelled(e), "tone", "", "by", "法院");
         if (!is_hearing && e->on.year != 0) json_object_set_new(event, "on", json_of_date(e->on));
         TRY(json_append(list, event));
     }
     return GZ_OK;
 }
 
-static enum gz_err add_court_history(struct db *db, const struct court_status *status, json_t *list)
+static enum gz_err add_court_docket_to_suit_history(struct db                 *db,
+                                                    const struct court_status *status, json_t *list)
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     TRY(court_sync_state_get(db, &feed));
@@ -254,7 +255,7 @@ static enum gz_err add_history_to_page(const struct litigation_context *l,
     if (v->row.id == 0) return GZ_OK;
     TRY(audit_list_matter(l->db, bytes_str(v->facts.matter), add_audited_action_to_history, &x));
     TRY(suit_handovers_list_of_suit(l->db, v->row.id, add_handover_to_history, list));
-    return add_court_history(l->db, v->status.status, list);
+    return add_court_docket_to_suit_history(l->db, v->status.status, list);
 }
 
 static const char outdated[] = "起草后记录有变更：重新起草前，不能复核或提交。";
@@ -276,8 +277,9 @@ static const char *reason_cannot_file(const struct account *who, const struct su
     return account_role_allows(who, ACT_SUIT_FILE) ? "" : "由经办人提交。";
 }
 
-/* Grants the permission if `refusal` is empty, and otherwise stores that reason. */
-static struct suit_permission grant_unless_refusal_given(struct bytes refusal)
+/* Returns a permission that is granted if the text `refusal` is empty, and is otherwise denied with
+ * that text as its reason. */
+static struct suit_permission suit_permission_from_refusal_reason(struct bytes refusal)
 {
     struct suit_permission p = {.is_granted = refusal.n == 0};
     if (!p.is_granted)
@@ -291,11 +293,11 @@ static struct suit_permission review_permission_of(const struct account   *who,
                                                    enum suit_draft_action  act)
 {
     DEFER(buf_fini) struct buf why = {0};
-    if (v->row.id == 0) return grant_unless_refusal_given(BYTES_LIT("尚未起草"));
+    if (v->row.id == 0) return suit_permission_from_refusal_reason(BYTES_LIT("尚未起草"));
     (void)suit_check_review_allowed(v->loaded.db, who, act, &v->row, &why);
     const bool is_outdated = act == SUIT_APPROVE && v->problems.changes.rows != NULL;
-    return grant_unless_refusal_given(why.n == 0 && is_outdated ? bytes_str(outdated)
-                                                                : buf_bytes(&why));
+    return suit_permission_from_refusal_reason(why.n == 0 && is_outdated ? bytes_str(outdated)
+                                                                         : buf_bytes(&why));
 }
 
 static void compute_suit_permissions(const struct account *who, struct suit_view *v)
@@ -303,9 +305,9 @@ static void compute_suit_permissions(const struct account *who, struct suit_view
     v->may.approve = review_permission_of(who, v, SUIT_APPROVE);
     v->may.give_back = review_permission_of(who, v, SUIT_RETURN);
     v->may.drop = review_permission_of(who, v, SUIT_DROP);
-    v->may.draft = grant_unless_refusal_given(
+    v->may.draft = suit_permission_from_refusal_reason(
         bytes_str(account_role_allows(who, ACT_SUIT_DRAFT) ? "" : "由经办人起草。"));
-    v->may.file = grant_unless_refusal_given(bytes_str(reason_cannot_file(who, v)));
+    v->may.file = suit_permission_from_refusal_reason(bytes_str(reason_cannot_file(who, v)));
 }
 
 static json_t *refusal_reasons_json(const struct suit_view *v)
@@ -330,7 +332,8 @@ static enum gz_err load_task_to_report_loan_change(const struct litigation_conte
 
 /* Uses the case number that an officer entered from the notice of acceptance, because a court's
  * website may never report it. */
-static enum gz_err set_entered_case_number(struct db *db, const struct suit_view *v, json_t *filed)
+static enum gz_err use_case_number_typed_by_officer(struct db *db, const struct suit_view *v,
+                                                    json_t *filed)
 {
     DEFER(manual_entries_fini) struct manual_entries entries = {0};
     const enum gz_err e = manual_entries_read(db, &v->facts, &entries);
@@ -348,7 +351,8 @@ static enum gz_err add_filing_status_to_page(struct suit_view *v, json_t *page)
     if (filings->n == 0) return GZ_OK;
     json_t *filed = suit_filing_status_json(filings, &v->status);
     TRY(json_put(page, "filed", filed));
-    if (v->status.status->case_number[0] == 0) TRY(set_entered_case_number(v->loaded.db, v, filed));
+    if (v->status.status->case_number[0] == 0)
+        TRY(use_case_number_typed_by_officer(v->loaded.db, v, filed));
     if (v->status.is_filed)
         json_object_set_new(filed, "is_waiting", json_boolean(needs_corrected_documents(v)));
     return GZ_OK;
@@ -366,7 +370,7 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
                               ? loan_history_build_for_suit(l, &v->loaded, all, v->today, &history)
                               : loan_history_read(l, v->facts.matter_id, v->today, &history);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
-    if (v->row.id != 0) TRY(suit_stage_add_to_json(&v->loaded, history, v->today, page));
+    if (v->row.id != 0) TRY(add_suit_stage_to_page_json(&v->loaded, history, v->today, page));
     json_t *owed = debt_full_json(history, v->row.id == 0 ? NULL : v->row.reference, v->today);
     return json_put(page, "owed", owed);
 }
@@ -397,7 +401,7 @@ enum gz_err suit_view_json(const struct litigation_context *l, const struct acco
     DEFER(json_unref) json_t *items = suit_evidence_list_items(suit);
     TRY(suit_evidence_list_with_times(l, &v->facts, items, &evidence));
     json_object_set_new(page, "evidence", evidence);
-    TRY(suit_compare_booked_balances(&v->facts, suit, &balances));
+    TRY(suit_compare_principal_with_bank_books(&v->facts, suit, &balances));
     json_object_set_new(page, "balances", balances);
     if (v->task.from_seq != 0) {
         json_t *task = json_object();
@@ -459,8 +463,8 @@ enum gz_err suit_view_write_documents(const struct litigation_context *l, struct
     struct document_json_writer                 x = {out, 0};
     TRY(suit_field_source_records_json(&v->facts, v->suit, &sources));
     TRY(loan_collected_data_read(l, &v->facts, &collected));
-    TRY(add_sources_of_collected_suit_fields(collected, v->suit, sources));
-    TRY(suit_add_provenance_of_corrections(&v->facts, collected, v->suit, sources));
+    TRY(add_provenance_of_robot_and_scan_values(collected, v->suit, sources));
+    TRY(suit_add_provenance_of_corrected_values(&v->facts, collected, v->suit, sources));
     TRY(buf_add_str(out, "{\"papers\":["));
     const size_t begin = out->n;
     enum gz_err  e = parse_suit_json_text(v, &text, &opened);

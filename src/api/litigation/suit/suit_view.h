@@ -3,7 +3,7 @@
 #pragma once
 #include "api/litigation/suit_command_json.h"
 #include "app/litigation/lists/suit_court_status.h"
-#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/filing/staff_task_for_loan_changes.h"
 #include "app/litigation/litigation_context.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "base/time.h"
@@ -38,9 +38,9 @@ struct suit_view {
 };
 void suit_view_fini(struct suit_view *v); /* Wipes and frees the view. Use with DEFER. */
 
-/* Loads the view. `id` is a suit's reference or a loan's handle. GZ_MISSING: it does not exist or
- * is outside the permit's scope. The caller zeroes *out first, and calls suit_view_fini even after
- * an error. */
+/* Loads the data of a suit's page. `id` is a suit's reference or a loan's public ID. GZ_MISSING: it
+ * does not exist, or the user may not access it. The caller zeroes *out first, and calls
+ * suit_view_fini even after an error. */
 enum gz_err suit_view_open(const struct litigation_context *l,
                            const struct permission_request *permit, struct bytes id,
                            struct time now, struct suit_view *out, struct buf *why);

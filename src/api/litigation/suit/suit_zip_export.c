@@ -93,7 +93,7 @@ static enum gz_err add_file_to_archive(struct suit_archive *a, struct archive_en
     return buf_add_byte(&f->path, 0);
 }
 
-/* --- the bank's documents and evidence -------------------------------------------------------- */
+/* --- adding the bank's documents and evidence to the ZIP -------------------------------------- */
 
 static enum gz_err add_bank_documents_to_archive(struct suit_archive *a, const char *folder,
                                                  struct suit_seal_checklist *s)
@@ -140,7 +140,7 @@ static enum gz_err add_cited_records_to_archive(struct suit_archive *a, struct b
         const struct voucher_record     *r = cited.rows[i];
         const struct archive_entry       e = {"证据/所依据的记录", r->kind_label, ".gzcert",
                                               "存证证书",          r->id,         true};
-        TRY(evidence_issue_cert_without_files(a->l->bank, a->l->db, r->id, &proof));
+        TRY(evidence_issue_certificate_without_files(a->l->bank, a->l->db, r->id, &proof));
         TRY(add_file_to_archive(a, e, &proof));
     }
     return GZ_OK;
@@ -201,7 +201,7 @@ static enum gz_err add_mailed_documents_to_archive(struct suit_archive *a)
 
 /* Adds the filed documents that the current draft lacks, such as earlier versions and uploaded
  * motions. */
-static enum gz_err add_filed_items_to_archive(struct suit_archive *a, const json_t *items)
+static enum gz_err add_other_filed_documents_to_archive(struct suit_archive *a, const json_t *items)
 {
     for (size_t i = 0; i < json_array_size(items); i++) {
         DEFER(filing_file_fini) struct filing_file file = {0};
@@ -245,8 +245,8 @@ static enum gz_err add_filing_to_archive(struct suit_archive *a, const struct fi
     a->filing = f;
     if (f->sealed.n > 0) TRY(filing_decrypt_data(a->l->bank, a->l->db, f, &text));
     DEFER(json_unref) json_t *line = json_parse(buf_bytes(&text));
-    TRY(add_filed_items_to_archive(a, json_object_get(line, "documents")));
-    TRY(add_filed_items_to_archive(a, json_object_get(line, "evidence")));
+    TRY(add_other_filed_documents_to_archive(a, json_object_get(line, "documents")));
+    TRY(add_other_filed_documents_to_archive(a, json_object_get(line, "evidence")));
     TRY(buf_add(&receipt, buf_bytes(&f->receipt)));
     if (receipt.n > 0) TRY(add_file_to_archive(a, e, &receipt));
     return court_document_list(a->l->db, f->id, add_court_document_to_archive, a);
@@ -272,7 +272,8 @@ static enum gz_err add_court_pdf_to_archive(struct suit_archive *a, struct court
     return spreadsheet_add_row(a->index, cells);
 }
 
-static enum gz_err detect_verification_report(void *has_report, const struct court_document *p)
+static enum gz_err note_if_document_is_verification_report(void                        *has_report,
+                                                           const struct court_document *p)
 {
     *(bool *)has_report |= strcmp(p->slot, "report") == 0;
     return GZ_OK;
@@ -290,7 +291,8 @@ static enum gz_err add_court_pdfs_to_archive(struct suit_archive *a, const struc
         if (f->row.receipt.n == 0) continue;
         TRY(add_court_pdf_to_archive(a, &client, "receipt.pdf", "收件回执.pdf"));
         if (filing_kind_of(&f->row) != FILING_OF_SUIT) continue;
-        TRY(court_document_list(a->l->db, f->row.id, detect_verification_report, &has_report));
+        TRY(court_document_list(a->l->db, f->row.id, note_if_document_is_verification_report,
+                                &has_report));
         if (has_report) TRY(add_court_pdf_to_archive(a, &client, "report.pdf", "证据核验报告.pdf"));
     }
     return GZ_OK;

@@ -65,7 +65,7 @@ static enum gz_err render_defence_form(const struct filed_suit_defendant_view *s
     const struct filed_complaint c = {s->filing_json, s->court};
     form.defendant = filed_suit_defendant(s);
     TRY(set_common_template_values(s, by, form.extra_values));
-    return filed_complaint_fill_other_form(&c, &form);
+    return fill_other_form_from_filed_complaint(&c, &form);
 }
 
 /* --- rendering the defendant's answer as PDF -------------------------------------------------- */
@@ -80,8 +80,8 @@ static const struct court_document_row *find_document_row_by_key(const struct pa
 
 /* Renders the defendant's answer as a PDF. After each reply, it quotes the complaint's row that the
  * reply concerns. */
-static enum gz_err render_answer_quoting_complaint(void *out, const struct paper *form,
-                                                   const struct paper *complaint)
+static enum gz_err render_defence_pdf_with_complaint_quotes(void *out, const struct paper *form,
+                                                            const struct paper *complaint)
 {
     struct court_document_row rows[FORM_ROWS_MAX];
     struct paper              quoted = *form;
@@ -138,7 +138,8 @@ enum gz_err defence_render_statement_pdf(const struct filed_suit_defendant_view 
     const struct form_filled_from_complaint form = {
         .template_name = "forms/defence",
         .extra_values = template_values,
-        .on_filled = s->filing_json == NULL ? render_form_as_pdf : render_answer_quoting_complaint,
+        .on_filled =
+            s->filing_json == NULL ? render_form_as_pdf : render_defence_pdf_with_complaint_quotes,
         .ctx = out};
     for (size_t i = 0; i < DEFENCE_ROWS; i++)
         TRY(set_row_reply_template_value(d, defence_rows[i].key, &d->row_replies[i],

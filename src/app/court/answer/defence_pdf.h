@@ -3,14 +3,15 @@
  * are installed. */
 #pragma once
 #include "app/court/answer/statement_of_defence.h"
-#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/answer/defendant_details_in_complaint.h"
 #include "base/time.h"
 
 /* Who submits a defendant's document online (the defendant or his agent), and when. */
 struct defence_submitter {
     const char *agent; /* the agent's name; NULL or "" if the defendant submits it */
     bool        has_special_powers;
-    /* true if signed in with a code from the court's clerk, not through the identity service */
+    /* true if the submitter signed in with an access code from the court's clerk, not through the
+     * online identity service */
     bool        signed_in_with_code;
     struct time at;
 };

@@ -53,7 +53,7 @@ static enum gz_err read_question_from_form(const struct paper *form, size_t *row
     q.full_bank_statement = pool_copy_string(&all->pool, buf_bytes(&claim));
     assert(all->n < DEFENCE_QUESTIONS_MAX);
     if (q.subject != QUESTION_FACT || q.rows_n > 0) all->list[all->n++] = q;
-    return pool_check_allocations(&all->pool);
+    return pool_check_for_failed_allocation(&all->pool);
 }
 
 static enum gz_err collect_questions_from_form(void *ctx, const struct paper *form,
@@ -78,8 +78,8 @@ enum gz_err defence_questionnaire_build(const struct filed_suit_defendant_view *
                                                     .extra_values = template_values,
                                                     .on_filled = collect_questions_from_form,
                                                     .ctx = out};
-    return filed_complaint_fill_other_form(&(struct filed_complaint){s->filing_json, s->court},
-                                           &form);
+    return fill_other_form_from_filed_complaint(&(struct filed_complaint){s->filing_json, s->court},
+                                                &form);
 }
 
 /* --- encoding the questions as JSON ----------------------------------------------------------- */
@@ -124,8 +124,8 @@ json_t *defence_questionnaire_json(const struct defence_questionnaire *q)
     return json_pack("{s:s, s:o}", "jurisdiction", q->jurisdiction_statement, "questions", list);
 }
 
-size_t defence_list_rows_on_dispute_topic(const struct defence_questionnaire *q, int topic,
-                                          int rows[DEFENCE_ROWS])
+size_t defence_list_complaint_rows_on_topic(const struct defence_questionnaire *q, int topic,
+                                            int rows[DEFENCE_ROWS])
 {
     size_t n = 0;
     for (const struct defence_question *one = q->list; one < q->list + q->n; one++)

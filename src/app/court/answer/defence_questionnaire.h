@@ -2,7 +2,7 @@
  * the complaint rows that each covers, are in data/forms/defence-questions.txt. */
 #pragma once
 #include "app/court/answer/statement_of_defence.h"
-#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/answer/defendant_details_in_complaint.h"
 
 enum { DEFENCE_QUESTIONS_MAX = DEFENCE_ROWS + 3 };
 
@@ -52,8 +52,8 @@ enum gz_err defence_questionnaire_build(const struct filed_suit_defendant_view *
 json_t     *defence_questionnaire_json(const struct defence_questionnaire *q);
 /* Fills `rows` with the indices of the complaint's rows on one topic of the dispute (enum
  * loan_dispute_topic), in the questionnaire's order. Returns how many there are. */
-size_t      defence_list_rows_on_dispute_topic(const struct defence_questionnaire *q, int topic,
-                                               int rows[DEFENCE_ROWS]);
+size_t      defence_list_complaint_rows_on_topic(const struct defence_questionnaire *q, int topic,
+                                                 int rows[DEFENCE_ROWS]);
 /* Returns the plaintiff's claims that the defendant's `answer` concedes, as a new array of {"row",
  * "what", "bank"}: each claim's row key, label and the bank's statement. */
 json_t *defence_conceded_claims_json(const struct defence_questionnaire *q, const json_t *answer);

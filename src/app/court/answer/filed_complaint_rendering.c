@@ -13,9 +13,9 @@
 
 enum { NUMBERED_MAX = 1000, MEMORY = 64 * 1024 * 1024 };
 
-/* A set of template fields, either a party's or the complaint's, named as in the template
- * filing.txt. Their values are stored as an array of strings: first the path in the filing's JSON,
- * then one value per field. */
+/* The template fields of a party or of the complaint, with the names that filing.txt gives them.
+ * Their values are kept in an array of strings. Element 0 is the path of that party or complaint in
+ * the filing's JSON, and one element per field follows. */
 struct template_field_set {
     struct suit_object_schema schema;
     struct suit_field_schema *fields;
@@ -245,11 +245,11 @@ static const char *guess_evidence_kind_from_name(const char *name)
     return "";
 }
 
-/* `purpose` is the text that says what an evidence item proves. If it begins with a party's name,
- * returns that name, and otherwise empty bytes. Such an item proves that party's identity or
- * guarantee. */
-static struct bytes party_name_starting_text(const struct filing_content *content,
-                                             const char                  *purpose)
+/* Returns the party's name with which `purpose` begins, or empty bytes if there is none. `purpose`
+ * is the text that says what an evidence item proves. An item whose purpose begins with a name
+ * proves that party's identity or guarantee. */
+static struct bytes party_name_at_start_of_text(const struct filing_content *content,
+                                                const char                  *purpose)
 {
     POOL_EACH(party, content->parties)
         if (party->name[0] != 0 && strstr(purpose, party->name) == purpose)
@@ -267,7 +267,7 @@ static enum gz_err load_evidence_items(struct complaint_builder *l)
     POOL_EACH(item, line.evidence)
         *e++ = (struct suit_exhibit){.number = (uint64_t)item->number,
                                      .kind = bytes_str(guess_evidence_kind_from_name(item->name)),
-                                     .about = party_name_starting_text(&line, item->proves)};
+                                     .about = party_name_at_start_of_text(&line, item->proves)};
     return GZ_OK;
 }
 
@@ -333,7 +333,7 @@ static enum gz_err merge_complaint_templates(struct complaint_builder *l)
     l->form.texts = extra_scope.texts;
     for (const struct template_row *t = template.rows; t != NULL; t = t->next) {
         bool is_there = false;
-        /* Skip further variants of the template row just merged */
+        /* A template may have several variants of a row under one key. Merge each key only once. */
         if (bytes_eq(t->cells[0], last)) continue;
         last = t->cells[0];
         for (const struct template_row *w = extra_scope.rows; w != NULL; w = w->next) {
@@ -354,7 +354,7 @@ static enum gz_err merge_complaint_templates(struct complaint_builder *l)
         .offset = offsetof(struct complaint_template_data, name_), __VA_ARGS__                     \
     }
 
-static enum gz_err fill_form_from_filed_data(struct complaint_builder *l, struct paper *out)
+static enum gz_err fill_template_from_filed_suit(struct complaint_builder *l, struct paper *out)
 {
     const struct suit_object_schema *party = &l->party_fields.schema,
                                     *elements = &l->complaint_fields.schema;
@@ -399,7 +399,7 @@ static enum gz_err fill_complaint(struct complaint_builder *l, struct paper *out
     if (l->arena.p == NULL) return GZ_MEMORY;
     TRY(load_all_template_data(l));
     TRY(merge_complaint_templates(l));
-    return fill_form_from_filed_data(l, out);
+    return fill_template_from_filed_suit(l, out);
 }
 
 enum gz_err filed_complaint_render_json(const struct filed_complaint *c, struct buf *out)
@@ -443,11 +443,11 @@ static enum gz_err fill_form_with_complaint_data(struct complaint_builder       
         &l->arena, &l->form, &l->error));
     TRY(document_template_parse(built_in_template_text(f->template_name), &l->arena, &l->form,
                                 &l->error));
-    return fill_form_from_filed_data(l, out);
+    return fill_template_from_filed_suit(l, out);
 }
 
-enum gz_err filed_complaint_fill_other_form(const struct filed_complaint            *c,
-                                            const struct form_filled_from_complaint *f)
+enum gz_err fill_other_form_from_filed_complaint(const struct filed_complaint            *c,
+                                                 const struct form_filled_from_complaint *f)
 {
     DEFER(complaint_builder_fini)
     struct complaint_builder l = {.complaint = c, .arena = memory_map_arena(MEMORY)};

@@ -33,5 +33,5 @@ struct form_filled_from_complaint {
      * and `base` of a scope are read, and a scope with no `group` is skipped. */
     struct template_scope extra_scopes[2];
 };
-enum gz_err filed_complaint_fill_other_form(const struct filed_complaint            *c,
-                                            const struct form_filled_from_complaint *f);
+enum gz_err fill_other_form_from_filed_complaint(const struct filed_complaint            *c,
+                                                 const struct form_filled_from_complaint *f);

@@ -4,5 +4,5 @@ app_sources += files(
   'defence_questionnaire.c',
   'questionnaire_to_defence.c',
   'filed_complaint_rendering.c',
-  'filed_suit_defendant_view.c',
+  'defendant_details_in_complaint.c',
 )

@@ -32,7 +32,7 @@ static bool is_complaint_row_selected(const json_t *selected_keys, int row_index
 /* Converts a defendant's reply in the questionnaire into a reply to one row of the complaint. If he
  * answers "yes" but also gives a reason, the reason is kept, so that defence_parse_input rejects
  * the reply: an admission must be unconditional. */
-static json_t *question_reply_to_row_reply(const json_t *reply)
+static json_t *questionnaire_reply_to_complaint_row_reply(const json_t *reply)
 {
     return json_pack("{s:b, s:O*, s:O*}", "agrees", json_member_is(reply, "choice", "yes"), "text",
                      json_object_get(reply, "text"), "paid", json_object_get(reply, "paid"));
@@ -45,7 +45,8 @@ static enum gz_err apply_reply_to_complaint_rows(const struct defence_question *
     size_t        filled = 0;
     for (size_t i = 0; i < q->rows_n; i++) {
         if (json_array_size(chosen) > 0 && !is_complaint_row_selected(chosen, q->rows[i])) continue;
-        TRY(json_put(rows, defence_rows[q->rows[i]].key, question_reply_to_row_reply(reply)));
+        TRY(json_put(rows, defence_rows[q->rows[i]].key,
+                     questionnaire_reply_to_complaint_row_reply(reply)));
         filled++;
     }
     if (chosen == NULL || (json_is_array(chosen) && json_array_size(chosen) <= filled))
@@ -70,14 +71,15 @@ static enum gz_err apply_reply_to_defence(const struct defence_question *q, cons
                           "”中的说法已经变更：请刷新页面后重新回答");
     if (q->rows_n > 0)
         return apply_reply_to_complaint_rows(q, reply, json_object_get(answer, "rows"), why);
-    json_t *row = question_reply_to_row_reply(reply);
+    json_t *row = questionnaire_reply_to_complaint_row_reply(reply);
     return json_put(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row);
 }
 
 /* Removes a defendant's admission of a claimed sum unless he has also admitted the claims on which
  * it depends, because admitting the sum would imply admitting them. The sums depend on the loan's
  * acceleration (complaint row B3), and the total also on the claim for costs (row B5). */
-static void drop_sum_admissions_without_basis(const struct defence_questionnaire *q, json_t *answer)
+static void drop_sums_admitted_without_their_claims(const struct defence_questionnaire *q,
+                                                    json_t                             *answer)
 {
     static const struct {
         const char *row, *rests_on;
@@ -116,7 +118,7 @@ enum gz_err defence_from_questionnaire_replies(const struct defence_questionnair
             return reject_questionnaire_reply(NULL, "含有本案没有的问题：请刷新页面后重试", why);
         TRY(apply_reply_to_defence(question, reply, answer, why));
     }
-    drop_sum_admissions_without_basis(q, answer);
+    drop_sums_admitted_without_their_claims(q, answer);
     *out = json_incref(answer);
     return GZ_OK;
 }

@@ -96,13 +96,13 @@ enum gz_err defence_decode(const json_t *stored, struct statement_of_defence *ou
         TRY(money_decode(json_member_bytes(one, "amount"),
                          &out->alleged_repayments[out->alleged_repayments_n].amount));
     }
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 bool defence_json_admits_complaint_row(const json_t *answer, const char *row_key)
 {
     const json_t *reply = json_object_get(json_object_get(answer, "rows"), row_key);
-    return json_member_flag(reply, "agrees");
+    return json_member_bool(reply, "agrees");
 }
 
 static const char *null_if_empty_text(const char *text)

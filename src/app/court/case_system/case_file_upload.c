@@ -53,7 +53,8 @@ const char *case_file_unsendable_reason(const struct case_system_config *s,
 /* Streams the JSON body of a file's upload: first the other fields, then the file in Base64,
  * segment by segment. */
 struct upload_body_stream {
-    struct bytes        json_prefix; /* the JSON up to the quote that opens the file's content */
+    /* The start of the request's JSON body, up to the opening quote of the file's content */
+    struct bytes        json_prefix;
     struct blob_reader *reader;
     uint64_t            unread_bytes;
     struct buf          plain, base64_text;
@@ -157,7 +158,7 @@ static enum gz_err post_file_to_case_system(struct file_upload_attempt *a)
     }
     call.timeout_ms = (unsigned)(UPLOAD_MS + size / SLOWEST_BYTES_PER_MS);
     call.refusal_text = &a->note;
-    TRY(db_check_lease(c->db));
+    TRY(db_exit_if_standby_has_taken_over(c->db));
     return case_system_http_post_stream(c->system, call, "file_path", sources);
 }
 
@@ -171,7 +172,7 @@ struct remote_file {
 
 static struct remote_file remote_file_decode(const struct case_system_config *s, const json_t *row)
 {
-    const json_t *number = case_system_object_field(s, row, "file_number");
+    const json_t *number = case_system_get_field_by_platform_name(s, row, "file_number");
     return (struct remote_file){
         json_is_string(number) ? strtoull(json_string_value(number), NULL, 10)
                                : (uint64_t)json_integer_value(number),
@@ -189,7 +190,8 @@ static bool has_same_content_hash(struct remote_file remote, const struct case_f
 /* Decides from one row of the case system's answer whether it already has the file to be sent. A
  * row with the file's number but no SM3 hash counts as a match. A row with neither number nor hash
  * is an error, because the file can then be neither sent nor skipped safely. */
-static enum gz_err check_remote_file_for_match(struct file_upload_attempt *a, const json_t *row)
+static enum gz_err check_if_case_system_has_same_file(struct file_upload_attempt *a,
+                                                      const json_t               *row)
 {
     const struct remote_file held = remote_file_decode(a->job->system, row);
     if (held.number == 0 && held.sm3[0] == 0)
@@ -215,9 +217,9 @@ static enum gz_err look_up_remote_file_by_number(struct file_upload_attempt *a)
     TRY(case_system_http_get(s, call, target, &data));
     if (data == NULL || json_is_null(data) || (json_is_object(data) && json_object_size(data) == 0))
         return GZ_OK;
-    if (!json_is_array(data)) return check_remote_file_for_match(a, data);
+    if (!json_is_array(data)) return check_if_case_system_has_same_file(a, data);
     JSON_EACH(row, data)
-        if (a->state == 0) TRY(check_remote_file_for_match(a, row));
+        if (a->state == 0) TRY(check_if_case_system_has_same_file(a, row));
     return GZ_OK;
 }
 
@@ -236,8 +238,8 @@ static void remote_and_local_file_lists_fini(struct remote_and_local_file_lists 
 
 /* Returns whether a file in the case system (`remote`) has the same number in the platform's list
  * of the suit's files. */
-static bool remote_file_matches_local_number(const struct remote_and_local_file_lists *h,
-                                             struct remote_file                        remote)
+static bool has_same_file_number_in_both_systems(const struct remote_and_local_file_lists *h,
+                                                 struct remote_file                        remote)
 {
     return remote.number > 0 && remote.number <= h->local_files.n &&
            has_same_content_hash(remote, &h->local_files.all[remote.number - 1].row);
@@ -256,20 +258,20 @@ static struct remote_file remote_file_by_number(const struct remote_and_local_fi
 /* Returns the file number under which the case system already has this file's content, if it
  * differs from the platform's number; otherwise 0. If several of a suit's files have the same
  * content, each is matched to a separate copy. */
-static uint64_t find_renumbered_remote_copy(const struct remote_and_local_file_lists *h,
-                                            const struct case_file_item_row          *item)
+static uint64_t find_other_file_number_in_case_system(const struct remote_and_local_file_lists *h,
+                                                      const struct case_file_item_row *item)
 {
     size_t claimed = 0;
-    if (remote_file_matches_local_number(h, remote_file_by_number(h, (uint64_t)item->number)))
+    if (has_same_file_number_in_both_systems(h, remote_file_by_number(h, (uint64_t)item->number)))
         return 0;
     POOL_EACH(other, h->local_files)
         claimed += other->row.number < item->number && other->row.state == FILE_SENT &&
                    hash_eq(other->row.file.sm3, item->file.sm3) &&
-                   !remote_file_matches_local_number(
+                   !has_same_file_number_in_both_systems(
                        h, remote_file_by_number(h, (uint64_t)other->row.number));
     JSON_EACH(row, h->remote_rows) {
         const struct remote_file held = remote_file_decode(h->system, row);
-        if (remote_file_matches_local_number(h, held) || !has_same_content_hash(held, item))
+        if (has_same_file_number_in_both_systems(h, held) || !has_same_content_hash(held, item))
             continue;
         if (claimed == 0) return held.number;
         claimed--;
@@ -277,15 +279,15 @@ static uint64_t find_renumbered_remote_copy(const struct remote_and_local_file_l
     return 0;
 }
 
-/* Returns the file number under which the case system has an earlier copy of this filing receipt,
- * or 0. A regenerated receipt has a different hash, so the copy is recognised by its number, which
- * directly follows that of the filing's last document. */
-static uint64_t find_remote_copy_of_receipt(const struct remote_and_local_file_lists *h,
-                                            const struct case_file_item_row          *item)
+/* Returns the file number under which the case system already has this filing receipt, or 0. The
+ * hash cannot identify it, because a regenerated receipt has a different one. Instead, the receipt
+ * is expected directly after the filing's last document. */
+static uint64_t find_receipt_number_in_case_system(const struct remote_and_local_file_lists *h,
+                                                   const struct case_file_item_row          *item)
 {
     if (strcmp(item->slot, FILE_SLOT_RECEIPT) != 0 || item->number < 2) return 0;
     const uint64_t paper =
-        find_renumbered_remote_copy(h, &h->local_files.all[item->number - 2].row);
+        find_other_file_number_in_case_system(h, &h->local_files.all[item->number - 2].row);
     const struct remote_file next = remote_file_by_number(h, paper + 1);
     return paper != 0 && strcmp(next.document_type,
                                 case_system_translate_name(h->system, "slots", item->slot)) == 0
@@ -296,7 +298,7 @@ static uint64_t find_remote_copy_of_receipt(const struct remote_and_local_file_l
 /* Checks whether the case system already has the file under another number, which happens when the
  * suit's file list was rebuilt after a database restore. If the case system refuses to list the
  * suit's files, only the earlier lookup by number counts. */
-static enum gz_err look_up_file_under_other_number(struct file_upload_attempt *a)
+static enum gz_err check_if_file_sent_under_other_number(struct file_upload_attempt *a)
 {
     struct file_exchange_job *c = a->job;
     DEFER(remote_and_local_file_lists_fini)
@@ -312,10 +314,10 @@ static enum gz_err look_up_file_under_other_number(struct file_upload_attempt *a
     TRY(court_filer_load_by_id(c->court, c->db, a->item.row.file.filer_id, &filer));
     TRY(case_file_items_read(c->db, &filer, a->suit.id, &h.local_files));
     JSON_EACH(row, h.remote_rows)
-        is_aligned &= remote_file_matches_local_number(&h, remote_file_decode(c->system, row));
+        is_aligned &= has_same_file_number_in_both_systems(&h, remote_file_decode(c->system, row));
     if (is_aligned) c->same_numbering_suit_id = a->suit.id;
-    uint64_t number = find_renumbered_remote_copy(&h, &a->item.row);
-    if (number == 0) number = find_remote_copy_of_receipt(&h, &a->item.row);
+    uint64_t number = find_other_file_number_in_case_system(&h, &a->item.row);
+    if (number == 0) number = find_receipt_number_in_case_system(&h, &a->item.row);
     if (number == 0) return GZ_OK;
     a->state = FILE_SENT;
     a->note.n = 0;
@@ -335,8 +337,8 @@ static enum gz_err check_file_still_next_to_send(const struct file_upload_attemp
 }
 
 /* Sends one file, unless the case system already has it or cannot accept it, and sets a->state to
- * the file's new state. That stays 0 if staff changed the file meanwhile, so that it is examined
- * again. */
+ * the file's new state. If staff have changed the file meanwhile, a->state stays 0, and the file is
+ * examined again later. */
 static enum gz_err try_uploading_file(struct file_upload_attempt *a)
 {
     struct file_exchange_job        *c = a->job;
@@ -349,7 +351,7 @@ static enum gz_err try_uploading_file(struct file_upload_attempt *a)
     }
     TRY(look_up_remote_file_by_number(a));
     if (a->state != FILE_SENT && c->same_numbering_suit_id != r->filed_id)
-        TRY(look_up_file_under_other_number(a));
+        TRY(check_if_file_sent_under_other_number(a));
     if (a->state == 0) TRY(check_file_still_next_to_send(a, &is_due));
     if (!is_due) return GZ_OK;
     /* Sync the suit's file list to disk before sending. Otherwise, after a crash, another file
@@ -379,12 +381,12 @@ static enum gz_err store_upload_outcome(const struct file_upload_attempt *a)
 
 /* Sends the next file that is due. An unreadable file is marked as refused, so that it does not
  * hold up the others. */
-enum gz_err case_files_send_next(struct file_exchange_job *c)
+enum gz_err case_files_send_next_to_case_system(struct file_exchange_job *c)
 {
     DEFER(file_upload_attempt_fini) struct file_upload_attempt a = {.job = c};
     TRY(case_file_item_next_to_send(c->court, c->db, clock_now(), &a.item));
     TRY(filing_row_get_by_id(c->db, a.item.row.filed_id, &a.suit));
-    TRY(lost_case_original_receipt_id(c->db, a.suit.id, a.suit.receipt_id));
+    TRY(lost_case_get_original_receipt_id(c->db, a.suit.id, a.suit.receipt_id));
     const enum gz_err e = try_uploading_file(&a);
     const bool        is_damaged = e == GZ_MISSING || e == GZ_MISMATCH || e == GZ_CORRUPT;
     if (is_damaged) {
@@ -400,7 +402,7 @@ enum gz_err case_files_send_next(struct file_exchange_job *c)
 
 /* --- requeuing files at start-up -------------------------------------------------------------- */
 
-struct resendable_file_collector {
+struct files_to_resend_collector {
     const struct case_system_config *system;
     /* the files that can now be sent, as an array of struct suit_file_key */
     struct buf                       sendable_keys;
@@ -410,7 +412,7 @@ struct suit_file_key {
     int     file_number;
 };
 
-static void resendable_file_collector_fini(struct resendable_file_collector *x)
+static void resendable_file_collector_fini(struct files_to_resend_collector *x)
 {
     buf_fini(&x->sendable_keys);
 }
@@ -418,7 +420,7 @@ static void resendable_file_collector_fini(struct resendable_file_collector *x)
 static enum gz_err collect_file_if_sendable(void *ctx, const struct case_file_item_row *r,
                                             struct bytes name, struct bytes note)
 {
-    struct resendable_file_collector *x = ctx;
+    struct files_to_resend_collector *x = ctx;
     const struct suit_file_key        key = {r->filed_id, r->number};
     (void)name, (void)note;
     if (case_file_unsendable_reason(x->system, r) != NULL) return GZ_OK;
@@ -428,11 +430,11 @@ static enum gz_err collect_file_if_sendable(void *ctx, const struct case_file_it
 enum gz_err case_files_requeue_at_startup(const struct file_exchange_job *c)
 {
     DEFER(resendable_file_collector_fini)
-    struct resendable_file_collector         x = {.system = c->system};
+    struct files_to_resend_collector         x = {.system = c->system};
     const struct case_file_item_state_change change = {FILE_WAITING, time_to_ms(clock_now()),
                                                        .next_ms = time_to_ms(clock_now())};
     if (c->court->sends_files)
-        TRY(case_file_item_each_manual_import(c->db, collect_file_if_sendable, &x));
+        TRY(case_file_visit_items_to_import_by_hand(c->db, collect_file_if_sendable, &x));
     const struct suit_file_key *keys = (const void *)x.sendable_keys.p;
     DB_BEGIN(c->db);
     TRY(case_file_item_postpone_all_unsent(c->db, change.now_ms + CASE_UNANSWERED_MS));

@@ -15,4 +15,4 @@ const char *case_file_unsendable_reason(const struct case_system_config *s,
 enum gz_err case_files_requeue_at_startup(const struct file_exchange_job *c);
 /* Sends the next file that is due to the case system. GZ_MISSING: no file is due. GZ_BUSY: the case
  * system did not answer. */
-enum gz_err case_files_send_next(struct file_exchange_job *c);
+enum gz_err case_files_send_next_to_case_system(struct file_exchange_job *c);

@@ -19,16 +19,16 @@ const char *case_system_translate_name(const struct case_system_config *s,
     return text == NULL ? "" : text;
 }
 
-const json_t *case_system_object_field(const struct case_system_config *s, const json_t *object,
-                                       const char *name)
+const json_t *case_system_get_field_by_platform_name(const struct case_system_config *s,
+                                                     const json_t *object, const char *name)
 {
     return json_object_get(object, case_system_translate_name(s, "fields", name));
 }
 
-const json_t *case_system_event_detail(const struct case_system_config *s, const json_t *event,
-                                       const char *name)
+const json_t *case_system_get_event_detail(const struct case_system_config *s, const json_t *event,
+                                           const char *name)
 {
-    return json_object_get(case_system_object_field(s, event, "says"),
+    return json_object_get(case_system_get_field_by_platform_name(s, event, "says"),
                            case_system_translate_name(s, "says", name));
 }
 

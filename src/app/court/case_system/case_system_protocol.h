@@ -14,12 +14,12 @@ const char   *case_system_translate_name(const struct case_system_config *s,
                                          const char *mapping_table, const char *name);
 /* Returns the field of a JSON object from the case system that the platform calls `name` (mapping
  * table "fields"). The value is borrowed, or NULL. */
-const json_t *case_system_object_field(const struct case_system_config *s, const json_t *object,
-                                       const char *name);
+const json_t *case_system_get_field_by_platform_name(const struct case_system_config *s,
+                                                     const json_t *object, const char *name);
 /* Returns the detail of a case system event that the platform calls `name` (mapping table "says").
  * The value is borrowed, or NULL. */
-const json_t *case_system_event_detail(const struct case_system_config *s, const json_t *event,
-                                       const char *name);
+const json_t *case_system_get_event_detail(const struct case_system_config *s, const json_t *event,
+                                           const char *name);
 /* Converts a Beijing time such as "2026-12-24 09:30:00" or "2026-12-24 09:30" to RFC 3339. Returns
  * NULL if `time_text` is not such a time. */
 const char   *case_system_time_to_rfc3339(const json_t *time_text, char out[TIME_TEXT_SIZE]);

@@ -7,7 +7,7 @@
 #include "app/court/case_system/stale_event_detection.h"
 #include "app/court/case_system/court_document_fetch.h"
 #include "app/court/case_system/motion_forwarding.h"
-#include "app/court/case_system/suit_correction_sync.h"
+#include "app/court/case_system/send_suit_corrections.h"
 #include "app/court/case_system/case_request_builder.h"
 #include "app/court/case_system/case_system_protocol.h"
 #include "app/court/case_system/jurisdiction_ruling_events.h"
@@ -27,7 +27,7 @@
 #include "store/court/status_webhook_queue.h"
 #include "store/court/case_event_queue.h"
 #include "store/court/case_system_suit_queue.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 #include "store/court/pending_acceptance_notices.h"
 #include "store/db/db_server.h"
 
@@ -60,7 +60,7 @@ static enum gz_err send_suit_if_not_in_case_system(const struct court_staff_cont
     TRY(suit_correction_hash_suit_data(s, f, &line, &sent->sent_values_hash));
     sent->next_ms = 0;
     DEFER(json_unref) json_t *request = case_request_build_for_suit(s, f, &line);
-    TRY(db_check_lease(d->db));
+    TRY(db_exit_if_standby_has_taken_over(d->db));
     return case_system_http_post(s, (struct case_system_call_options){0}, "case_path", request);
 }
 
@@ -73,7 +73,8 @@ static enum gz_err store_suit_submission_state(struct db *db, struct case_system
 
 /* Cancels the clerk's approval of a suit, so that the clerk decides again. This is used when the
  * case system has since reported a case that may be this same suit. */
-static enum gz_err cancel_suit_approval(const struct court *c, struct db *db, int64_t filed_id)
+static enum gz_err cancel_clerk_approval_of_suit(const struct court *c, struct db *db,
+                                                 int64_t filed_id)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     DB_BEGIN(db);
@@ -100,8 +101,8 @@ enum gz_err case_system_send_next_suit(const struct court *c, const struct case_
     TRY(found);
     if (!*was_due) return GZ_OK;
     TRY(filing_row_get_by_id(db, l.filed_id, &f));
-    TRY(lost_cases_have_new_match(db, &f, &l, &is_untold));
-    if (is_untold) return cancel_suit_approval(c, db, f.id);
+    TRY(lost_cases_check_for_new_match_to_suit(db, &f, &l, &is_untold));
+    if (is_untold) return cancel_clerk_approval_of_suit(c, db, f.id);
     struct case_system_sync_state sent = {0};
     const enum gz_err             e = send_suit_if_not_in_case_system(
                     &(struct court_staff_context){.court = c, .db = db}, s, http, &f, &sent);
@@ -121,7 +122,7 @@ enum gz_err case_system_send_next_suit(const struct court *c, const struct case_
 static enum gz_err copy_event_fee_to_status(const struct case_system_config *s, const json_t *event,
                                             const char *code, json_t *status)
 {
-    const char *amount = json_string_value(case_system_event_detail(s, event, "fee"));
+    const char *amount = json_string_value(case_system_get_event_detail(s, event, "fee"));
     json_t     *fee = json_object_get(status, "fee");
     if (amount == NULL && strcmp(code, "fee_paid") == 0) /* no amount means paid in full */
         amount = json_string_value(json_object_get(fee, "amount"));
@@ -130,21 +131,22 @@ static enum gz_err copy_event_fee_to_status(const struct case_system_config *s, 
         return fee == NULL || json_object_set_new(fee, "paid", json_string(amount)) == 0
                    ? GZ_OK
                    : GZ_MEMORY;
-    fee = json_pack("{s:s, s:s*, s:s*, s:s}", "amount", amount, "due_by",
-                    json_string_value(case_system_event_detail(s, event, "due_by")), "payment_code",
-                    json_string_value(case_system_event_detail(s, event, "payment_code")), "paid",
-                    "0.00");
+    fee = json_pack(
+        "{s:s, s:s*, s:s*, s:s}", "amount", amount, "due_by",
+        json_string_value(case_system_get_event_detail(s, event, "due_by")), "payment_code",
+        json_string_value(case_system_get_event_detail(s, event, "payment_code")), "paid", "0.00");
     return json_put(status, "fee", fee);
 }
 
 /* Returns the docket code or the new suit state for a case system event. `rule` is the mapping
  * file's entry for the event's type. The event's outcome is looked up in the rule's table
  * `result_table`; if it is not there, the rule's value under `default_key` is returned. */
-static const char *map_event_to_code_or_state(const struct case_system_config *s,
-                                              const json_t *rule, const json_t *event,
-                                              const char *result_table, const char *default_key)
+static const char *docket_code_or_suit_state_for_event(const struct case_system_config *s,
+                                                       const json_t *rule, const json_t *event,
+                                                       const char *result_table,
+                                                       const char *default_key)
 {
-    const json_t *details = case_system_object_field(s, event, "says");
+    const json_t *details = case_system_get_field_by_platform_name(s, event, "says");
     const char   *result = json_string_value(json_object_get(details, "result"));
     const char   *by_result =
         result == NULL
@@ -175,7 +177,7 @@ static enum gz_err store_assigned_case_number(const struct incoming_case_event *
 {
     if (number == NULL || json_object_get(status, "case_number") != NULL) return GZ_OK;
     TRY(json_put(status, "case_number", json_string(number)));
-    TRY(case_file_list_row_create(n->db, f->id));
+    TRY(case_file_list_create_for_suit(n->db, f->id));
     return acceptance_notice_mark_due(n->db, f->id);
 }
 
@@ -196,7 +198,8 @@ static enum gz_err read_corrected_filing(const struct incoming_case_event *n,
     return case_corrections_apply_stored(&desk, f, *out);
 }
 
-/* An event's details, converted for a docket entry. */
+/* The details of a case system event, converted into the fields, text and time of a docket
+ * entry. */
 struct converted_event_details {
     json_t    *fields;
     struct buf text; /* the docket entry's text, NUL-terminated; empty if it has none */
@@ -215,21 +218,22 @@ static enum gz_err set_entry_time_from_event(const struct incoming_case_event *n
                                              struct docket_entry_draft        *e)
 {
     const bool    is_hearing = strcmp(e->code, "hearing") == 0;
-    const json_t *time_text = is_hearing ? case_system_event_detail(n->system, n->event, "hearing")
-                                         : case_system_object_field(n->system, n->event, "at");
+    const json_t *time_text =
+        is_hearing ? case_system_get_event_detail(n->system, n->event, "hearing")
+                   : case_system_get_field_by_platform_name(n->system, n->event, "at");
     e->when = case_system_time_to_rfc3339(time_text, p->when);
     if (e->when != NULL || (time_text == NULL && !is_hearing)) return GZ_OK;
     return case_event_field_mark_unusable(p->fields, "when");
 }
 
-static enum gz_err drop_unknown_asset_number(const struct incoming_case_event *n,
-                                             const struct filing_row *f, json_t *fields)
+static enum gz_err drop_event_asset_number_if_unknown(const struct incoming_case_event *n,
+                                                      const struct filing_row *f, json_t *fields)
 {
     uint64_t asset_number = 0;
     bool     is_unknown = false;
     if (text_to_u64(json_member_bytes(fields, "thing"), UINT64_MAX, &asset_number) != GZ_OK)
         return GZ_OK;
-    TRY(is_freeze_asset_number_unknown(n->court, n->db, f, asset_number, &is_unknown));
+    TRY(check_if_asset_number_is_not_in_motions(n->court, n->db, f, asset_number, &is_unknown));
     if (!is_unknown) return GZ_OK;
     (void)json_object_del(fields, "thing");
     return case_event_field_mark_unusable(fields, "thing");
@@ -243,8 +247,8 @@ static enum gz_err fill_docket_entry_from_event(const struct incoming_case_event
                                                 struct docket_entry_draft        *e)
 {
     DEFER(json_unref) json_t *registered = NULL;
-    const json_t             *details = case_system_object_field(n->system, n->event, "says");
-    const char               *place = json_string_value(json_object_get(n->rule, "text"));
+    const json_t *details = case_system_get_field_by_platform_name(n->system, n->event, "says");
+    const char   *place = json_string_value(json_object_get(n->rule, "text"));
     TRY(buf_add_str(&p->text, json_member_str(details, place != NULL ? place : "result")));
     /* Decrypting the filing is the most expensive step, so do it only when party names are
      * needed. */
@@ -254,7 +258,7 @@ static enum gz_err fill_docket_entry_from_event(const struct incoming_case_event
         n->system->mapping, n->rule, details, json_object_get(registered, "participants"));
     if (p->fields == NULL) return GZ_MEMORY;
     TRY(set_entry_time_from_event(n, p, e));
-    TRY(drop_unknown_asset_number(n, f, p->fields));
+    TRY(drop_event_asset_number_if_unknown(n, f, p->fields));
     if (json_object_get(p->fields, "set_aside") != NULL)
         log_line(LOG_WARNING, "court", "members of an event are set aside reference=%s code=%s",
                  f->reference, e->code);
@@ -273,7 +277,8 @@ static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
                                             const struct docket_entry_draft *e, json_t *status,
                                             struct filing_row *f)
 {
-    const char *state = map_event_to_code_or_state(n->system, n->rule, n->event, "states", "state");
+    const char *state =
+        docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "states", "state");
     enum court_filing_state to;
     if (state == NULL || court_filing_state_from_name(state, &to) != GZ_OK) return GZ_OK;
     if (court_filing_state_transition(&f->state, e->by, to) != GZ_OK || strcmp(state, e->code) == 0)
@@ -286,15 +291,15 @@ static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
 /* Marks pending motions as granted when a case system event reports the step that they asked for.
  * If the event names a specific motion, other motions are left alone, except that a withdrawn
  * suit's withdrawal requests are always granted. */
-static enum gz_err grant_motions_fulfilled_by_event(const struct incoming_case_event *n,
-                                                    const struct filing_row          *f,
-                                                    const struct docket_entry_draft  *e)
+static enum gz_err grant_motions_whose_step_event_reports(const struct incoming_case_event *n,
+                                                          const struct filing_row          *f,
+                                                          const struct docket_entry_draft  *e)
 {
     if (f->state == COURT_WITHDRAWN)
-        return suit_requests_grant_withdrawals(
+        return suit_grant_pending_withdrawal_requests(
             n->db, f, &(struct docket_entry_draft){.at = e->at, .when = e->when, .text = e->text});
-    if (json_is_string(case_system_event_detail(n->system, n->event, "request"))) return GZ_OK;
-    return suit_accept_requests_fulfilled_by_step(n->court, n->db, f, e);
+    if (json_is_string(case_system_get_event_detail(n->system, n->event, "request"))) return GZ_OK;
+    return suit_mark_carried_out_requests_accepted(n->court, n->db, f, e);
 }
 
 static enum gz_err add_event_to_docket(const struct incoming_case_event *n, struct filing_row *f)
@@ -303,14 +308,14 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     DEFER(json_unref) json_t        *status = filing_status_load(f);
     DEFER(converted_event_details_fini) struct converted_event_details parts = {0};
     DEFER(docket_fini) struct docket                                   docket = {0};
-    const char *code = map_event_to_code_or_state(s, n->rule, n->event, "codes", "code");
+    const char *code = docket_code_or_suit_state_for_event(s, n->rule, n->event, "codes", "code");
     const char *by = json_string_value(json_object_get(n->rule, "by"));
     if (status == NULL || code == NULL || by == NULL) return GZ_CORRUPT;
     struct docket_entry_draft e = {.by = strcmp(by, "judge") == 0 ? BY_JUDGE : BY_CASE_SYSTEM,
                                    .code = code,
                                    .at = clock_now()};
     TRY(fill_docket_entry_from_event(n, f, &parts, &e));
-    TRY(adjust_docket_entry_for_ruling_event(s, n->event, status, &e, parts.fields));
+    TRY(adjust_entry_for_jurisdiction_or_remand(s, n->event, status, &e, parts.fields));
     TRY(docket_decode(status, &docket));
     const struct docket_entry       *known = docket_find_duplicate_manual_entry(&docket, &e);
     const struct court_staff_context desk = staff_context_for_event(n);
@@ -318,20 +323,21 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     const enum court_filing_state    was = f->state;
     TRY(apply_event_state_change(n, &e, status, f));
     TRY(store_assigned_case_number(
-        n, json_string_value(case_system_event_detail(s, n->event, "number")), status, f));
+        n, json_string_value(case_system_get_event_detail(s, n->event, "number")), status, f));
     TRY(copy_event_fee_to_status(s, n->event, code, status));
-    TRY(grant_motions_fulfilled_by_event(n, f, &e));
+    TRY(grant_motions_whose_step_event_reports(n, f, &e));
     /* If staff have already entered this procedural step by hand, and the event changes nothing
      * else, add only the event's court document. */
     if (known != NULL && f->state == was && json_equal(before, status))
-        return announced_document_enter_separately(&desk, &n->document, known, f);
-    TRY(announced_document_attach_to_entry(&desk, &n->document, f, &e));
+        return announced_document_add_own_docket_entry(&desk, &n->document, known, f);
+    TRY(announced_document_attach_to_docket_entry(&desk, &n->document, f, &e));
     TRY(filing_status_apply_change(f, status, &e));
     TRY(filing_row_update(n->db, f));
     TRY(recheck_appeals_after_docket_entry(&desk, docket_code_from_name(e.code), f));
     /* Each callback makes the filer recalculate the loan's deadlines, which is expensive. So delay
      * it while more events are queued. */
-    return status_webhook_queue_now(n->db, f, time_add_s(e.at, n->has_more_events ? GATHER_S : 0));
+    return status_webhook_enqueue_for_filing(n->db, f,
+                                             time_add_s(e.at, n->has_more_events ? GATHER_S : 0));
 }
 
 /* If the event names a follow-up filing, such as a motion, applies the ruling on that filing. The
@@ -344,12 +350,13 @@ static enum gz_err apply_ruling_on_motion(const struct incoming_case_event *n, s
     const char                      *place = json_string_value(json_object_get(n->rule, "ruling"));
     char                             when[TIME_TEXT_SIZE];
     struct case_motion_ruling        a = {.new_state = COURT_ACCEPTED, .is_implied = place == NULL};
-    a.receipt_id = json_string_value(case_system_event_detail(s, n->event, "request"));
-    a.when = case_system_time_to_rfc3339(case_system_object_field(s, n->event, "at"), when);
+    a.receipt_id = json_string_value(case_system_get_event_detail(s, n->event, "request"));
+    a.when = case_system_time_to_rfc3339(case_system_get_field_by_platform_name(s, n->event, "at"),
+                                         when);
     if (a.receipt_id == NULL) return GZ_OK;
     if (place != NULL &&
         !case_system_parse_ruling_code(
-            s, json_object_get(case_system_object_field(s, n->event, "says"), place),
+            s, json_object_get(case_system_get_field_by_platform_name(s, n->event, "says"), place),
             &a.new_state)) {
         log_line(LOG_WARNING, "court", "an answer is not understood reference=%s", f->reference);
         return GZ_OK;
@@ -361,8 +368,8 @@ static enum gz_err apply_ruling_on_motion(const struct incoming_case_event *n, s
 static enum gz_err apply_incoming_event(const struct incoming_case_event *n, struct filing_row *f)
 {
     enum event_freshness order;
-    TRY(event_classify_freshness(n->system, n->db, f->id, n->event,
-                                 json_member_str(n->rule, "code"), &order));
+    TRY(event_classify_as_new_duplicate_or_stale(n->system, n->db, f->id, n->event,
+                                                 json_member_str(n->rule, "code"), &order));
     if (order != EVENT_IN_ORDER) {
         log_line(LOG_WARNING, "court", "an event is left out as %s reference=%s",
                  order == EVENT_DUPLICATE ? "doubled" : "outdated", f->reference);
@@ -371,15 +378,16 @@ static enum gz_err apply_incoming_event(const struct incoming_case_event *n, str
     TRY(apply_ruling_on_motion(n, f));
     if (json_object_get(n->rule, "ruling") == NULL) return add_event_to_docket(n, f);
     const struct court_staff_context desk = staff_context_for_event(n);
-    return announced_document_enter_separately(&desk, &n->document, NULL, f);
+    return announced_document_add_own_docket_entry(&desk, &n->document, NULL, f);
 }
 
 /* Returns the case number if this is the event that assigns it, else NULL. */
 static const char *assigned_case_number(const struct incoming_case_event *n)
 {
-    const char *code = map_event_to_code_or_state(n->system, n->rule, n->event, "codes", "code");
+    const char *code =
+        docket_code_or_suit_state_for_event(n->system, n->rule, n->event, "codes", "code");
     if (code == NULL || strcmp(code, "accepted") != 0) return NULL;
-    return json_string_value(case_system_event_detail(n->system, n->event, "number"));
+    return json_string_value(case_system_get_event_detail(n->system, n->event, "number"));
 }
 
 /* Queues a case system event that cannot be entered in the docket yet. The event is dropped if
@@ -388,7 +396,7 @@ static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event
                                                 const char *receipt_id)
 {
     const char   *number = assigned_case_number(n);
-    const json_t *at = case_system_object_field(n->system, n->event, "at");
+    const json_t *at = case_system_get_field_by_platform_name(n->system, n->event, "at");
     if (!entry_id_has_form(bytes_str(receipt_id))) return GZ_OK;
     DEFER(buf_fini) struct buf sealed = {0};
     TRY(queued_event_encrypt(n->court, seq, n->event, &sealed));
@@ -396,7 +404,7 @@ static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event
                                           .receipt_id = bytes_str(receipt_id),
                                           .event = buf_bytes(&sealed),
                                           .case_number = bytes_str(number != NULL ? number : "")};
-    return lost_cases_queue_unmatched_event(n->db, &early, json_string_value(at));
+    return lost_cases_queue_event_of_unknown_filing(n->db, &early, json_string_value(at));
 }
 
 static enum gz_err fetch_document_announced_by_event(struct http_client         *http,
@@ -407,15 +415,17 @@ static enum gz_err fetch_document_announced_by_event(struct http_client         
     return announced_document_fetch(&n->document, http, n->has_timed_out);
 }
 
-static enum gz_err enter_or_queue_event(struct incoming_case_event *n, struct http_client *http)
+static enum gz_err add_event_to_docket_or_queue_it(struct incoming_case_event *n,
+                                                   struct http_client         *http)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     const struct case_system_config         *s = n->system;
     const json_t                            *event = n->event;
-    const char      *ref = json_string_value(case_system_object_field(s, event, "ref"));
-    const char      *sort = json_string_value(case_system_object_field(s, event, "sort"));
-    const json_int_t seq = json_integer_value(case_system_object_field(s, event, "seq"));
-    bool             waits = false;
+    const char *ref = json_string_value(case_system_get_field_by_platform_name(s, event, "ref"));
+    const char *sort = json_string_value(case_system_get_field_by_platform_name(s, event, "sort"));
+    const json_int_t seq =
+        json_integer_value(case_system_get_field_by_platform_name(s, event, "seq"));
+    bool waits = false;
     if (ref == NULL || sort == NULL || seq <= 0) return GZ_MALFORMED;
     n->rule = json_object_get(json_object_get(s->mapping, "events"), sort);
     TRY(fetch_document_announced_by_event(http, n));
@@ -477,7 +487,7 @@ enum gz_err case_system_fetch_and_apply_events(const struct court              *
         DEFER(incoming_case_event_fini)
         struct incoming_case_event incoming = {c, s, db, .event = event, .has_timed_out = &is_slow};
         incoming.has_more_events = json_array_size(events) >= CASE_EVENTS_MAX;
-        TRY(enter_or_queue_event(&incoming, http));
+        TRY(add_event_to_docket_or_queue_it(&incoming, http));
     }
     TRY(db_sync(db));
     *n = i;
@@ -549,10 +559,10 @@ static enum gz_err store_polled_case_number(const struct court              *c,
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(json_unref)
     json_t *event = json_pack("{s:O*, s:{s:O}}", case_system_translate_name(s, "fields", "at"),
-                              case_system_object_field(s, found, "at"),
+                              case_system_get_field_by_platform_name(s, found, "at"),
                               case_system_translate_name(s, "fields", "says"),
                               case_system_translate_name(s, "says", "number"),
-                              case_system_object_field(s, found, "number"));
+                              case_system_get_field_by_platform_name(s, found, "number"));
     if (event == NULL) return GZ_MEMORY;
     DB_BEGIN(db);
     TRY(filing_row_get_by_id(db, filed_id, &f));
@@ -576,7 +586,7 @@ static enum gz_err query_case_number(const struct court *c, const struct case_sy
     TRY(e);
     l->is_received = json_array_size(cases) > 0;
     const json_t *found = json_array_get(cases, 0);
-    if (!json_is_string(case_system_object_field(s, found, "number"))) return GZ_OK;
+    if (!json_is_string(case_system_get_field_by_platform_name(s, found, "number"))) return GZ_OK;
     return store_polled_case_number(c, s, db, found, f->id);
 }
 

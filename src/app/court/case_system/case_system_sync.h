@@ -22,8 +22,8 @@ void case_system_config_fini(
  * mapping may name the complaint fields and document types of `rules` (may be NULL) or of the
  * built-in filing rules. With GZ_MALFORMED, GZ_MISSING or GZ_IO, *why says what is wrong. */
 enum gz_err case_system_load_config(const char *url, const char *mapping_path, const char *key_path,
-                                    const struct court_rules *rules, struct case_system_config *out,
-                                    struct buf *why);
+                                    const struct court_filing_rule_versions *rules,
+                                    struct case_system_config *out, struct buf *why);
 /* Sends the next suit that is due to the case system. If that system has meanwhile reported a case
  * that may be this suit (cases_lost_in_restore.h), the suit goes back to its clerk instead.
  * *was_due is set if there was a suit. */

@@ -17,21 +17,21 @@
 
 enum { DAY_MS = 24 * 3600 * 1000, DETAIL_SIZE = 256 };
 
-struct download_case_list {
+struct suits_in_zip_download {
     struct buf                                   stored;
     const struct clerk_download_totals_per_suit *all;
     size_t                                       n;
 };
 
-static void download_case_list_fini(struct download_case_list *p)
+static void download_case_list_fini(struct suits_in_zip_download *p)
 {
     buf_fini(&p->stored);
 }
 
 static enum gz_err read_cases_of_download(struct db *db, const struct clerk_download *r,
-                                          struct download_case_list *p)
+                                          struct suits_in_zip_download *p)
 {
-    TRY(clerk_download_sum_per_suit(db, r->id, &p->stored));
+    TRY(clerk_download_list_totals_per_suit(db, r->id, &p->stored));
     p->all = (const void *)p->stored.p;
     p->n = p->stored.n / sizeof *p->all;
     return GZ_OK;
@@ -47,7 +47,7 @@ static enum gz_err write_download_to_audit_log(const struct court_staff_context 
     char detail[DETAIL_SIZE];
     (void)snprintf(detail, sizeof detail, "%s %s download=%s items=%llu", suit->reference, action,
                    r->token, (unsigned long long)items_n);
-    audit_note_add_filing(suit->reference, suit->id);
+    audit_note_add_accessed_filing(suit->reference, suit->id);
     return audit_add(d->db, &(struct audit){.at_ms = time_to_ms(d->now),
                                             .action = BYTES_LIT("court_file"),
                                             .who = bytes_str(d->user.name),
@@ -133,9 +133,9 @@ enum gz_err zip_download_find_by_token(const struct court_staff_context *d, stru
 enum gz_err zip_download_file_name(const struct court_staff_context *d,
                                    const struct clerk_download *r, struct buf *out)
 {
-    DEFER(download_case_list_fini) struct download_case_list parts = {0};
-    DEFER(filing_row_fini) struct filing_row                 suit = {0};
-    DEFER(court_status_fini) struct court_status             status = {0};
+    DEFER(download_case_list_fini) struct suits_in_zip_download parts = {0};
+    DEFER(filing_row_fini) struct filing_row                    suit = {0};
+    DEFER(court_status_fini) struct court_status                status = {0};
     char at[TIME_TEXT_SIZE], number[FILE_NAME_SIZE];
     TRY(read_cases_of_download(d->db, r, &parts));
     if (parts.n == 1) {
@@ -182,7 +182,7 @@ static enum gz_err add_case_folder_to_zip(struct zip_builder *p, const struct ca
                     : buf_addf(&folder, "%s（%zu）/", name, same_n + 1));
     const char *kept = pool_copy_string(&p->pool, buf_bytes(&folder));
     POOL_APPEND(&p->pool, p->folders, &kept);
-    return pool_check_allocations(&p->pool);
+    return pool_check_for_failed_allocation(&p->pool);
 }
 
 static enum gz_err write_zip_entry_path(const struct zip_builder *p, const char *folder,
@@ -207,7 +207,7 @@ static enum gz_err list_files_for_zip_index(struct zip_builder *p, const struct 
         if (is_included || (r->is_struck_out && p->download->has_all_documents))
             POOL_APPEND(&p->pool, *out, &f);
     }
-    return pool_check_allocations(&p->pool);
+    return pool_check_for_failed_allocation(&p->pool);
 }
 
 /* Lists the court documents that came from the case system, such as the judgment. Only an appellate
@@ -234,7 +234,7 @@ static enum gz_err list_case_system_documents(struct zip_builder *p, const struc
             item, paper->is_restricted ? RESTRICTED_FOLDER FETCHED_FOLDER : FETCHED_FOLDER};
         POOL_APPEND(&p->pool, *out, &f);
     }
-    return pool_check_allocations(&p->pool);
+    return pool_check_for_failed_allocation(&p->pool);
 }
 
 static enum gz_err add_files_to_zip(const struct zip_builder *p, const struct case_dossier *c,
@@ -276,7 +276,7 @@ enum gz_err zip_download_build_archive(const struct court_staff_context *d,
                                        const struct clerk_download *r, struct bytes download_note,
                                        struct streaming_zip *zip, struct buf *why)
 {
-    DEFER(download_case_list_fini) struct download_case_list parts = {0};
+    DEFER(download_case_list_fini) struct suits_in_zip_download parts = {0};
     DEFER(zip_builder_fini)
     struct zip_builder p = {.desk = d, .download = r, .download_note = download_note, .zip = zip};
     TRY(read_cases_of_download(d->db, r, &parts));
@@ -307,7 +307,7 @@ static enum gz_err confirm_case_imported(const struct court_staff_context *d,
         out->other_court_cases_n++;
         return GZ_OK;
     }
-    TRY(clerk_download_mark_imported(d->db, r->id, suit_id, time_to_ms(d->now), &n));
+    TRY(clerk_download_mark_imported_to_case_system(d->db, r->id, suit_id, time_to_ms(d->now), &n));
     out->files_n += n;
     return n == 0 ? GZ_OK : write_download_to_audit_log(d, r, &suit, "imported", n);
 }
@@ -316,7 +316,7 @@ enum gz_err zip_download_confirm_imported(const struct court_staff_context  *d,
                                           const struct clerk_download       *r,
                                           struct import_confirmation_counts *out, struct buf *why)
 {
-    DEFER(download_case_list_fini) struct download_case_list parts = {0};
+    DEFER(download_case_list_fini) struct suits_in_zip_download parts = {0};
     *out = (struct import_confirmation_counts){0};
     if (r->state == DOWNLOAD_PREPARED)
         return refuse(why, GZ_CONFLICT, "该卷宗尚未下载：请先下载并导入办案系统");

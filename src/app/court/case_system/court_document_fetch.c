@@ -18,7 +18,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "store/court/status_webhook_queue.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 #include "store/court/pending_acceptance_notices.h"
 
 enum {
@@ -65,7 +65,8 @@ static enum gz_err download_court_document(const struct case_system_config *s,
     TRY(buf_add_byte(&target, 0));
     enum gz_err e = case_system_http_get(s, call, (const char *)target.p, &data);
     if (e == GZ_OK)
-        e = decode_base64_pdf(json_string_bytes(case_system_object_field(s, data, "content")), out);
+        e = decode_base64_pdf(
+            json_string_bytes(case_system_get_field_by_platform_name(s, data, "content")), out);
     if (e != GZ_OK)
         log_line(LOG_WARNING, "court", "the case system names a paper and does not give it");
     return e == GZ_LIMIT ? GZ_DENIED : e;
@@ -76,7 +77,7 @@ static enum gz_err download_court_document(const struct case_system_config *s,
 static bool read_document_number(const struct announced_court_document *p,
                                  char out[UNFETCHED_NUMBER_MAX + 1])
 {
-    const json_t      *detail = case_system_event_detail(p->system, p->event, "paper");
+    const json_t      *detail = case_system_get_event_detail(p->system, p->event, "paper");
     const struct bytes text = json_string_bytes(detail);
     out[0] = 0;
     if (json_is_integer(detail))
@@ -115,7 +116,8 @@ static const char *decision_type_label(const struct announced_court_document *p,
     const uint64_t rulings = DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_DECIDED) |
                              DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(WITHDRAWN) |
                              DOCKET_BIT(DEEMED_WITHDRAWN);
-    const char *detail = json_string_value(case_system_event_detail(p->system, p->event, "kind"));
+    const char *detail =
+        json_string_value(case_system_get_event_detail(p->system, p->event, "kind"));
     enum docket_entry_outcome result = docket_outcome_from_name(
         case_system_translate_name(p->system, "results", detail ? detail : ""));
     if (docket_entry_has_code(e, rulings)) return "裁定书";
@@ -150,7 +152,7 @@ static void set_document_file_name(const struct announced_court_document *p,
 /* Describes the court document that an event announces. `e` is the event's docket entry, or NULL.
  * Only a first-instance decision gets the document type `judgment`, because banks take that type to
  * mean the first-instance decision. */
-static struct unfetched_document describe_announced_document(
+static struct unfetched_document describe_document_announced_by_event(
     const struct announced_court_document *p, const struct docket_entry *e, int64_t suit_id)
 {
     struct unfetched_document out = {.filed_id = suit_id};
@@ -210,7 +212,7 @@ static enum gz_err attach_fetched_document(const struct court_staff_context *d,
                                            const struct received_document   *p,
                                            const struct filing_row *suit, json_t **files)
 {
-    if (unfetched_document_is_acceptance_notice(&p->description))
+    if (missing_document_is_acceptance_notice(&p->description))
         TRY(acceptance_notice_clear_due(d->db, suit->id));
     TRY(mark_document_from_case_system(d->db, suit->id, &p->file.sm3));
     return court_document_link_to_filing(d->court, d->db, suit, p->file, p->description.slot,
@@ -238,40 +240,41 @@ static enum gz_err add_docket_entry_for_document(const struct court_staff_contex
     TRY(attach_fetched_document(d, p, suit, &notice.files));
     TRY(filing_status_apply_change(suit, status, &notice));
     TRY(filing_row_update(d->db, suit));
-    return status_webhook_queue_now(d->db, suit, d->now);
+    return status_webhook_enqueue_for_filing(d->db, suit, d->now);
 }
 
-/* Sets *out if a judge has already entered this decision with a PDF. The case system's report of it
- * may add details and get its own docket entry. The judge's PDF still remains the decision's
- * document, because the operative part on the chain refers to it. */
+/* Sets *out if a judge has already entered this decision in the docket with a PDF. If the case
+ * system then reports the same decision, that report may get its own docket entry. The judge's PDF
+ * is kept as the decision's document, because the judgment's orders recorded on the chain refer to
+ * that PDF. */
 static enum gz_err has_judge_uploaded_decision(const struct filing_row   *suit,
                                                const struct docket_entry *e, bool *out)
 {
     DEFER(json_unref) json_t        *status = filing_status_load(suit);
     DEFER(docket_fini) struct docket d = {0};
     TRY(docket_decode(status, &d));
-    const struct docket_entry *own = docket_find_current_decision(&d).newest_entry;
+    const struct docket_entry *own = docket_find_standing_court_decision(&d).newest_entry;
     *out = own != NULL && own->is_entered && own->code == e->code &&
            docket_entry_decides_claim(e) &&
            (own->result == RESULT_MEDIATION) == (e->result == RESULT_MEDIATION) &&
-           docket_decision_pdf_entry(status, &d) != NULL;
+           docket_find_entry_with_decision_pdf(status, &d) != NULL;
     DOCKET_EACH(later, &d)
         if (*out && later->code == DOCKET_APPEAL && later > own && docket_entry_precedes(later, e))
             *out = false;
     return GZ_OK;
 }
 
-enum gz_err announced_document_attach_to_entry(const struct court_staff_context      *d,
-                                               const struct announced_court_document *p,
-                                               const struct filing_row               *suit,
-                                               struct docket_entry_draft             *draft)
+enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_context      *d,
+                                                      const struct announced_court_document *p,
+                                                      const struct filing_row               *suit,
+                                                      struct docket_entry_draft             *draft)
 {
     bool is_there = false;
     if (!p->is_announced) return GZ_OK;
     DEFER(json_unref) json_t *stored = docket_entry_json(draft);
     if (stored == NULL) return GZ_MEMORY;
     const struct docket_entry       e = docket_entry_decode(stored);
-    const struct unfetched_document about = describe_announced_document(p, &e, suit->id);
+    const struct unfetched_document about = describe_document_announced_by_event(p, &e, suit->id);
     TRY(has_judge_uploaded_decision(suit, &e, &is_there));
     if (is_there) return GZ_OK;
     if (p->content.n == 0) return unfetched_document_add(d->db, &about);
@@ -280,13 +283,14 @@ enum gz_err announced_document_attach_to_entry(const struct court_staff_context 
     return attach_fetched_document(d, &paper, suit, &draft->files);
 }
 
-enum gz_err announced_document_enter_separately(const struct court_staff_context      *d,
-                                                const struct announced_court_document *p,
-                                                const struct docket_entry             *manual_entry,
-                                                struct filing_row                     *suit)
+enum gz_err announced_document_add_own_docket_entry(const struct court_staff_context      *d,
+                                                    const struct announced_court_document *p,
+                                                    const struct docket_entry *manual_entry,
+                                                    struct filing_row         *suit)
 {
     if (!p->is_announced || (manual_entry != NULL && manual_entry->file_hash[0] != 0)) return GZ_OK;
-    const struct unfetched_document about = describe_announced_document(p, manual_entry, suit->id);
+    const struct unfetched_document about =
+        describe_document_announced_by_event(p, manual_entry, suit->id);
     if (p->content.n > 0) {
         const struct received_document paper =
             build_received_document(about, buf_bytes(&p->content));
@@ -313,7 +317,7 @@ static enum gz_err load_case_of_missing_document(const struct court_staff_contex
     TRY(e);
     TRY(filing_row_get_by_id(d->db, p->filed_id, suit));
     TRY(decoded_suit_init(out, d, suit));
-    TRY(unfetched_document_is_still_missing(out, p, &is_owed));
+    TRY(court_document_is_still_missing(out, p, &is_owed));
     return is_owed ? GZ_OK : GZ_CONFLICT;
 }
 
@@ -331,11 +335,11 @@ static enum gz_err add_missing_document_to_docket(const struct court_staff_conte
     TRY(filing_row_get_by_id(d->db, missing->filed_id, &suit));
     TRY(court_document_stage_file(d->court, d->db, &suit, &staged, &paper.file));
     if (missing->decision_kind[0] != 0)
-        TRY(court_record_attachment_stage(d->court, d->db, &suit, &staged, &paper.attachment));
+        TRY(court_attachment_encrypt_and_store(d->court, d->db, &suit, &staged, &paper.attachment));
     DB_BEGIN(d->db);
     TRY(load_case_of_missing_document(d, missing, &suit, &c));
     TRY(add_docket_entry_for_document(
-        d, &paper, unfetched_document_docket_entry(&c.status.progress.docket, missing), &suit));
+        d, &paper, docket_entry_of_missing_document(&c.status.progress.docket, missing), &suit));
     TRY(unfetched_document_remove(d->db, missing->id));
     if (d->user.name[0] != 0)
         TRY(staff_action_write_to_audit_log(d, &suit, "notice", (struct bytes){0}));
@@ -375,9 +379,9 @@ enum gz_err missing_documents_fetch_next(const struct file_exchange_job *c)
     return e == GZ_CONFLICT || e == GZ_DENIED ? GZ_OK : e;
 }
 
-enum gz_err missing_document_add_clerk_upload(const struct court_staff_context *d, int64_t suit_id,
-                                              int64_t document_id, struct bytes pdf,
-                                              struct buf *why)
+enum gz_err missing_court_document_add_from_clerk(const struct court_staff_context *d,
+                                                  int64_t suit_id, int64_t document_id,
+                                                  struct bytes pdf, struct buf *why)
 {
     struct unfetched_document owed = {0};
     if (!staff_upload_is_acceptable_pdf(pdf))

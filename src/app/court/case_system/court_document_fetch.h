@@ -1,7 +1,7 @@
-/* Fetches the court documents that the case system's events announce. A document that can be
- * fetched at once is attached to its event's docket entry. Any other is stored as missing
- * (store/court/unfetched_document.h). When the case system or a clerk supplies it, it gets a
- * `notice` entry whose field `paper_of` names the original entry. */
+/* Fetches the court documents that events of the court's case system announce. A document that can
+ * be fetched at once is attached to its event's docket entry. Any other is recorded as missing.
+ * When it arrives later, it gets a docket entry of its own (code `notice`), whose field `paper_of`
+ * points to the event's entry. */
 #pragma once
 #include "app/court/case_system/file_exchange_job.h"
 #include "app/court/filing_status.h"
@@ -25,17 +25,17 @@ enum gz_err announced_document_fetch(struct announced_court_document *p, struct 
                                      bool *has_timed_out);
 /* Attaches the event's document to the new docket entry `draft`, or records the document as missing
  * if it was not fetched. Call inside a transaction, before the entry is added to the docket. */
-enum gz_err announced_document_attach_to_entry(const struct court_staff_context      *d,
-                                               const struct announced_court_document *p,
-                                               const struct filing_row               *suit,
-                                               struct docket_entry_draft             *draft);
-/* Handles the court document of a case system event that gets no docket entry itself. The document
- * gets a separate `notice` entry, or is recorded as missing, and the suit is stored. `manual_entry`
- * is the entry that staff made for the same step, or NULL. Call inside a transaction. */
-enum gz_err announced_document_enter_separately(const struct court_staff_context      *d,
-                                                const struct announced_court_document *p,
-                                                const struct docket_entry             *manual_entry,
-                                                struct filing_row                     *suit);
+enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_context      *d,
+                                                      const struct announced_court_document *p,
+                                                      const struct filing_row               *suit,
+                                                      struct docket_entry_draft             *draft);
+/* Stores the court document of a case system event when the event itself gets no docket entry. The
+ * document gets an entry of its own (code `notice`), or is recorded as missing. `manual_entry` is
+ * the entry that staff made for the same step, or NULL. Call inside a transaction. */
+enum gz_err announced_document_add_own_docket_entry(const struct court_staff_context      *d,
+                                                    const struct announced_court_document *p,
+                                                    const struct docket_entry *manual_entry,
+                                                    struct filing_row         *suit);
 
 /* Retries the download of the next court document that was announced but is still missing.
  * GZ_MISSING: no retry is due. */
@@ -43,6 +43,6 @@ enum gz_err missing_documents_fetch_next(const struct file_exchange_job *c);
 /* Enters the PDF that a clerk uploads for an announced but missing court document. GZ_MALFORMED:
  * the file is no acceptable PDF. GZ_CONFLICT: the document is no longer missing. Both come with
  * *why. */
-enum gz_err missing_document_add_clerk_upload(const struct court_staff_context *d, int64_t suit_id,
-                                              int64_t document_id, struct bytes pdf,
-                                              struct buf *why);
+enum gz_err missing_court_document_add_from_clerk(const struct court_staff_context *d,
+                                                  int64_t suit_id, int64_t document_id,
+                                                  struct bytes pdf, struct buf *why);

@@ -16,8 +16,8 @@ struct file_exchange_job {
     const struct case_system_config *system;
     struct db                       *db;
     struct case_system_call_options  call;
-    /* The suit of the file sent last, and when that file was added to the suit's file list. If the
-     * next file has the same values, the database is already synced to disk for it. */
+    /* The suit of the last file sent, and when that file joined the suit's file list. A file with
+     * the same suit and time needs no further sync of the database to disk. */
     int64_t                          synced_suit_id, synced_ms;
     /* The last suit whose files were found to have the same numbers in the case system as on the
      * platform. */

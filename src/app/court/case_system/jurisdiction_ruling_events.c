@@ -7,19 +7,20 @@
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/loan_event.h"
 
-static const char *translated_event_result_code(const struct case_system_config *s,
-                                                const json_t                    *event)
+static const char *event_result_in_platform_terms(const struct case_system_config *s,
+                                                  const json_t                    *event)
 {
     return case_system_translate_name(
-        s, "results", json_member_str(case_system_object_field(s, event, "says"), "result"));
+        s, "results",
+        json_member_str(case_system_get_field_by_platform_name(s, event, "says"), "result"));
 }
 
 static enum gz_err set_jurisdiction_ruling_outcome(const struct case_system_config *s,
                                                    const json_t *event, json_t *fields)
 {
-    const char                     *name = translated_event_result_code(s, event);
+    const char                     *name = event_result_in_platform_terms(s, event);
     const enum docket_entry_outcome result = docket_outcome_from_name(name);
-    const struct bytes court = json_string_bytes(case_system_event_detail(s, event, "court"));
+    const struct bytes court = json_string_bytes(case_system_get_event_detail(s, event, "court"));
     (void)json_object_del(fields, "result");
     if (result != RESULT_REJECTED && result != RESULT_TRANSFERRED) return GZ_OK;
     if (result == RESULT_TRANSFERRED && court.n <= CASE_COURT_MAX)
@@ -27,9 +28,9 @@ static enum gz_err set_jurisdiction_ruling_outcome(const struct case_system_conf
     return json_put(fields, "result", json_string(name));
 }
 
-/* Returns whether the service that the case system reports is the service of the ruling on
- * jurisdiction. After a hearing the answer is no, because a judgment that is not reported yet may
- * have been served. */
+/* Returns whether the document that the case system reports as served is the ruling on
+ * jurisdiction. If a hearing has been held since that ruling, returns false, because the served
+ * document may be a judgment that is not reported yet. */
 static bool is_service_of_jurisdiction_ruling(const struct docket       *d,
                                               const struct docket_entry *service)
 {
@@ -46,16 +47,17 @@ static bool is_service_of_jurisdiction_ruling(const struct docket       *d,
            days_since_1970_or_zero(hearing->occurs_on) > days_since_1970_or_zero(service->on);
 }
 
-enum gz_err adjust_docket_entry_for_ruling_event(const struct case_system_config *s,
-                                                 const json_t *event, const json_t *status,
-                                                 struct docket_entry_draft *entry, json_t *fields)
+enum gz_err adjust_entry_for_jurisdiction_or_remand(const struct case_system_config *s,
+                                                    const json_t *event, const json_t *status,
+                                                    struct docket_entry_draft *entry,
+                                                    json_t                    *fields)
 {
     const enum docket_entry_code code = docket_code_from_name(entry->code);
     if (code == DOCKET_JURISDICTION_DECIDED)
         return set_jurisdiction_ruling_outcome(s, event, fields);
     if (code == DOCKET_APPEAL_DECISION &&
-        docket_outcome_from_name(translated_event_result_code(s, event)) == RESULT_REMANDED)
-        return json_put(fields, "result", json_string(translated_event_result_code(s, event)));
+        docket_outcome_from_name(event_result_in_platform_terms(s, event)) == RESULT_REMANDED)
+        return json_put(fields, "result", json_string(event_result_in_platform_terms(s, event)));
     if (code != DOCKET_DECISION_SERVED) return GZ_OK;
     DEFER(docket_fini) struct docket d = {0};
     DEFER(json_unref) json_t        *stored = docket_entry_json(entry);

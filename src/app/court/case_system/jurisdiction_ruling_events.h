@@ -9,6 +9,7 @@
  * - A ruling on jurisdiction gets its result and court in `fields`, the entry's extra fields.
  * - The service of such a ruling gets the code `jurisdiction_ruled`.
  * - An appellate decision that remands the case gets the result "remanded". */
-enum gz_err adjust_docket_entry_for_ruling_event(const struct case_system_config *s,
-                                                 const json_t *event, const json_t *status,
-                                                 struct docket_entry_draft *entry, json_t *fields);
+enum gz_err adjust_entry_for_jurisdiction_or_remand(const struct case_system_config *s,
+                                                    const json_t *event, const json_t *status,
+                                                    struct docket_entry_draft *entry,
+                                                    json_t                    *fields);

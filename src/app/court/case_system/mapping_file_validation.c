@@ -17,7 +17,7 @@
 #include "host/json_type_conversions.h"
 #include "host/handwritten_json.h"
 #include "litigation/suit_field_schema.h"
-#include "store/court/unfetched_document.h"
+#include "store/court/court_documents_to_fetch.h"
 
 enum { KEY_FILE_MAX = 4096, MAPPING_MAX = 1024 * 1024, SENTENCE_SIZE = 1024 };
 
@@ -57,7 +57,7 @@ static bool word_is_in_list(const char *list, const char *word)
     return spaced_list_contains_word(bytes_str(list), bytes_str(word));
 }
 
-/* --- field and document names from the court's filing rules ----------------------------------- */
+/* --- loading field and document names from the court's filing rules --------------------------- */
 
 static void load_field_and_document_names(struct mapping_file_validator   *c,
                                           const struct court_filing_rules *policy)
@@ -130,8 +130,8 @@ static void check_field_name_unique(struct mapping_file_validator *c, json_t *us
 
 /* Translates the space-separated `field_names` into the case system's names. Returns them as the
  * keys of a new JSON object. */
-static json_t *mapped_field_name_set(const struct mapping_file_validator *c,
-                                     const char                          *field_names)
+static json_t *field_names_in_case_system_as_set(const struct mapping_file_validator *c,
+                                                 const char                          *field_names)
 {
     json_t     *used = json_object(), *remote_name;
     const char *local_name;
@@ -153,10 +153,10 @@ static void check_table_field_names_unique(struct mapping_file_validator *c, jso
 
 static void validate_field_mappings(struct mapping_file_validator *c)
 {
-    DEFER(json_unref) json_t *of_party = mapped_field_name_set(c, "role name");
+    DEFER(json_unref) json_t *of_party = field_names_in_case_system_as_set(c, "role name");
     DEFER(json_unref)
-    json_t *of_case =
-        mapped_field_name_set(c, "ref court cause amount parties request request_kind things");
+    json_t *of_case = field_names_in_case_system_as_set(
+        c, "ref court cause amount parties request request_kind things");
     const json_t *agent = json_object_get(mapping_file_member(c, "roles"), "agent");
     const char   *group = case_system_translate_name(c->system, "fields", "elements");
     validate_translation_table(c, "party_fields", is_party_field,
@@ -251,14 +251,14 @@ static void validate_document_names(struct mapping_file_validator *c)
 /* --- validating and loading the whole mapping ------------------------------------------------- */
 
 static enum gz_err validate_mapping(const struct case_system_config *s, const char *path,
-                                    const struct court_rules *rules, struct buf *why)
+                                    const struct court_filing_rule_versions *rules, struct buf *why)
 {
     static const char *const required[] = {"case_path", "events_path", "answer", "fields",
                                            "roles",     "says",        "events"};
     DEFER(mapping_file_validator_fini)
-    struct mapping_file_validator                c = {s, path, json_object(), .why = why};
-    DEFER(court_rules_close) struct court_rules *built_in = NULL;
-    const struct date                            today = date_in_beijing(clock_now());
+    struct mapping_file_validator c = {s, path, json_object(), .why = why};
+    DEFER(court_rules_close) struct court_filing_rule_versions *built_in = NULL;
+    const struct date today = date_in_beijing(clock_now());
     for (size_t i = 0; i < COUNT_OF(required); i++)
         if (mapping_file_member(&c, required[i]) == NULL)
             return refusef(why, GZ_MALFORMED, "%s: without %s\n", path, required[i]);
@@ -276,8 +276,8 @@ static enum gz_err validate_mapping(const struct case_system_config *s, const ch
 }
 
 enum gz_err case_system_load_config(const char *url, const char *mapping_path, const char *key_path,
-                                    const struct court_rules *rules, struct case_system_config *out,
-                                    struct buf *why)
+                                    const struct court_filing_rule_versions *rules,
+                                    struct case_system_config *out, struct buf *why)
 {
     out->url = url;
     out->complaint_field_rules = json_object();

@@ -4,7 +4,7 @@ app_sources += files(
   'stale_event_detection.c',
   'motion_forwarding.c',
   'case_system_sync.c',
-  'suit_correction_sync.c',
+  'send_suit_corrections.c',
   'case_request_builder.c',
   'outbound_backlog_monitor.c',
   'case_system_protocol.c',

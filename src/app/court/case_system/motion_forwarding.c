@@ -34,7 +34,7 @@ static enum gz_err add_docket_entry_to_filing(struct db *db, struct filing_row *
     if (status == NULL) return GZ_CORRUPT;
     TRY(filing_status_apply_change(f, status, e));
     TRY(filing_row_update(db, f));
-    return status_webhook_queue_now(db, f, e->at);
+    return status_webhook_enqueue_for_filing(db, f, e->at);
 }
 
 /* Notes in the suit's docket that the case system's ruling contradicts the platform's records, so
@@ -99,9 +99,9 @@ static enum gz_err track_highest_asset_number(void *ctx, const struct filing_row
     return GZ_OK;
 }
 
-enum gz_err is_freeze_asset_number_unknown(const struct court *c, struct db *db,
-                                           const struct filing_row *suit, uint64_t asset_number,
-                                           bool *out)
+enum gz_err check_if_asset_number_is_not_in_motions(const struct court *c, struct db *db,
+                                                    const struct filing_row *suit,
+                                                    uint64_t asset_number, bool *out)
 {
     struct highest_asset_number_search n = {.desk = {.court = c, .db = db}};
     TRY(filing_row_list_follow_ups(db, suit->id, track_highest_asset_number, &n));
@@ -168,7 +168,7 @@ static enum gz_err post_motion_to_case_system(const struct motion_send_attempt *
     TRY(case_request_add_parties_and_fields(s, &line, request));
     TRY(json_put(request, case_system_translate_name(s, "fields", "things"),
                  mapped_assets_json(s, &line)));
-    TRY(db_check_lease(h->desk.db));
+    TRY(db_exit_if_standby_has_taken_over(h->desk.db));
     return case_system_http_post(s, (struct case_system_call_options){0}, "request_path", request);
 }
 
@@ -180,9 +180,11 @@ static enum gz_err apply_polled_ruling(struct motion_send_attempt *h, bool *is_r
     char                      when[TIME_TEXT_SIZE];
     struct case_motion_ruling a = {.receipt_id = h->motion.receipt_id};
     *is_ruled = case_system_parse_ruling_code(
-        h->system, case_system_object_field(h->system, found, "request_state"), &a.new_state);
+        h->system, case_system_get_field_by_platform_name(h->system, found, "request_state"),
+        &a.new_state);
     if (!*is_ruled) return GZ_OK;
-    a.when = case_system_time_to_rfc3339(case_system_object_field(h->system, found, "at"), when);
+    a.when = case_system_time_to_rfc3339(
+        case_system_get_field_by_platform_name(h->system, found, "at"), when);
     return motion_apply_case_system_ruling(h->desk.court, h->desk.db, h->suit.id, &a);
 }
 
@@ -232,7 +234,7 @@ enum gz_err motion_send_or_poll_next(const struct court *c, const struct case_sy
     TRY(filing_row_get_by_id(db, h.queue_entry.filed_id, &h.motion));
     TRY(filing_row_get_by_id(db, h.motion.parent_filing_id, &h.suit));
     if (!should_send_motion(&h)) return remove_motion_from_send_queue(db, h.motion.id);
-    TRY(lost_case_original_receipt_id(db, h.suit.id, h.suit.receipt_id));
+    TRY(lost_case_get_original_receipt_id(db, h.suit.id, h.suit.receipt_id));
     TRY(db_sync(db)); /* never send a filing that a crash could still undo */
     e = case_system_find_by_receipt_id(s, http, "request_path", "request", h.motion.receipt_id,
                                        &h.remote_entries);

@@ -32,6 +32,6 @@ enum gz_err motion_apply_case_system_ruling(const struct court *c, struct db *db
                                             const struct case_motion_ruling *a);
 /* Sets *out if `asset_number` cannot be right: the suit has applications to freeze assets, and all
  * their asset numbers are lower. */
-enum gz_err is_freeze_asset_number_unknown(const struct court *c, struct db *db,
-                                           const struct filing_row *suit, uint64_t asset_number,
-                                           bool *out);
+enum gz_err check_if_asset_number_is_not_in_motions(const struct court *c, struct db *db,
+                                                    const struct filing_row *suit,
+                                                    uint64_t asset_number, bool *out);

@@ -5,7 +5,7 @@
 #include "store/court/case_system_suit_queue.h"
 #include "store/court/follow_up_filing_queue.h"
 #include "store/court/case_system_sync_state.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 
 enum { ALARM_AFTER_MS = 3600 * 1000, JUST_APPROVED_MS = 10 * 1000 };
 
@@ -17,7 +17,7 @@ enum gz_err outbound_backlog_update_alarm(struct db *db, struct time now)
     TRY(any_suit_awaits_case_number(db, 1, before_ms, &suit));
     TRY(follow_up_queue_has_unsent_before(db, before_ms, &request));
     TRY(case_system_has_unsent_change_before(db, before_ms, &update));
-    const enum gz_err e = case_file_oldest_send_delay_start(db, &file_ms);
+    const enum gz_err e = case_file_get_time_of_oldest_unsent_change(db, &file_ms);
     if (e != GZ_MISSING) TRY(e);
     alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "起诉", suit);
     alarm_set_if(ALARM_CASE_SYSTEM_FAILS, "立案后申请", request);

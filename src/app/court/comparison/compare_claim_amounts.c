@@ -41,12 +41,13 @@ struct loan_notes_outside_suit {
 /* Lists the loan notes that the suit does not name. A suit that names no loan note covers all of
  * them, so the list is then empty. */
 static struct loan_notes_outside_suit list_loan_notes_outside_suit(
-    const struct comparison_context *c, const struct proved_records *p, struct memory_pool *pool)
+    const struct comparison_context *c, const struct bank_records_proved_by_evidence *p,
+    struct memory_pool *pool)
 {
     struct loan_notes_outside_suit others = {0};
     bool                           names_notes = false;
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
-        if (!proved_record_is_unreplaced_with_kind(p, r, "loan.drawdown")) continue;
+        if (!proved_record_is_current_and_of_kind(p, r, "loan.drawdown")) continue;
         const struct bytes note = proved_record_field(p, r, "note_no");
         if (suit_names_loan_note(c, note)) names_notes = true;
         else if (note.n > 0) POOL_APPEND(pool, others, &note);
@@ -57,9 +58,9 @@ static struct loan_notes_outside_suit list_loan_notes_outside_suit(
 /* Returns whether the record belongs to a loan note that the suit does not cover. If the record's
  * note number matches no drawdown, returns false, and the claim calculation deals with the
  * record. */
-static bool is_for_loan_note_outside_suit(struct loan_notes_outside_suit others,
-                                          const struct proved_records   *p,
-                                          const struct voucher_record   *r)
+static bool is_for_loan_note_outside_suit(struct loan_notes_outside_suit                others,
+                                          const struct bank_records_proved_by_evidence *p,
+                                          const struct voucher_record                  *r)
 {
     const struct bytes note = proved_record_field(p, r, "note_no");
     POOL_EACH(other, others)
@@ -71,9 +72,9 @@ static struct voucher select_suit_records_from_evidence(const struct comparison_
                                                         struct voucher_record           *storage,
                                                         struct memory_pool              *pool)
 {
-    const struct proved_records         *p = c->evidence;
-    const struct loan_notes_outside_suit others = list_loan_notes_outside_suit(c, p, pool);
-    size_t                               n = 0;
+    const struct bank_records_proved_by_evidence *p = c->evidence;
+    const struct loan_notes_outside_suit          others = list_loan_notes_outside_suit(c, p, pool);
+    size_t                                        n = 0;
     if (proved_record_field(p, c->contract, "contract_no").n == 0) return (struct voucher){0};
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++)
         if ((!suit_has_one_contract(c) || comparison_record_is_for_sued_contract(c, r)) &&
@@ -91,8 +92,8 @@ static struct voucher select_suit_records_held_by_court(const struct comparison_
                                                         struct voucher_record           *storage,
                                                         struct memory_pool              *pool)
 {
-    const struct proved_records *p = &c->loan_records->counted;
-    size_t                       n = 0;
+    const struct bank_records_proved_by_evidence *p = &c->loan_records->counted;
+    size_t                                        n = 0;
     if (p->rows.records_n == 0) return (struct voucher){0};
     const struct loan_notes_outside_suit others = list_loan_notes_outside_suit(c, p, pool);
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++)
@@ -103,8 +104,9 @@ static struct voucher select_suit_records_held_by_court(const struct comparison_
     return (struct voucher){.records_n = n, .records = storage};
 }
 
-static enum gz_err select_suit_records(const struct comparison_context *c, struct memory_pool *pool,
-                                       struct suit_loan_records *out)
+static enum gz_err select_loan_records_relevant_to_suit(const struct comparison_context *c,
+                                                        struct memory_pool              *pool,
+                                                        struct suit_loan_records        *out)
 {
     const size_t           cited_n = c->evidence->rows.records_n;
     struct voucher_record *room = pool_alloc(
@@ -113,16 +115,16 @@ static enum gz_err select_suit_records(const struct comparison_context *c, struc
     out->in_evidence = select_suit_records_from_evidence(c, room, pool);
     out->delivered_by_bank =
         select_suit_records_held_by_court(c, &out->in_evidence, room + cited_n, pool);
-    return pool_check_allocations(pool);
+    return pool_check_for_failed_allocation(pool);
 }
 
-/* Returns the first record of this kind that comes from a complete exhibit, meaning one whose cited
- * records were all filed. Returns NULL if there is none. */
-static const struct voucher_record *find_record_in_fully_filed_exhibit(
+/* An exhibit may cite several evidence records. Returns the first record of this kind from an
+ * exhibit whose cited records were all filed, or NULL. */
+static const struct voucher_record *find_record_in_exhibit_with_all_citations(
     const struct comparison_context *c, const char *kind)
 {
     for (size_t i = 0; i < c->evidence->rows.records_n; i++)
-        if (proved_record_is_unreplaced_with_kind(c->evidence, &c->evidence->records[i], kind) &&
+        if (proved_record_is_current_and_of_kind(c->evidence, &c->evidence->records[i], kind) &&
             c->evidence->origins[i].has_all_cited_records)
             return &c->evidence->records[i];
     return NULL;
@@ -262,9 +264,10 @@ static enum gz_err compare_claimed_amount(const struct comparison_context   *c,
  * not recalculated, the principal is checked against drawdowns minus repayments. */
 static enum gz_err compare_principal(const struct comparison_context *c, const struct voucher *rows)
 {
-    const struct voucher_record *drawdown = find_record_in_fully_filed_exhibit(c, "loan.drawdown");
+    const struct voucher_record *drawdown =
+        find_record_in_exhibit_with_all_citations(c, "loan.drawdown");
     const struct voucher_record *repayment =
-        find_record_in_fully_filed_exhibit(c, "loan.repayment");
+        find_record_in_exhibit_with_all_citations(c, "loan.repayment");
     const int64_t drawn = sum_record_amounts_in_fen(rows, "loan.drawdown", "amount");
     const int64_t repaid = sum_record_amounts_in_fen(rows, "loan.repayment", "principal");
     const int64_t lent = c->recalculated_claim == NULL
@@ -331,11 +334,11 @@ enum gz_err comparison_check_claim_amounts(struct comparison_context *c)
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct suit_loan_records            rows;
     const bool                          is_continuous =
-        completeness_verdict_has_no_gap(c->loan_records->completeness.verdict);
-    TRY(select_suit_records(c, &pool, &rows));
+        verdict_says_loan_records_have_no_gap(c->loan_records->completeness.verdict);
+    TRY(select_loan_records_relevant_to_suit(c, &pool, &rows));
     struct voucher used = is_continuous ? rows.delivered_by_bank : rows.in_evidence;
     if (!suit_has_one_contract(c)) used.records_n = 0;
-    if (used.records_n > 0 && (is_continuous || comparison_evidence_has_cited_records(c)))
+    if (used.records_n > 0 && (is_continuous || exhibits_include_all_records_cited_in_claim(c)))
         TRY(recalculate_claim(c, &used));
     TRY(compare_principal(c, &used));
     TRY(compare_interest(c));

@@ -34,11 +34,11 @@ static enum gz_err check_borrower_signed_in_person(const struct comparison_conte
 
 enum gz_err comparison_check_signers(const struct comparison_context *c)
 {
-    const struct proved_records *p = c->evidence;
-    const struct bytes           signer = proved_record_field(p, c->contract, "borrower.id_number");
+    const struct bank_records_proved_by_evidence *p = c->evidence;
+    const struct bytes signer = proved_record_field(p, c->contract, "borrower.id_number");
     TRY(check_borrower_signed_in_person(c, signer));
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
-        if (!identity_check_is_first_for_person(&p->rows, r)) continue;
+        if (!identity_check_is_first_of_its_person(&p->rows, r)) continue;
         const struct bytes           number = proved_record_field(p, r, "subject.id_number");
         const struct voucher_record *failed = identity_checks_summarise(&p->rows, number).failed;
         if (failed == NULL || id_numbers_match(number, signer)) continue;

@@ -38,14 +38,14 @@ static const struct contract_term_check {
 /* Searches all contract records with the same number for one that matches the filed value. A
  * supplementary agreement (补充协议) may have changed the amount or term, or another system may
  * have recorded them again. */
-static void find_contract_record_matching_term(const struct comparison_context  *c,
-                                               const struct contract_term_check *t,
-                                               struct comparison_check          *row)
+static void find_contract_record_with_filed_value(const struct comparison_context  *c,
+                                                  const struct contract_term_check *t,
+                                                  struct comparison_check          *row)
 {
-    const struct proved_records *p = c->evidence;
+    const struct bank_records_proved_by_evidence *p = c->evidence;
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
         const struct bytes own = proved_record_field(p, r, t->record_field);
-        if (!proved_record_is_unreplaced_with_kind(p, r, "loan.contract") || own.n == 0 ||
+        if (!proved_record_is_current_and_of_kind(p, r, "loan.contract") || own.n == 0 ||
             !comparison_record_is_for_sued_contract(c, r))
             continue;
         if (t->are_same(row->filed, row->proved)) return;
@@ -67,7 +67,7 @@ static enum gz_err compare_contract_term(const struct comparison_context  *c,
     (void)snprintf(place, sizeof place, "/elements/%s", t->complaint_field);
     if (row.proved.n == 0) return comparison_append_check(c, &row);
     row.record = c->contract;
-    find_contract_record_matching_term(c, t, &row);
+    find_contract_record_with_filed_value(c, t, &row);
     if (row.filed.n == 0) row.message = "起诉状要素未填写，未核对";
     else row.result = t->are_same(row.filed, row.proved) ? COMPARISON_MATCHES : COMPARISON_DIFFERS;
     return comparison_append_check(c, &row);
@@ -108,16 +108,16 @@ static bool rates_match(struct bytes filed, struct bytes proved)
 
 /* Returns a record that has this rate, or NULL. A loan note may have its own rate, and rates may
  * have changed, so drawdowns and rate changes count too. */
-static const struct voucher_record *find_record_with_rate(const struct comparison_context *c,
-                                                          struct bytes                     rate)
+static const struct voucher_record *find_record_with_interest_rate(
+    const struct comparison_context *c, struct bytes rate)
 {
     if (rates_match(rate, proved_record_field(c->evidence, c->contract, "rate")))
         return c->contract;
     for (size_t i = 0; i < c->evidence->rows.records_n; i++) {
         const struct voucher_record *r = &c->evidence->records[i];
-        if ((proved_record_is_unreplaced_with_kind(c->evidence, r, "loan.drawdown") ||
-             proved_record_is_unreplaced_with_kind(c->evidence, r, "loan.rate") ||
-             proved_record_is_unreplaced_with_kind(c->evidence, r, "loan.contract")) &&
+        if ((proved_record_is_current_and_of_kind(c->evidence, r, "loan.drawdown") ||
+             proved_record_is_current_and_of_kind(c->evidence, r, "loan.rate") ||
+             proved_record_is_current_and_of_kind(c->evidence, r, "loan.contract")) &&
             rates_match(rate, proved_record_field(c->evidence, r, "rate")))
             return r;
     }
@@ -140,7 +140,7 @@ static const struct contract_rate_check {
     const char *label, *complaint_field, *record_field;
     const struct voucher_record *(*find_proof)(const struct comparison_context *c,
                                                struct bytes                     rate);
-} rates[] = {{"年利率（%）", "annual_rate", "rate", find_record_with_rate},
+} rates[] = {{"年利率（%）", "annual_rate", "rate", find_record_with_interest_rate},
              {"罚息年利率（%）", "penalty_rate", "penalty_rate", find_record_with_penalty_rate}};
 
 /* The complaint pleads one rate for all loan notes or one for each. Every pleaded rate must appear

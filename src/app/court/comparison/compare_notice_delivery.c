@@ -28,9 +28,9 @@ static bool is_id_of_non_borrower(const struct comparison_context *c, struct byt
 static bool is_notice_with_delivery_result(const struct comparison_context *c,
                                            const struct voucher_record *r, const char *deliveries)
 {
-    const struct proved_records *p = c->evidence;
-    const struct bytes           to = proved_record_field(p, r, "party.name");
-    return proved_record_is_unreplaced_with_kind(p, r, "loan.notice") &&
+    const struct bank_records_proved_by_evidence *p = c->evidence;
+    const struct bytes                            to = proved_record_field(p, r, "party.name");
+    return proved_record_is_current_and_of_kind(p, r, "loan.notice") &&
            (to.n == 0 ||
             texts_compare_leniently(proved_record_field(p, c->contract, "borrower.name"), to) !=
                 TEXTS_DIFFER) &&
@@ -41,7 +41,7 @@ static bool is_notice_with_delivery_result(const struct comparison_context *c,
 }
 
 /* Writes the delivery date, such as "2026年10月24日", or "" if the record does not disclose it. */
-static const char *format_notice_delivery_day(const struct proved_records *p,
+static const char *format_notice_delivery_day(const struct bank_records_proved_by_evidence *p,
                                               const struct voucher_record *r, char out[TEXT_SIZE])
 {
     const struct bytes text = proved_record_field(p, r, "delivered_at");
@@ -59,16 +59,16 @@ static const char *format_notice_delivery_day(const struct proved_records *p,
 static const struct voucher_record *find_delivered_acceleration_notice(
     const struct comparison_context *c, struct bytes pleaded_date)
 {
-    const struct proved_records *p = c->evidence;
-    const struct voucher_record *best = NULL;
-    int                          best_fit = -1;
-    char                         day[TEXT_SIZE];
+    const struct bank_records_proved_by_evidence *p = c->evidence;
+    const struct voucher_record                  *best = NULL;
+    int                                           best_fit = -1;
+    char                                          day[TEXT_SIZE];
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
         if (!is_notice_with_delivery_result(c, r, "已送达 已签收") ||
             format_notice_delivery_day(p, r, day)[0] == 0)
             continue;
         const int fit = 2 * bytes_eq(pleaded_date, bytes_str(day)) +
-                        proved_record_source_of(p, r)->is_evidence_item;
+                        proved_record_find_evidence_source(p, r)->is_evidence_item;
         if (fit <= best_fit) continue;
         best_fit = fit;
         best = r;
@@ -78,7 +78,7 @@ static const struct voucher_record *find_delivered_acceleration_notice(
 
 static bool has_notice_returned_undelivered(const struct comparison_context *c)
 {
-    const struct proved_records *p = c->evidence;
+    const struct bank_records_proved_by_evidence *p = c->evidence;
     for (size_t i = 0; i < p->rows.records_n; i++)
         if (is_notice_with_delivery_result(c, &p->records[i], "未送达 拒收")) return true;
     return false;
@@ -96,7 +96,7 @@ enum gz_err comparison_check_notice_delivery(const struct comparison_context *c)
     row.record = find_delivered_acceleration_notice(c, row.filed);
     if (row.record == NULL) return comparison_append_check(c, &row);
     const json_int_t receipt =
-        proved_record_source_of(c->evidence, row.record)->second_file_item_number;
+        proved_record_find_evidence_source(c->evidence, row.record)->second_file_item_number;
     row.proved = bytes_str(format_notice_delivery_day(c->evidence, row.record, day));
     if (row.filed.n > 0 && !bytes_eq(row.filed, row.proved)) {
         row.result = COMPARISON_DIFFERS;

@@ -45,12 +45,12 @@ struct identity_document_values {
     bool                         is_of_firm;
 };
 
-static bool read_identity_document(const struct proved_records *p, size_t record_index,
-                                   struct identity_document_values *out)
+static bool read_identity_document(const struct bank_records_proved_by_evidence *p,
+                                   size_t record_index, struct identity_document_values *out)
 {
     const struct voucher_record *r = &p->records[record_index];
-    if (!proved_record_is_unreplaced_with_kind(p, r, "image.recognition") &&
-        !proved_record_is_unreplaced_with_kind(p, r, "case.scan"))
+    if (!proved_record_is_current_and_of_kind(p, r, "image.recognition") &&
+        !proved_record_is_current_and_of_kind(p, r, "case.scan"))
         return false;
     const bool is_of_firm =
         bytes_eq(proved_record_field(p, r, "image_kind"), BYTES_LIT("营业执照"));
@@ -60,8 +60,8 @@ static bool read_identity_document(const struct proved_records *p, size_t record
     return out->name.n > 0 && out->number.n > 0;
 }
 
-static bool document_matches_any_party(const struct comparison_context       *c,
-                                       const struct identity_document_values *document)
+static bool id_document_matches_any_party(const struct comparison_context       *c,
+                                          const struct identity_document_values *document)
 {
     JSON_EACH(party, json_object_get(c->filing_json, "participants"))
         if (matches_party_id_number(document->number, party)) return true;
@@ -81,7 +81,7 @@ static struct identity_document_values find_party_identity_document(
         if (paper.is_of_firm == json_member_is(party, "type", "person")) continue;
         const int own = 4 * matches_party_id_number(paper.number, party) +
                         2 * matches_party_name(paper.name, party) +
-                        !document_matches_any_party(c, &paper);
+                        !id_document_matches_any_party(c, &paper);
         if (own <= *score) continue;
         *score = own;
         best = paper;

@@ -30,7 +30,8 @@ static int compare_repayments_for_sorting(const void *a, const void *b)
     return (x->record > y->record) - (x->record < y->record);
 }
 
-static void add_reversed_or_corrected_day(struct repayment_review *review, struct date day)
+static void add_day_of_reversed_or_corrected_repayment(struct repayment_review *review,
+                                                       struct date              day)
 {
     POOL_EACH(known, review->altered_days)
         if (date_to_days(*known) == date_to_days(day)) return;
@@ -43,7 +44,7 @@ static void add_uncounted_repayment_to_review(struct repayment_review *review,
     review->unmatched_n += repayment->use == LOAN_USE_UNMATCHED;
     review->has_unreadable |= repayment->use == LOAN_USE_UNREADABLE;
     if (repayment->use == LOAN_USE_REVERSED)
-        add_reversed_or_corrected_day(review, date_of_days(repayment->day));
+        add_day_of_reversed_or_corrected_repayment(review, date_of_days(repayment->day));
 }
 
 /* Adds the days of the corrected repayments to the review. It covers all loan notes, because a
@@ -55,23 +56,25 @@ static void add_corrected_repayments_to_review(struct repayment_review *review,
         struct date day;
         if (loan_record_kind_from_name(r->kind) == LOAN_KIND_REPAYMENT && r->corrected_by.n > 0 &&
             loan_parse_beijing_date(voucher_recorded(r, BYTES_LIT("occurred_at")), &day) == GZ_OK)
-            add_reversed_or_corrected_day(review, day);
+            add_day_of_reversed_or_corrected_repayment(review, day);
     }
 }
 
 /* Lists the repayments that count towards the debt, sorted by day, by the same rules as the command
  * `calc loan`. If `review` is not NULL, it receives the repayments that do not count and that a
  * judge should know of. */
-static enum gz_err list_credited_repayments(const struct voucher *rows, struct memory_pool *pool,
-                                            struct credited_repayments *out,
-                                            struct repayment_review    *review)
+static enum gz_err list_repayments_that_reduce_debt(const struct voucher       *rows,
+                                                    struct memory_pool         *pool,
+                                                    struct credited_repayments *out,
+                                                    struct repayment_review    *review)
 {
     DEFER(loan_claim_fini) struct loan_claim sorted = {0};
     if (rows->records_n == 0) return GZ_OK;
-    const enum gz_err e = loan_claim_classify_records(&(struct loan_facts){.rows = *rows}, &sorted);
+    const enum gz_err e =
+        loan_claim_classify_records_by_loan_note(&(struct loan_facts){.rows = *rows}, &sorted);
     if (e == GZ_MEMORY) return e;
-    /* Classifying the loan's records fails if the loan is too large to calculate a claim for. The
-     * review then reports unreadable repayments. */
+    /* The claim calculator rejects a loan that is too large. The repayment review then reports that
+     * some repayments could not be read. */
     if (review != NULL) review->has_unreadable = e != GZ_OK;
     for (size_t i = 0; i < sorted.calculation.entries_n; i++) {
         const struct loan_entry *entry = &sorted.calculation.entries[i];
@@ -79,12 +82,12 @@ static enum gz_err list_credited_repayments(const struct voucher *rows, struct m
         if (review != NULL) add_uncounted_repayment_to_review(review, entry);
         if (entry->use != LOAN_USE_COUNTS) continue;
         const struct credited_repayment one = {
-            loan_claim_record_of_entry(&sorted, entry),
+            loan_claim_source_record_of_entry(&sorted, entry),
             .paid = {date_of_days(entry->day),
                      money_of_fen(loan_sums_total(loan_sums_of_repayment(entry)))}};
         POOL_APPEND(pool, *out, &one);
     }
-    TRY(pool_check_allocations(pool));
+    TRY(pool_check_for_failed_allocation(pool));
     if (out->n > 0) qsort(out->all, out->n, sizeof *out->all, compare_repayments_for_sorting);
     return GZ_OK;
 }
@@ -105,7 +108,7 @@ static bool has_same_date_and_amount(const struct credited_repayment *held,
 
 /* Pairs each repayment that the plaintiff's calculation counted with at most one repayment in the
  * court's full records. */
-static void match_court_and_cited_repayments(
+static void match_repayments_in_claim_to_full_records(
     struct credited_repayments *held, struct credited_repayments *cited, int64_t cutoff_day,
     bool (*is_same)(const struct credited_repayment *held, const struct credited_repayment *cited))
 {
@@ -133,7 +136,7 @@ static void set_claimed_and_recalculated_sums(const struct comparison_context *c
                              claimed_amount_in_fen(c, "penalty_interest") +
                              claimed_amount_in_fen(c, "compound_interest");
     if (c->recalculated_claim == NULL ||
-        !completeness_verdict_has_no_gap(out->completeness.verdict))
+        !verdict_says_loan_records_have_no_gap(out->completeness.verdict))
         return;
     out->is_recalculated = true;
     out->claimed = money_of_fen(claimed_amount_in_fen(c, "principal") +
@@ -142,11 +145,11 @@ static void set_claimed_and_recalculated_sums(const struct comparison_context *c
                                      money_fen(json_member_money(c->recalculated_claim, "costs")));
 }
 
-/* Extends the periods in which repayments may have gone unrecorded, so that they start on the day
- * after principal first fell due. A complaint then cannot shorten them by pleading a later date of
- * default. */
-static void extend_unverified_periods_to_default(const json_t                     *claim,
-                                                 struct loan_records_completeness *completeness)
+/* The review lists the periods in which repayments may have gone unrecorded. This extends them back
+ * to the day after principal first fell due, so that a complaint cannot shorten them by pleading a
+ * later date of default. */
+static void extend_record_gaps_back_to_first_due_date(
+    const json_t *claim, struct loan_records_completeness *completeness)
 {
     struct date first = {0};
     JSON_EACH(note, json_object_get(json_object_get(claim, "question"), "notes")) {
@@ -159,7 +162,7 @@ static void extend_unverified_periods_to_default(const json_t                   
                 first = dues[i];
     }
     if (first.year != 0)
-        loan_records_apply_earlier_default_date(completeness,
+        extend_record_gaps_back_to_default_date(completeness,
                                                 date_of_days(date_to_days(first) + 1));
 }
 
@@ -172,13 +175,13 @@ static enum repayment_relation_to_claim classify_repayment_against_claim(
     const struct comparison_context *c, const struct credited_repayment *payment,
     int64_t cutoff_day, struct repayment_review *review)
 {
-    const bool is_continuous = completeness_verdict_has_no_gap(review->completeness.verdict);
+    const bool is_continuous = verdict_says_loan_records_have_no_gap(review->completeness.verdict);
     if (date_to_days(payment->paid.date) > cutoff_day && (is_continuous || !payment->is_matched))
         return REPAYMENT_LATER;
     if (payment->is_matched ||
         (review->is_recalculated && money_cmp(review->claimed, review->recalculated) == 0))
         return REPAYMENT_IN_COMPLAINT;
-    if (comparison_evidence_has_cited_records(c)) return REPAYMENT_OMITTED;
+    if (exhibits_include_all_records_cited_in_claim(c)) return REPAYMENT_OMITTED;
     review->has_unexplained = true;
     return REPAYMENT_IN_COMPLAINT;
 }
@@ -199,10 +202,10 @@ static void add_repayment_to_review(const struct comparison_context *c,
     POOL_APPEND(&out->pool, out->repayments, &one);
 }
 
-/* Compares all repayments in the court's records with those that the complaint has counted. They
- * are listed even if some of the loan's records are missing, so that a plaintiff gains nothing by
- * withholding records. In that case the court's recalculation ignores the extra repayments, and the
- * judge decides on each. */
+/* Compares all repayments in the court's records with those that the complaint has counted.
+ * Repayments are listed even if some of the loan's records are missing, so that a plaintiff gains
+ * nothing by withholding records. The court's recalculation then ignores the repayments that the
+ * complaint has not counted, and the judge decides on each. */
 static enum gz_err review_repayment_records(const struct comparison_context *c,
                                             const struct suit_loan_records  *rows,
                                             struct repayment_review         *out)
@@ -216,18 +219,18 @@ static enum gz_err review_repayment_records(const struct comparison_context *c,
         input_date_decode(json_member_bytes(c->elements, "interest_until"), &last)
             ? date_to_days(last)
             : INT64_MAX;
-    extend_unverified_periods_to_default(c->recalculated_claim, &out->completeness);
+    extend_record_gaps_back_to_first_due_date(c->recalculated_claim, &out->completeness);
     set_claimed_and_recalculated_sums(c, out);
-    TRY(list_credited_repayments(&rows->delivered_by_bank, &pool, &held, out));
-    TRY(list_credited_repayments(&rows->in_evidence, &pool, &cited, NULL));
+    TRY(list_repayments_that_reduce_debt(&rows->delivered_by_bank, &pool, &held, out));
+    TRY(list_repayments_that_reduce_debt(&rows->in_evidence, &pool, &cited, NULL));
     add_corrected_repayments_to_review(out, &c->loan_records->counted.rows);
-    match_court_and_cited_repayments(&held, &cited, last_day, is_same_repayment_record);
-    match_court_and_cited_repayments(&held, &cited, last_day, has_same_date_and_amount);
+    match_repayments_in_claim_to_full_records(&held, &cited, last_day, is_same_repayment_record);
+    match_repayments_in_claim_to_full_records(&held, &cited, last_day, has_same_date_and_amount);
     POOL_EACH(p, held) add_repayment_to_review(c, p, last_day, out);
     /* Unreadable records are reported only if the loan's sequence of records has no gap. A record
      * that the bank withheld is unreadable too, but it is already reported as a gap. */
-    out->has_unreadable &= completeness_verdict_has_no_gap(out->completeness.verdict);
-    return pool_check_allocations(&out->pool);
+    out->has_unreadable &= verdict_says_loan_records_have_no_gap(out->completeness.verdict);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* --- reporting the outcome of the repayment check --------------------------------------------- */

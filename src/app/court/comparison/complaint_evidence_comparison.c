@@ -11,12 +11,14 @@ enum { WITH_SIZE = 256 };
 /* Writes a label for the evidence that a value was compared with, such as "借款合同，证据 4" (loan
  * contract, exhibit 4). The label says if the evidence was recorded late, because a record proves a
  * value only from the time of recording. */
-static void write_compared_source_label(const struct comparison_context *c,
-                                        const struct comparison_check *row, char out[WITH_SIZE])
+static void write_label_of_compared_evidence(const struct comparison_context *c,
+                                             const struct comparison_check   *row,
+                                             char                             out[WITH_SIZE])
 {
     (void)snprintf(out, WITH_SIZE, "%s", row->source_label == NULL ? "" : row->source_label);
     if (row->record == NULL) return;
-    const struct proved_record_source *o = proved_record_source_of(c->evidence, row->record);
+    const struct evidence_source_of_record *o =
+        proved_record_find_evidence_source(c->evidence, row->record);
     (void)snprintf(out, WITH_SIZE, "%s%s，证据 %lld%s",
                    row->source_label == NULL ? json_member_str(o->record, "kind_label")
                                              : row->source_label,
@@ -35,18 +37,19 @@ enum gz_err comparison_append_check(const struct comparison_context *c,
     const char *const *word = result_texts[row->result];
     const bool         matches = row->result == COMPARISON_MATCHES;
     char               with[WITH_SIZE];
-    write_compared_source_label(c, row, with);
+    write_label_of_compared_evidence(c, row, with);
     assert(!matches || with[0] != 0);
     json_t *number =
         row->record == NULL
             ? NULL
-            : json_integer(proved_record_source_of(c->evidence, row->record)->item_number);
+            : json_integer(
+                  proved_record_find_evidence_source(c->evidence, row->record)->item_number);
     json_t *check = JSON_OBJECT_OF(
         PUT("what", row->label), PUT("result", word[0]), PUT("tone", word[1]),
         PUT("says", row->message ? row->message : word[2]), PUT("at", row->json_pointer),
-        PUT_IF_ANY("with", json_of_bytes_if_any(bytes_str(with))),
-        PUT_IF_ANY("filed", json_of_bytes_if_any(row->filed)),
-        PUT_IF_ANY("proved", matches ? NULL : json_of_bytes_if_any(row->proved)),
+        PUT_IF_ANY("with", json_of_bytes_unless_empty(bytes_str(with))),
+        PUT_IF_ANY("filed", json_of_bytes_unless_empty(row->filed)),
+        PUT_IF_ANY("proved", matches ? NULL : json_of_bytes_unless_empty(row->proved)),
         PUT_IF_ANY("evidence", number),
         PUT_IF(row->result == COMPARISON_DIFFERS, "reason", row->reason));
     return json_append(c->checks, check);
@@ -67,23 +70,23 @@ bool comparison_record_is_for_sued_contract(const struct comparison_context *c,
 /* Returns the first contract record with the contract number in the complaint; later records only
  * repeat or supplement it. If none has that number, returns any contract record, so that the number
  * is reported as different. */
-static const struct voucher_record *find_contract(const struct proved_records *p,
-                                                  struct bytes                 number)
+static const struct voucher_record *find_record_of_sued_contract(
+    const struct bank_records_proved_by_evidence *p, struct bytes number)
 {
     for (size_t i = 0; i < p->rows.records_n; i++)
-        if (proved_record_is_unreplaced_with_kind(p, &p->records[i], "loan.contract") &&
+        if (proved_record_is_current_and_of_kind(p, &p->records[i], "loan.contract") &&
             id_numbers_match(proved_record_field(p, &p->records[i], "contract_no"), number))
             return &p->records[i];
     return voucher_find(&p->rows, "loan.contract", 0);
 }
 
-/* Returns whether the evidence has every record that the plaintiff's claim calculation cites. Only
- * the exhibit that supplied the contract's record is checked: that exhibit is the calculation,
- * since no other one cites the contract. */
-bool comparison_evidence_has_cited_records(const struct comparison_context *c)
+/* Returns whether the filed evidence includes every record that the plaintiff's claim calculation
+ * cites. The calculation is recognised as the exhibit that cites the contract's record, since no
+ * other exhibit does. */
+bool exhibits_include_all_records_cited_in_claim(const struct comparison_context *c)
 {
     return c->contract != NULL &&
-           proved_record_source_of(c->evidence, c->contract)->has_all_cited_records;
+           proved_record_find_evidence_source(c->evidence, c->contract)->has_all_cited_records;
 }
 
 void comparison_outcome_fini(struct comparison_outcome *c)
@@ -103,7 +106,7 @@ enum gz_err comparison_run_all_checks(const struct comparison_input *in,
                                    .elements = elements,
                                    .evidence = in->evidence,
                                    .loan_records = in->loan_records,
-                                   .contract = find_contract(in->evidence, number),
+                                   .contract = find_record_of_sued_contract(in->evidence, number),
                                    .recalculate = in->recalculate,
                                    .checks = out->checks,
                                    .review = &out->repayment_review};

@@ -6,22 +6,22 @@
 #include "app/court/records/sued_loan_records.h"
 
 struct comparison_context {
-    const json_t                *filing_json, *elements;
-    const struct proved_records *evidence;
-    const struct loan_records   *loan_records;
+    const json_t                                    *filing_json, *elements;
+    const struct bank_records_proved_by_evidence    *evidence;
+    const struct sued_loan_records_and_completeness *loan_records;
     /* The verified record of the loan contract sued on; NULL if there is none */
-    const struct voucher_record *contract;
-    claim_recalculator           recalculate;
+    const struct voucher_record                     *contract;
+    claim_recalculator                               recalculate;
     /* the claim as the court has recalculated it; NULL if it has not */
-    json_t                      *recalculated_claim;
-    json_t                      *checks;
-    struct repayment_review     *review;
+    json_t                                          *recalculated_claim;
+    json_t                                          *checks;
+    struct repayment_review                         *review;
 };
 /* The evidence records that concern the contract and the loan notes being sued on. */
 struct suit_loan_records {
     struct voucher in_evidence; /* the loan's records that were filed as evidence */
-    /* the records of that contract and those loan notes among all that the bank has delivered; may
-     * be empty */
+    /* The records of the sued contract and loan notes, taken from all the loan records that the
+     * bank has sent to the court. May be empty. */
     struct voucher delivered_by_bank;
 };
 enum comparison_verdict {
@@ -45,7 +45,7 @@ struct comparison_check {
 bool        comparison_record_is_for_sued_contract(const struct comparison_context *c,
                                                    const struct voucher_record     *r);
 /* Whether the evidence has every record that the plaintiff's calculation cites. */
-bool        comparison_evidence_has_cited_records(const struct comparison_context *c);
+bool        exhibits_include_all_records_cited_in_claim(const struct comparison_context *c);
 enum gz_err comparison_append_check(const struct comparison_context *c,
                                     const struct comparison_check   *check);
 
@@ -62,10 +62,11 @@ enum gz_err comparison_check_repayments(const struct comparison_context *c,
                                         const struct suit_loan_records  *rows);
 
 struct comparison_input {
-    const json_t                *filing_json;
-    const struct proved_records *evidence; /* the verified records in the filed evidence */
-    const struct loan_records   *loan_records;
-    claim_recalculator           recalculate;
+    const json_t *filing_json;
+    const struct bank_records_proved_by_evidence
+        *evidence; /* the verified records in the filed evidence */
+    const struct sued_loan_records_and_completeness *loan_records;
+    claim_recalculator                               recalculate;
 };
 struct comparison_outcome {
     json_t                 *checks;

@@ -23,15 +23,16 @@ static int64_t overclaimed_amount_in_fen(const struct repayment_review *r)
 
 bool repayment_review_contradicts_complaint(const struct repayment_review *r)
 {
-    return completeness_verdict_harms_plaintiff(r->completeness.verdict) || r->has_unreadable ||
+    return record_check_verdict_counts_against_bank(r->completeness.verdict) || r->has_unreadable ||
            (r->has_unexplained && overclaimed_amount_in_fen(r) > 0) ||
            recorded_repayments_total(&r->repayments, REPAYMENT_OMITTED).n > 0;
 }
 
 /* --- describing the repayment review in words ------------------------------------------------- */
 
-static enum gz_err append_repayment_total(const struct repayment_review   *r,
-                                          enum repayment_relation_to_claim kind, struct buf *out)
+static enum gz_err append_repayment_total_of_one_kind(const struct repayment_review   *r,
+                                                      enum repayment_relation_to_claim kind,
+                                                      struct buf                      *out)
 {
     const struct repayment_total total = recorded_repayments_total(&r->repayments, kind);
     if (total.n == 0) return GZ_OK;
@@ -54,9 +55,9 @@ enum gz_err repayment_review_describe_summary(const struct repayment_review *r, 
 {
     TRY(loan_records_completeness_append_text(&r->completeness, out));
     if (r->has_unreadable) TRY(buf_add_str(out, "；有还款记录无法读取，未能重算"));
-    TRY(append_repayment_total(r, REPAYMENT_OMITTED, out));
+    TRY(append_repayment_total_of_one_kind(r, REPAYMENT_OMITTED, out));
     TRY(append_claim_difference(r, out));
-    return append_repayment_total(r, REPAYMENT_LATER, out);
+    return append_repayment_total_of_one_kind(r, REPAYMENT_LATER, out);
 }
 
 static enum gz_err append_uncovered_period(const struct period_without_records *p, struct buf *out)
@@ -117,7 +118,7 @@ enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, s
 {
     const struct loan_records_completeness *s = &r->completeness;
     if (s->verdict == CHAIN_NONE) return buf_add_str(out, "原告提交的记录以外是否另有还款。\n");
-    if (completeness_verdict_harms_plaintiff(s->verdict))
+    if (record_check_verdict_counts_against_bank(s->verdict))
         TRY(buf_add_str(out, "已列出的还款是否就是原告存证的全部还款，是否已被冲正或更正。\n"));
     if (s->as_of.year != 0)
         TRY(buf_addf(out, "%s清点之后是否另有还款。\n", date_in_chinese(s->as_of).text));
@@ -146,7 +147,8 @@ json_t *recorded_repayment_json(const struct recorded_repayment *r)
                           PUT("is_counted", (bool)(r->ruling == REPAYMENT_COUNTED)));
 }
 
-static enum gz_err add_review_lists_to_json(const struct repayment_review *r, json_t *out)
+static enum gz_err add_gaps_and_uncounted_repayments_to_json(const struct repayment_review *r,
+                                                             json_t                        *out)
 {
     DEFER(buf_fini) struct buf text = {0};
     json_t                    *repayments = json_object_get(out, "repayments");
@@ -181,12 +183,14 @@ json_t *repayment_review_json(const struct repayment_review *r)
         PUT("is_green", loan_records_are_proved_complete(s)),
         PUT("is_mismatch", repayment_review_contradicts_complaint(r)),
         PUT_IF(s->verdict == CHAIN_CONTRADICTED, "remark", RESTORE_REMARK),
-        PUT_IF_ANY("as_of", json_of_date_if_any(s->as_of)), PUT("entries", s->entries_n),
+        PUT_IF_ANY("as_of", json_of_date_unless_unset(s->as_of)), PUT("entries", s->entries_n),
         PUT("other_entries", s->non_claim_entries_n), PUT("uncovered", json_array()),
         PUT_IF(s->periods_n > 0, "uncovered_words", UNCOVERED_WORDS), PUT("unproved", json_array()),
         PUT("repayments", json_array()),
         PUT_IF(r->is_recalculated, "recalculated", r->recalculated),
         PUT_IF(overclaimed_amount_in_fen(r) > 0, "overclaimed",
                money_of_fen(overclaimed_amount_in_fen(r))));
-    return out != NULL && add_review_lists_to_json(r, out) == GZ_OK ? json_incref(out) : NULL;
+    return out != NULL && add_gaps_and_uncounted_repayments_to_json(r, out) == GZ_OK
+               ? json_incref(out)
+               : NULL;
 }

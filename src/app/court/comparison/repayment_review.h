@@ -38,9 +38,10 @@ struct repayment_review {
 };
 void repayment_review_fini(struct repayment_review *r); /* Frees its contents. Use with DEFER. */
 
-/* Whether the loan's records contradict the complaint. They do if the completeness check has
- * failed, or if a repayment is omitted or unreadable. They also do if the plaintiff claims more
- * than the court recalculated, and the evidence does not show which repayments were counted. */
+/* Whether the loan's records contradict the complaint. They do if the plaintiff's records have
+ * failed the check for gaps, or if a repayment is omitted or unreadable. They also do if the
+ * plaintiff claims more than the court recalculated, and the evidence does not show which
+ * repayments were counted. */
 bool repayment_review_contradicts_complaint(const struct repayment_review *r);
 
 /* Appends a sentence with the review's result, the total of the repayments that the complaint

@@ -9,10 +9,10 @@
 #include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "store/court/acceptance_batch_suits.h"
+#include "store/court/suits_in_bulk_acceptance.h"
 #include "store/court/status_webhook_queue.h"
 #include "store/court/suit_evidence_comparison.h"
-#include "store/court/loan_evidence_batch.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 #include "vault/object_store.h"
 #include "witness/log_correction_lookup.h"
 
@@ -63,7 +63,7 @@ static bool have_same_json_field(const json_t *a, const json_t *b, const char *m
 /* Whether the review lists other repayments than the stored one. The list is cut off at
  * RECORDS_LISTED_MAX. If it is that long, the summaries are compared too, because their totals
  * include the repayments that were cut off. */
-static bool has_new_repayments(const struct repayment_review_update *n)
+static bool repayment_list_differs_from_stored(const struct repayment_review_update *n)
 {
     const json_t *old = stored_repayment_review_json(n->decoded.status.stored);
     const size_t  listed_n = json_array_size(json_object_get(n->review_json, "repayments"));
@@ -91,7 +91,7 @@ static enum gz_err write_repayment_review_report(const struct repayment_review_u
     return buf_add_str(out, "本报告由系统核验生成，双方所见相同；不构成法官的认定。\n");
 }
 
-static enum gz_err prepare_review_docket_entry(struct repayment_review_update *n)
+static enum gz_err prepare_repayment_review_docket_entry(struct repayment_review_update *n)
 {
     const struct repayment_review *review = &n->comparison.outcome.repayment_review;
     TRY(repayment_review_describe_summary(review, &n->summary));
@@ -115,8 +115,8 @@ static enum gz_err put_review_in_suit_status(const struct repayment_review_updat
     const json_t                     *old = stored_repayment_review_json(n->decoded.status.stored);
     const bool is_new_sum = json_object_get(n->review_json, "overclaimed") != NULL &&
                             !have_same_json_field(old, n->review_json, "overclaimed");
-    const bool is_new_mismatch = json_member_flag(n->review_json, "is_mismatch") &&
-                                 (n->summary.n > 0 || !json_member_flag(old, "is_mismatch"));
+    const bool is_new_mismatch = json_member_bool(n->review_json, "is_mismatch") &&
+                                 (n->summary.n > 0 || !json_member_bool(old, "is_mismatch"));
     DEFER(json_unref)
     json_t *more = JSON_OBJECT_OF(PUT("result", json_member_as_const(n->review_json, "result")));
     struct docket_entry_draft entry = {.by = BY_PLATFORM,
@@ -129,7 +129,7 @@ static enum gz_err put_review_in_suit_status(const struct repayment_review_updat
     if (entry.code != NULL)
         TRY(court_document_link_to_filing(d->court, d->db, suit, n->file, RECORDS_REPORT_SLOT,
                                           "核验报告（" RECORDS_TITLE "）.txt", &entry.files));
-    return is_new_sum || is_new_mismatch || has_new_repayments(n)
+    return is_new_sum || is_new_mismatch || repayment_list_differs_from_stored(n)
                ? filing_status_apply_change(suit, status, &entry)
                : filing_status_apply_minor_change(suit, status, &entry);
 }
@@ -142,8 +142,8 @@ static enum gz_err store_suit_status_with_review(const struct repayment_review_u
     const uint64_t place = suit->change_number;
     TRY(put_review_in_suit_status(n, suit, status));
     TRY(filing_row_update(n->desk.db, suit));
-    TRY(acceptance_batch_set_change_number(n->desk.db, suit->id, place, suit->change_number));
-    return status_webhook_queue_now(n->desk.db, suit, n->desk.now);
+    TRY(acceptance_batch_update_suit_version(n->desk.db, suit->id, place, suit->change_number));
+    return status_webhook_enqueue_for_filing(n->desk.db, suit, n->desk.now);
 }
 
 /* Stores the review in one transaction. Returns GZ_BUSY if the complaint, the submitted loan
@@ -167,7 +167,7 @@ static enum gz_err store_repayment_review(struct repayment_review_update *n, boo
     if (is_changed) TRY(store_suit_status_with_review(n, &suit, status));
     if (!n->comparison.has_unverified_evidence)
         TRY(suit_comparison_store(db, suit.id, status, &n->comparison));
-    TRY(loan_completeness_check_store(
+    TRY(store_whether_suit_has_all_loan_records(
         db, &(struct loan_records_completeness_check){
                 suit.id, n->comparison.outcome.repayment_review.completeness.verdict,
                 n->comparison.has_unverified_evidence ? 0 : suit.change_number}));
@@ -187,8 +187,9 @@ static enum gz_err try_updating_repayment_review(const struct court *c, struct d
                                     repayment_review_json(&n.comparison.outcome.repayment_review)));
     const json_t *old = stored_repayment_review_json(n.decoded.status.stored);
     const bool    is_changed = !json_equal(old, n.review_json);
-    if (!have_same_json_field(old, n.review_json, "result") || has_new_repayments(&n))
-        TRY(prepare_review_docket_entry(&n));
+    if (!have_same_json_field(old, n.review_json, "result") ||
+        repayment_list_differs_from_stored(&n))
+        TRY(prepare_repayment_review_docket_entry(&n));
     TRY(store_repayment_review(&n, is_changed));
     if (is_changed) c->changed(c->ctx);
     return GZ_OK;
@@ -208,7 +209,7 @@ static bool is_amended_since_last_review(const json_t *status)
 {
     bool is_amended = false;
     JSON_EACH(entry, json_object_get(status, "docket"))
-        if (docket_entry_affects_comparison(entry))
+        if (docket_entry_affects_evidence_comparison(entry))
             is_amended = !json_member_is(entry, "code", "records");
     return is_amended;
 }
@@ -218,8 +219,8 @@ static bool is_amended_since_last_review(const json_t *status)
  * again. */
 static enum gz_err may_review_be_outdated(const struct decoded_suit *c, bool *out)
 {
-    DEFER(loan_records_fini) struct loan_records held = {0};
-    DEFER(buf_fini) struct buf                   completeness_text = {0};
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
+    DEFER(buf_fini) struct buf                                         completeness_text = {0};
     const json_t *noted = stored_repayment_review_json(c->status.stored);
     TRY(loan_records_read(c->desk, c->suit, &c->filing, &held));
     TRY(loan_records_completeness_append_text(&held.completeness, &completeness_text));
@@ -228,15 +229,16 @@ static enum gz_err may_review_be_outdated(const struct decoded_suit *c, bool *ou
     return GZ_OK;
 }
 
-enum review_recheck_cause { AFTER_CHANGE, IN_SWEEP };
+enum repayment_recheck_trigger { AFTER_CHANGE, IN_SWEEP };
 
 static enum gz_err recheck_suit_repayment_review(const struct court *c, struct db *db,
-                                                 int64_t suit_id, enum review_recheck_cause cause)
+                                                 int64_t                        suit_id,
+                                                 enum repayment_recheck_trigger cause)
 {
     DEFER(repayment_review_update_fini)
     struct repayment_review_update         n = {.desk = {c, db, .now = clock_now()}};
     struct loan_records_completeness_check watch;
-    const enum gz_err                      e = loan_completeness_check_get(db, suit_id, &watch);
+    const enum gz_err e = get_whether_suit_has_all_loan_records(db, suit_id, &watch);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     if (watch.change_number == 0) return repayment_review_update_suit(c, db, suit_id);
     if (cause == IN_SWEEP && watch.verdict != CHAIN_COMPLETE) return GZ_OK;
@@ -246,16 +248,17 @@ static enum gz_err recheck_suit_repayment_review(const struct court *c, struct d
         return GZ_OK;
     TRY(decoded_suit_init(&n.decoded, &n.desk, &n.suit));
     bool is_due = cause == AFTER_CHANGE && is_amended_since_last_review(n.decoded.status.stored);
-    if (is_due) TRY(loan_records_store_entries_from_evidence(&n.desk, &n.suit, &n.decoded.filing));
+    if (is_due)
+        TRY(loan_records_store_those_filed_as_evidence(&n.desk, &n.suit, &n.decoded.filing));
     else TRY(may_review_be_outdated(&n.decoded, &is_due));
     return is_due ? repayment_review_update_suit(c, db, suit_id) : GZ_OK;
 }
 
-/* Picks the next suit in the background sweep that repeats all repayment reviews. A new sweep
- * starts each day, and whenever a correction record appears on the chain. A running sweep finishes
- * first, so that frequent corrections cannot starve the last suits. */
-static enum gz_err next_suit_in_review_sweep(const struct court *c, struct db *db,
-                                             struct repayment_review_cursor *f)
+/* Picks the next suit for the background job that repeats the repayment reviews of all suits. A new
+ * run starts each day, and whenever a correction record appears on the chain. The current run
+ * finishes first, so that frequent corrections cannot starve the last suits. */
+static enum gz_err next_suit_in_daily_repayment_recheck(const struct court *c, struct db *db,
+                                                        struct repayment_review_cursor *f)
 {
     const int64_t day = date_to_days(date_in_beijing(clock_now()));
     const size_t  corrections = log_corrections_count(c->records->log);
@@ -272,14 +275,14 @@ static enum gz_err next_suit_in_review_sweep(const struct court *c, struct db *d
 
 /* If a suit's repayment review fails, the suit is skipped until it changes again or the next
  * background sweep over all suits reaches it. */
-enum gz_err repayment_review_update_next(const struct court *c, struct db *db,
-                                         struct repayment_review_cursor *f)
+enum gz_err repayment_review_update_next_suit(const struct court *c, struct db *db,
+                                              struct repayment_review_cursor *f)
 {
     struct repayment_review_cursor next = *f;
     int64_t                        suit_id = 0;
-    enum gz_err e = next_changed_suit_to_compare(db, &next.change_position, &suit_id);
-    const enum review_recheck_cause cause = e == GZ_MISSING ? IN_SWEEP : AFTER_CHANGE;
-    if (cause == IN_SWEEP) e = next_suit_in_review_sweep(c, db, &next);
+    enum gz_err e = next_suit_changed_after_change_number(db, &next.change_position, &suit_id);
+    const enum repayment_recheck_trigger cause = e == GZ_MISSING ? IN_SWEEP : AFTER_CHANGE;
+    if (cause == IN_SWEEP) e = next_suit_in_daily_repayment_recheck(c, db, &next);
     if (e == GZ_MISSING) *f = next;
     TRY(e);
     if (cause == IN_SWEEP) suit_id = next.last_swept_suit_id;

@@ -1,6 +1,6 @@
-/* Keeps the review of the loan's records (the field `records` of a suit's status) up to date. If
- * the result or the listed repayments change, a docket entry `records` with a report is added. A
- * mere change in the number of records adds no entry. */
+/* Keeps each suit's repayment review up to date. The review compares the loan's recorded repayments
+ * with the complaint. If its result or the listed repayments change, a docket entry with a report
+ * is added. A mere change in the number of records adds no entry. */
 #pragma once
 #include "app/court/court_platform_context.h"
 
@@ -18,13 +18,13 @@ struct repayment_review_cursor {
     uint64_t change_position; /* suits changed up to this position in the change feed are done */
     /* The ID of the last suit handled in the current sweep over all reviewed suits */
     int64_t  last_swept_suit_id;
-    /* The day on which the current sweep over all suits began. corrections_n counts the correction
-     * records that were on the chain at that time. */
+    /* The day on which the background job began its current recheck of all suits. corrections_n is
+     * the number of correction records that were on the chain then. */
     int64_t  sweep_day;
     size_t   corrections_n;
     bool     is_sweeping;
 };
-/* Takes the next suit and reviews its loan records again if necessary. GZ_MISSING: no suit is left
- * for now. */
-enum gz_err repayment_review_update_next(const struct court *c, struct db *db,
-                                         struct repayment_review_cursor *f);
+/* Picks the next suit that has changed or is due for its daily recheck, and repeats its repayment
+ * review if that may be outdated. GZ_MISSING: no suit is left for now. */
+enum gz_err repayment_review_update_next_suit(const struct court *c, struct db *db,
+                                              struct repayment_review_cursor *f);

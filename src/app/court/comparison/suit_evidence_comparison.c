@@ -18,7 +18,7 @@
 
 enum { MESSAGE_SIZE = 256, NUMBER_MAX = 255 };
 
-bool docket_entry_affects_comparison(const json_t *entry)
+bool docket_entry_affects_evidence_comparison(const json_t *entry)
 {
     static const char *const codes[] = {"received",  "supplement", "verified",
                                         "corrected", "records",    "evidence",
@@ -33,7 +33,8 @@ bool docket_entry_affects_comparison(const json_t *entry)
 int64_t suit_comparison_version(const json_t *status)
 {
     int64_t n = 0;
-    JSON_EACH(entry, json_object_get(status, "docket")) n += docket_entry_affects_comparison(entry);
+    JSON_EACH(entry, json_object_get(status, "docket"))
+        n += docket_entry_affects_evidence_comparison(entry);
     return n;
 }
 
@@ -52,13 +53,14 @@ static enum gz_err append_loan_number_hash(const struct court *c, char role, str
     return buf_add(hashes, BYTES_OF(hash));
 }
 
-static enum gz_err hash_loan_numbers(const struct court *c, const struct proved_records *p,
-                                     struct buf *hashes)
+static enum gz_err hash_loan_numbers(const struct court                           *c,
+                                     const struct bank_records_proved_by_evidence *p,
+                                     struct buf                                   *hashes)
 {
     for (size_t i = 0; i < p->rows.records_n; i++) {
         const struct voucher_record *r = &p->records[i];
-        if (!proved_record_is_unreplaced_with_kind(p, r, "loan.contract") &&
-            !proved_record_is_unreplaced_with_kind(p, r, "loan.drawdown"))
+        if (!proved_record_is_current_and_of_kind(p, r, "loan.contract") &&
+            !proved_record_is_current_and_of_kind(p, r, "loan.drawdown"))
             continue;
         TRY(append_loan_number_hash(c, 'c', proved_record_field(p, r, "contract_no"), hashes));
         TRY(append_loan_number_hash(c, 'n', proved_record_field(p, r, "note_no"), hashes));
@@ -72,7 +74,7 @@ static enum gz_err write_flagged_checks(const json_t *checks, struct buf *out)
 {
     DEFER(json_unref) json_t *open = json_array();
     JSON_EACH(c, checks)
-        if (comparison_check_needs_attention(c))
+        if (complaint_vs_evidence_check_has_warning(c))
             (void)json_array_append_new(
                 open,
                 json_pack("{s:s, s:s, s:s, s:s}", "what", json_member_str(c, "what"), "tone",
@@ -94,7 +96,8 @@ enum gz_err suit_comparison_store(struct db *db, int64_t suit_id, const json_t *
 /* Stores the comparison for lists to use. The commit does not wait for a disk sync, since the
  * comparison can be recomputed. A newer comparison that was stored meanwhile, after new loan
  * records arrived, is kept. GZ_BUSY: some evidence is not verified yet, so nothing is stored. */
-static enum gz_err cache_comparison(const struct decoded_suit *c, const struct suit_comparison *s)
+static enum gz_err store_evidence_comparison_for_lists(const struct decoded_suit    *c,
+                                                       const struct suit_comparison *s)
 {
     DEFER(db_rollback) struct db            *begun = NULL;
     DEFER(buf_fini) struct buf               open = {0}, kept = {0};
@@ -154,14 +157,14 @@ static enum gz_err check_earlier_or_later_duplicate_suit(const struct court_staf
 static enum gz_err check_duplicate_suits(const struct court_staff_context *d,
                                          const struct suit_to_compare *s, json_t *checks)
 {
-    enum duplicate_search_inconclusive_reason doubt;
+    enum why_duplicate_suit_check_is_inconclusive doubt;
     enum gz_err e = check_earlier_or_later_duplicate_suit(d, s, DUPLICATE_EARLIER, checks);
     if (e == GZ_MISSING) e = check_earlier_or_later_duplicate_suit(d, s, DUPLICATE_LATER, checks);
     if (e != GZ_MISSING) return e;
     if (json_member_str(s->filing_json, "earlier_suit")[0] != 0)
         return GZ_OK; /* the filer has declared an earlier suit, so do not report that there is no
                          duplicate */
-    TRY(duplicate_search_why_inconclusive(d->db, s->row->id, &doubt));
+    TRY(explain_inconclusive_duplicate_suit_check(d->db, s->row->id, &doubt));
     if (doubt == DUPLICATE_DOUBT_NONE)
         return add_duplicate_suit_check(checks, "matches", "ok", "全省平台未发现");
     return add_duplicate_suit_check(checks, "unchecked", "wait",
@@ -177,11 +180,11 @@ void suit_comparison_fini(struct suit_comparison *s)
     comparison_outcome_fini(&s->outcome);
 }
 
-static enum gz_err compare_with_loan_records(const struct decoded_suit *c,
-                                             const struct loan_records *records,
-                                             struct suit_comparison    *out)
+static enum gz_err compare_with_loan_records(
+    const struct decoded_suit *c, const struct sued_loan_records_and_completeness *records,
+    struct suit_comparison *out)
 {
-    DEFER(proved_records_fini) struct proved_records proved = {0};
+    DEFER(proved_records_fini) struct bank_records_proved_by_evidence proved = {0};
     DEFER(json_unref) json_t *line = filing_without_dropped_parties(c->filing.stored);
     const struct court       *court = c->desk->court;
     if (line == NULL) return GZ_MEMORY;
@@ -196,7 +199,7 @@ static enum gz_err compare_with_loan_records(const struct decoded_suit *c,
 
 enum gz_err suit_comparison_compute(const struct decoded_suit *c, struct suit_comparison *out)
 {
-    DEFER(loan_records_fini) struct loan_records held = {0};
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
     TRY(loan_records_read(c->desk, c->suit, &c->filing, &held));
     return compare_with_loan_records(c, &held, out);
 }
@@ -208,15 +211,15 @@ enum gz_err suit_comparison_compute_and_store(const struct decoded_suit *c,
 {
     const struct suit_to_compare suit = {c->suit, c->status.stored, c->filing.stored};
     TRY(suit_comparison_compute(c, out));
-    if (cache_comparison(c, out) != GZ_OK) return GZ_OK;
+    if (store_evidence_comparison_for_lists(c, out) != GZ_OK) return GZ_OK;
     return check_duplicate_suits(c->desk, &suit, out->outcome.checks);
 }
 
 enum gz_err suit_compute_repayment_review(const struct decoded_suit *c,
                                           struct repayment_review   *out)
 {
-    DEFER(loan_records_fini) struct loan_records       held = {0};
-    DEFER(suit_comparison_fini) struct suit_comparison s = {0};
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
+    DEFER(suit_comparison_fini) struct suit_comparison                 s = {0};
     TRY(loan_records_read(c->desk, c->suit, &c->filing, &held));
     if (held.completeness.verdict == CHAIN_NONE) return GZ_OK;
     TRY(compare_with_loan_records(c, &held, &s));
@@ -262,14 +265,14 @@ static enum gz_err compare_suit_with_evidence_if_changed(const struct court_staf
 }
 
 /* A suit whose comparison fails is skipped, and the list shows it as not compared. */
-enum gz_err suit_comparison_refresh_next_suit(const struct court *c, struct db *db,
-                                              uint64_t *change_position)
+enum gz_err suit_compare_next_changed_with_evidence(const struct court *c, struct db *db,
+                                                    uint64_t *change_position)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     const struct court_staff_context         d = {.court = c, .db = db, .now = clock_now()};
     int64_t                                  id = 0;
     uint64_t                                 next = *change_position;
-    TRY(next_changed_suit_to_compare(db, &next, &id));
+    TRY(next_suit_changed_after_change_number(db, &next, &id));
     enum gz_err e = filing_row_get_by_id(db, id, &f);
     if (e == GZ_OK) e = compare_suit_with_evidence_if_changed(&d, &f);
     if (outage_explains(e) || outage_is_on() || object_store_trouble() != NULL) return GZ_BUSY;

@@ -36,7 +36,7 @@ enum gz_err suit_repayment_review_json(const struct decoded_suit *c, json_t **ou
 
 /* Whether this docket entry may change the result of comparing the suit with its evidence.
  * suit_comparison_version counts such entries in a status. */
-bool    docket_entry_affects_comparison(const json_t *entry);
+bool    docket_entry_affects_evidence_comparison(const json_t *entry);
 int64_t suit_comparison_version(const json_t *status);
 
 struct suit_to_compare {
@@ -44,11 +44,11 @@ struct suit_to_compare {
     const json_t            *status;
     const json_t            *filing_json; /* the filing's JSON, with its supplements */
 };
-/* Sets *out to the stored checks that need attention, without the compared values. Does not read
- * the evidence. *out is NULL if the suit has not been compared since its last change. */
+/* Sets *out to the stored results of comparing the complaint with its evidence: only the checks
+ * that need attention, without the compared values. *out is NULL if the suit has changed since. */
 enum gz_err suit_comparison_read_cached(const struct court_staff_context *d,
                                         const struct suit_to_compare *s, json_t **out);
 /* Takes the next suit that changed after *change_position, compares it with its evidence if
  * necessary, and advances *change_position. GZ_MISSING: no suit is left. */
-enum gz_err suit_comparison_refresh_next_suit(const struct court *c, struct db *db,
-                                              uint64_t *change_position);
+enum gz_err suit_compare_next_changed_with_evidence(const struct court *c, struct db *db,
+                                                    uint64_t *change_position);

@@ -24,7 +24,7 @@ struct cached_appeal_row_header {
     int32_t sent_day, is_pending;
 };
 
-bool appeal_awaits_remand_service(const struct court_case_progress *c, int position)
+bool remand_ruling_awaits_service_on_party(const struct court_case_progress *c, int position)
 {
     return remand_is_pending(&c->docket) && court_case_has_party(c, position) &&
            remand_find_service_on_party(
@@ -34,7 +34,7 @@ bool appeal_awaits_remand_service(const struct court_case_progress *c, int posit
 static bool is_remand_ruling_unserved(const struct court_case_progress *c)
 {
     for (int place = 1; place <= c->participants_n; place++)
-        if (appeal_awaits_remand_service(c, place)) return true;
+        if (remand_ruling_awaits_service_on_party(c, place)) return true;
     return false;
 }
 

@@ -18,4 +18,4 @@ enum gz_err appeal_list_precache_row(const struct court_staff_context *d,
                                      const struct filing_list_row     *r);
 
 /* Whether the case is remanded, and that ruling has yet to be served on this party. */
-bool appeal_awaits_remand_service(const struct court_case_progress *c, int position);
+bool remand_ruling_awaits_service_on_party(const struct court_case_progress *c, int position);

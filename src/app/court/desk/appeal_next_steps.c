@@ -17,7 +17,8 @@ static bool awaits_appeal_service(const struct appeal_status       *s,
 /* Whether the case system has reported the decision as final after the docket entry `since`. The
  * platform strikes out such a report (defendant_appeal.h), but it still matters, because it may
  * mean that the appeal was withdrawn. */
-static bool is_finality_reported_after(const struct docket *d, const struct docket_entry *since)
+static bool was_decision_reported_final_after(const struct docket       *d,
+                                              const struct docket_entry *since)
 {
     for (size_t i = since->index + 1; i < d->stored_entries_n; i++)
         if (d->stored_entries[i].code == DOCKET_EFFECTIVE && !d->stored_entries[i].is_entered)
@@ -45,7 +46,7 @@ static void add_task_if_final_despite_appeal(const struct decoded_suit  *c,
     if (s->sent_up != NULL && s->sent_up->index > newest->index) newest = s->sent_up;
     if (effective != NULL ? !effective->is_entered
                           : s->stage != APPEAL_STAGE_ACCEPTED &&
-                                is_finality_reported_after(&progress->docket, newest))
+                                was_decision_reported_final_after(&progress->docket, newest))
         next_steps_add(steps, NEXT_JUDGE, NO_DAY, "上诉尚未了结，办案系统却已登记生效，待核对");
     const struct docket_entry *enforcement = docket_find_last_entry(
         &progress->docket, DOCKET_BIT(ENFORCEMENT) | DOCKET_BIT(ENFORCEMENT_ENDED), 0);

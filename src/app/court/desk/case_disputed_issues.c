@@ -57,7 +57,7 @@ static enum gz_err collect_plaintiff_statements(void *ctx, const struct paper *f
             TRY(buf_add_byte(&c->cited_evidence[row->dispute_topic], ','));
         }
     }
-    return pool_check_allocations(&c->pool);
+    return pool_check_for_failed_allocation(&c->pool);
 }
 
 bool issue_cites_evidence_item(const struct disputed_issue *issue, int64_t evidence_number)
@@ -82,7 +82,7 @@ static enum gz_err add_issue_per_dispute_topic(struct case_dispute *c)
     const struct filed_suit_defendant_view                         suit = {
                                 .filing_json = c->court_case.decoded.filing.stored, .court = "本院"};
     TRY(defence_questionnaire_build(&suit, "被告", &asked));
-    TRY(filed_complaint_fill_other_form(
+    TRY(fill_other_form_from_filed_complaint(
         &(struct filed_complaint){suit.filing_json, suit.court},
         &(struct form_filled_from_complaint){.template_name = "forms/contest-claims",
                                              .on_filled = collect_plaintiff_statements,
@@ -90,7 +90,7 @@ static enum gz_err add_issue_per_dispute_topic(struct case_dispute *c)
     for (int number = TOPIC_CONTRACT; number <= TOPIC_COSTS; number++) {
         struct disputed_issue topic = {ISSUE_TOPIC, number,
                                        .cited_evidence = buf_bytes(&c->cited_evidence[number])};
-        topic.rows_n = defence_list_rows_on_dispute_topic(&asked, number, topic.rows);
+        topic.rows_n = defence_list_complaint_rows_on_topic(&asked, number, topic.rows);
         if (topic.rows_n > 0 || number == TOPIC_COSTS) add_issue_to_dispute(c, topic);
     }
     return GZ_OK;

@@ -33,7 +33,8 @@ struct disputed_issue {
     char         title[ISSUE_TITLE_SIZE]; /* the issue's title; contains no person's name */
     const char  *name;                    /* the name of the item of evidence or of the defendant */
     const char  *purpose;                 /* what the evidence item is meant to prove */
-    /* For a dispute topic: the complaint's rows that belong to it, as indices into defence_rows. */
+    /* For a topic such as the interest rate: the rows of the standard complaint form that concern
+     * it, as indices into the table defence_rows. */
     int          rows[DEFENCE_ROWS];
     size_t       rows_n;
     /* For a dispute topic: the numbers of the evidence items that the complaint cites for it, each

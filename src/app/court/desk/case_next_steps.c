@@ -19,7 +19,7 @@
 #include "litigation/case/defence_deadline_extension.h"
 #include "litigation/case/hearing_attendance.h"
 #include "store/court/case_system_sync_state.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 
 enum { NEXT_TEXT_SIZE = 2048 }; /* enough for a party's name of 200 characters */
 
@@ -97,7 +97,7 @@ static void add_tasks_for_pending_rulings(const struct next_steps_builder *r)
         next_steps_add(r->steps, NEXT_JUDGE, NO_DAY, "未缴纳受理费，待决定是否按撤诉处理");
 }
 
-static void add_failed_service_steps(const struct next_steps_builder *r)
+static void add_tasks_to_retry_failed_service(const struct next_steps_builder *r)
 {
     const struct decoded_suit *c = r->suit;
     for (int place = 1; place <= c->status.progress.participants_n; place++) {
@@ -139,18 +139,19 @@ static void add_domicile_check_tasks(const struct next_steps_builder *r)
         const char *name = decoded_suit_party_name(c, place);
         if (reason_to_check_domicile(c, place) != NULL)
             next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "%s在内地有无住所，待确认", name);
-        if (domicile_invalidates_effective_date(c, place))
+        if (foreign_domicile_invalidates_final_date(c, place))
             next_steps_add(r->steps, NEXT_JUDGE, NO_DAY, "%s在内地没有住所，生效日期待更正", name);
     }
 }
 
-static enum gz_err add_case_system_tasks(const struct next_steps_builder *r)
+static enum gz_err add_tasks_to_update_case_management_system(const struct next_steps_builder *r)
 {
     struct case_system_sync_state update;
     struct unfetched_document     paper = {0};
     enum gz_err                   e;
     bool                          has_unmarked = false;
-    TRY(case_file_has_unsynced_restriction(r->suit->desk->db, r->suit->suit->id, &has_unmarked));
+    TRY(case_file_has_pending_access_restriction(r->suit->desk->db, r->suit->suit->id,
+                                                 &has_unmarked));
     if (has_unmarked)
         next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "在办案系统中标记不得送达被告的材料");
     TRY(case_system_sync_get_state(r->suit->desk->db, r->suit->suit->id, &update));
@@ -173,7 +174,7 @@ static bool is_attendance_entered(const struct court_case_progress *progress,
     return false;
 }
 
-static bool add_hearing_step(const struct next_steps_builder *r)
+static bool add_hearing_to_next_steps(const struct next_steps_builder *r)
 {
     const struct docket_entry *hearing =
         docket_find_last_entry(&r->suit->status.progress.docket, DOCKET_BIT(HEARING), 0);
@@ -191,7 +192,7 @@ static bool add_hearing_step(const struct next_steps_builder *r)
 }
 
 /* Adds the step for the defendants' time to answer: LAW 民事诉讼法#128 */
-static void add_answer_period_step(const struct next_steps_builder *r)
+static void add_time_to_answer_to_next_steps(const struct next_steps_builder *r)
 {
     const struct decoded_suit *c = r->suit;
     int64_t                    last = 0;
@@ -220,7 +221,7 @@ static void add_answer_period_step(const struct next_steps_builder *r)
 
 /* Adds the step that leads to the decision becoming final. Adds none while a party's domicile or a
  * late appeal is undecided, because those are listed as tasks of their own. */
-static void add_step_towards_final_decision(const struct next_steps_builder *r)
+static void add_task_for_decision_to_become_final(const struct next_steps_builder *r)
 {
     const struct decoded_suit      *c = r->suit;
     const struct decision_finality *f = &c->case_status.finality;
@@ -228,7 +229,7 @@ static void add_step_towards_final_decision(const struct next_steps_builder *r)
     const struct date               last = date_of_days(date_to_days(f->effective_on) - 1);
     /* If a defendant has refused the settlement, add_settlement_task_for_judge lists the task
      * instead. */
-    if (settlement_find_standing_refusal(&c->status.progress) != NULL) return;
+    if (settlement_find_refusal_still_in_effect(&c->status.progress) != NULL) return;
     if (f->stage == FINALITY_UNSERVED)
         next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "%s尚未送达%s", word,
                        decoded_suit_party_name(c, f->unserved_party));
@@ -240,7 +241,7 @@ static void add_step_towards_final_decision(const struct next_steps_builder *r)
     else next_steps_add(r->steps, NEXT_WAITING, last, "上诉期届满");
 }
 
-static void add_case_progress_steps(const struct next_steps_builder *r)
+static void add_tasks_for_current_stage_of_case(const struct next_steps_builder *r)
 {
     const struct decoded_suit *c = r->suit;
     const struct docket_entry *enforcement = docket_find_last_entry(
@@ -252,17 +253,17 @@ static void add_case_progress_steps(const struct next_steps_builder *r)
     if (c->case_status.finality.stage == FINALITY_UNDECIDED &&
         c->status.progress.state == COURT_CONCLUDED)
         return;
-    add_failed_service_steps(r);
+    add_tasks_to_retry_failed_service(r);
     add_task_to_clarify_who_was_served(r, c->case_status.finality.stage == FINALITY_UNDECIDED
                                               ? DOCKET_BIT(SERVED)
                                               : DOCKET_BIT(DECISION_SERVED));
     if (c->case_status.finality.stage != FINALITY_UNDECIDED) {
-        add_step_towards_final_decision(r);
+        add_task_for_decision_to_become_final(r);
         return;
     }
     add_tasks_for_pending_rulings(r);
     const bool is_held = jurisdiction_challenge_add_tasks(c, r->steps);
-    if (!add_hearing_step(r) && !is_held) add_answer_period_step(r);
+    if (!add_hearing_to_next_steps(r) && !is_held) add_time_to_answer_to_next_steps(r);
 }
 
 enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps *out)
@@ -271,13 +272,14 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
     const enum court_filing_state state = c->status.progress.state;
     TRY(filing_row_list_follow_ups(c->desk->db, c->suit->id, add_task_for_pending_follow_up, &r));
     TRY(add_settlement_task_for_judge(&r));
-    if (state == COURT_ACCEPTED || state == COURT_CONCLUDED) add_case_progress_steps(&r);
+    if (state == COURT_ACCEPTED || state == COURT_CONCLUDED)
+        add_tasks_for_current_stage_of_case(&r);
     if (case_operative_part_is_due(c))
         next_steps_add(r.steps, NEXT_JUDGE, NO_DAY, "已裁判，判项待确认");
     appeal_add_next_steps(c, out);
     add_domicile_check_tasks(&r);
-    TRY(add_case_system_tasks(&r));
-    return pool_check_allocations(&out->pool);
+    TRY(add_tasks_to_update_case_management_system(&r));
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 void next_steps_fini(struct next_steps *s)
@@ -294,6 +296,6 @@ json_t *next_step_json(const struct next_step *s)
     return JSON_OBJECT_OF(
         PUT("group", groups[s->kind]),
         PUT_IF(s->kind <= NEXT_CLERK, "whose", s->kind == NEXT_JUDGE ? "judge" : "clerk"),
-        PUT("next", s->text), PUT_IF_ANY("on", json_of_date_if_any(s->on)),
+        PUT("next", s->text), PUT_IF_ANY("on", json_of_date_unless_unset(s->on)),
         PUT_IF(s->at[0] != 0, "at", s->at));
 }

@@ -14,7 +14,7 @@ const char *hearing_stage_name(enum hearing_stage stage)
 
 const struct docket_entry *docket_find_current_judgment(const struct docket *d)
 {
-    const struct docket_entry *e = docket_find_current_decision(d).newest_entry;
+    const struct docket_entry *e = docket_find_standing_court_decision(d).newest_entry;
     return docket_entry_has_code(e, DOCKET_BIT(DECISION)) && e->result != RESULT_MEDIATION ? e
                                                                                            : NULL;
 }

@@ -1,7 +1,7 @@
 #include "app/court/desk/claim_after_repayments.h"
 
 #include "app/court/desk/judgment_award_calculation.h"
-#include "store/court/loan_evidence_batch.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 
 static enum gz_err deduct_recorded_repayments(const struct case_award *a, int32_t last_day,
                                               struct remaining_claim *out)
@@ -37,8 +37,8 @@ enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last
     DEFER(dispute_fini) struct case_dispute  contest = {0};
     DEFER(case_award_fini) struct case_award award = {0};
     *out = (struct remaining_claim){0};
-    const enum gz_err e = loan_completeness_check_get(c->desk->db, c->suit->id,
-                                                      &(struct loan_records_completeness_check){0});
+    const enum gz_err e = get_whether_suit_has_all_loan_records(
+        c->desk->db, c->suit->id, &(struct loan_records_completeness_check){0});
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(dispute_load(&contest, c->desk, c->suit->id));
     TRY(case_award_calculate(&contest, &award));

@@ -1,7 +1,7 @@
 #include "app/court/desk/decision_draft_docx.h"
 
 #include "app/court/answer/filed_complaint_rendering.h"
-#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/answer/defendant_details_in_complaint.h"
 #include "app/court/court_filing_rules.h"
 #include "app/form/input_form.h"
 #include "base/wiped_buf.h"
@@ -31,7 +31,7 @@ struct bytes draft_concatenate_texts(struct memory_pool *pool, struct bytes firs
 }
 
 static struct bytes copy_printable_text(struct memory_pool *pool, const char *text,
-                                        enum printed_line_end_mode line_end_mode)
+                                        enum line_end_printing_mode line_end_mode)
 {
     DEFER(wiped_buf_fini) struct buf printed = {0};
     if (printed_text_add(NULL, form_trim_whitespace(bytes_str(text)), line_end_mode, &printed) !=
@@ -331,8 +331,8 @@ enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
     fill_court_names(&pool, c, &f);
     add_procedure_type_to_draft(&c->decoded.status.progress.docket, &f);
     add_parties_to_draft(&pool, c, &f);
-    TRY(pool_check_allocations(&pool));
-    return filed_complaint_fill_other_form(
+    TRY(pool_check_for_failed_allocation(&pool));
+    return fill_other_form_from_filed_complaint(
         &(struct filed_complaint){c->decoded.filing.stored, c->court_name},
         &(struct form_filled_from_complaint){
             .template_name = draft->template_name,

@@ -20,8 +20,8 @@ struct decision_draft {
 enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
                                       const struct decision_draft *draft, struct buf *out);
 
-/* Declares a struct member as a value that a draft's template can use under the member's name.
- * Unlike a complaint's values, it has no source in the evidence to cite. */
+/* Declares a struct member as a variable that a draft decision's template can use under the
+ * member's name. `from`, which names the evidence behind a value in a complaint, stays empty. */
 #define DRAFT_FACT(struct_, type_, name_, ...)                                                     \
     {                                                                                              \
         .name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_),           \

@@ -99,9 +99,9 @@ struct award_defendant defendant_claimed_liability(const struct case_dispute   *
     return out;
 }
 
-struct award_defendant defendant_liability_with_finding(const struct case_dispute   *c,
-                                                        const struct case_defendant *d,
-                                                        enum liability               found)
+struct award_defendant defendant_liability_as_found_by_judge(const struct case_dispute   *c,
+                                                             const struct case_defendant *d,
+                                                             enum liability               found)
 {
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(&c->court_case, d->position);
@@ -159,9 +159,10 @@ static void read_guarantee_months(struct guarantee_period *p)
 
 /* Whether the bank's notice was addressed to this defendant. If the notice has no identity number,
  * it is matched by name, but only if no other defendant has the same name. */
-static bool is_notice_to_defendant(const struct case_dispute *c, const struct proved_records *p,
-                                   const struct voucher_record *notice,
-                                   const struct case_defendant *d)
+static bool is_notice_to_defendant(const struct case_dispute                    *c,
+                                   const struct bank_records_proved_by_evidence *p,
+                                   const struct voucher_record                  *notice,
+                                   const struct case_defendant                  *d)
 {
     const struct bytes number = proved_record_field(p, notice, "party.id_number");
     const struct bytes name = proved_record_field(p, notice, "party.name");
@@ -173,7 +174,7 @@ static bool is_notice_to_defendant(const struct case_dispute *c, const struct pr
     return name.n > 0 && texts_compare_leniently(name, bytes_str(d->name)) != TEXTS_DIFFER;
 }
 
-static bool find_notice_delivery_day(const struct proved_records *p,
+static bool find_notice_delivery_day(const struct bank_records_proved_by_evidence *p,
                                      const struct voucher_record *notice, struct date *out)
 {
     const struct bytes delivery = proved_record_field(p, notice, "delivery");
@@ -194,7 +195,8 @@ static bool is_within_guarantee_period(const struct guarantee_period *p, struct 
            date_to_days(day) <= date_to_days(p->until);
 }
 
-static bool should_replace_demand_date(const struct guarantee_period *p, struct date day)
+static bool is_more_relevant_date_of_payment_demand(const struct guarantee_period *p,
+                                                    struct date                    day)
 {
     if (p->demanded_on.year == 0) return true;
     if (is_within_guarantee_period(p, day) != is_within_guarantee_period(p, p->demanded_on))
@@ -209,9 +211,9 @@ struct guarantee_period guarantee_period_check_expiry(const struct case_dispute 
                                                       const struct case_defendant   *d,
                                                       struct date                    all_due_on)
 {
-    const struct proved_records           *p = &e->proved;
-    const struct court_status             *status = &c->court_case.decoded.status;
-    const struct filed_suit_defendant_view suit =
+    const struct bank_records_proved_by_evidence *p = &e->proved;
+    const struct court_status                    *status = &c->court_case.decoded.status;
+    const struct filed_suit_defendant_view        suit =
         case_data_for_defence_form(&c->court_case, d->position);
     const bool                 is_general = find_guarantee_mode(&suit) != LIABLE_JOINT;
     const struct docket_entry *joined =
@@ -227,12 +229,12 @@ struct guarantee_period guarantee_period_check_expiry(const struct case_dispute 
             first_working_day_on_or_after(date_plus_months(out.from, (uint64_t)out.months)).date;
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
         struct date day;
-        if (!proved_record_is_unreplaced_with_kind(p, r, "loan.notice") ||
+        if (!proved_record_is_current_and_of_kind(p, r, "loan.notice") ||
             !is_notice_to_defendant(c, p, r, d) || !find_notice_delivery_day(p, r, &day) ||
-            !should_replace_demand_date(&out, day))
+            !is_more_relevant_date_of_payment_demand(&out, day))
             continue;
         out.demanded_on = day;
-        out.demand_evidence_number = proved_record_source_of(p, r)->item_number;
+        out.demand_evidence_number = proved_record_find_evidence_source(p, r)->item_number;
     }
     out.is_missed = out.until.year != 0 && date_to_days(out.sued_on) > date_to_days(out.until) &&
                     (is_general || !is_within_guarantee_period(&out, out.demanded_on));

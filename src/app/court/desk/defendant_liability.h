@@ -7,15 +7,15 @@
  * collateral) or "other". */
 bool defendant_has_role(const struct case_dispute *c, const struct case_defendant *d,
                         const char *role);
-/* Returns the liability that the complaint claims against the defendant, with its limit. The member
- * `found`, the judge's finding, is left unset. */
+/* Returns the liability that the complaint claims against the defendant, with its limit.
+ * `found_liability`, the judge's finding, is left unset. */
 struct award_defendant defendant_claimed_liability(const struct case_dispute   *c,
                                                    const struct case_defendant *d);
 /* Returns the claimed liability together with the liability that the judge has found. A guarantor
  * who is found liable only with his collateral gets that collateral's limit. */
-struct award_defendant defendant_liability_with_finding(const struct case_dispute   *c,
-                                                        const struct case_defendant *d,
-                                                        enum liability               found);
+struct award_defendant defendant_liability_as_found_by_judge(const struct case_dispute   *c,
+                                                             const struct case_defendant *d,
+                                                             enum liability               found);
 
 /* A guarantor's guarantee period, and whether the bank acted within it. A date with the year 0 is
  * unknown. */

@@ -25,7 +25,7 @@ struct cached_task_header {
 
 struct suit_change_counters {
     int64_t  id;
-    /* Position of the suit's last change in the change feed (filing_list_index.h) */
+    /* A number that increases whenever the suit's database row changes. */
     uint64_t change_position;
     /* A counter that increases with every action or event of the suit's defendants and their
      * agents. */
@@ -73,7 +73,8 @@ static json_t *judge_task_text_json(const struct party_staff_task *w)
         return json_sprintf("%s%s，待决定", name,
                             party_request_kind_label(w->paper->content.request_kind));
     if (w->kind == WORK_DECIDE_OFFLINE)
-        return json_sprintf("%s申请%s改为线下，待决定", name, online_step_label(w->step));
+        return json_sprintf("%s申请%s改为线下，待决定", name,
+                            online_litigation_step_label(w->step));
     return json_sprintf("%s%s", name,
                         w->kind == WORK_MEDIATE ? "申请调解" : "提出管辖权异议，待裁定");
 }
@@ -155,7 +156,7 @@ enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
     DEFER(wiped_buf_fini) struct buf text = {0};
     struct suit_change_counters      suit = {.id = r->id, .change_position = r->change_number};
     if (r->state < COURT_ACCEPTED || r->state > COURT_CONCLUDED) return GZ_OK;
-    TRY(defendant_change_count_of_suit(d->db, r->id, &suit.defendant_changes_n));
+    TRY(count_changes_to_defendants_of_suit(d->db, r->id, &suit.defendant_changes_n));
     return may_have_defendant_tasks(r, &suit) ? read_cached_suit_tasks(d, &suit, &text) : GZ_OK;
 }
 
@@ -164,17 +165,17 @@ enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
 typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct suit_change_counters *row);
 
 /* A merge join of the suits with their defendants' change counts. Both are sorted by suit ID. */
-struct suit_change_count_join {
-    const struct defendant_change_count *changes;
-    size_t                               next_index, n;
-    party_suit_visitor                   visit;
-    void                                *ctx;
+struct suit_and_change_count_merge_join {
+    const struct count_of_changes_to_suit_defendant *changes;
+    size_t                                           next_index, n;
+    party_suit_visitor                               visit;
+    void                                            *ctx;
 };
 
 static enum gz_err join_suit_with_change_counts(void *ctx, const struct filing_list_row *r)
 {
-    struct suit_change_count_join *j = ctx;
-    struct suit_change_counters    suit = {.id = r->id, .change_position = r->change_number};
+    struct suit_and_change_count_merge_join *j = ctx;
+    struct suit_change_counters suit = {.id = r->id, .change_position = r->change_number};
     for (; j->next_index < j->n && j->changes[j->next_index].filed_id <= r->id; j->next_index++)
         if (j->changes[j->next_index].filed_id == r->id)
             suit.defendant_changes_n += j->changes[j->next_index].changes;
@@ -186,9 +187,9 @@ static enum gz_err visit_accepted_suits(const struct court_staff_context *d, str
 {
     DEFER(buf_fini) struct buf      changes = {0};
     const struct filing_state_range accepted = {COURT_ACCEPTED, COURT_CONCLUDED};
-    TRY(defendant_change_count_list(d->db, court, &changes));
-    struct suit_change_count_join j = {(const void *)changes.p, 0, changes.n / sizeof *j.changes,
-                                       visit, ctx};
+    TRY(list_change_counts_of_defendants_in_court(d->db, court, &changes));
+    struct suit_and_change_count_merge_join j = {(const void *)changes.p, 0,
+                                                 changes.n / sizeof *j.changes, visit, ctx};
     return filing_list_index_each(d->court->index, d->db, court, accepted,
                                   join_suit_with_change_counts, &j);
 }

@@ -7,9 +7,9 @@
 /* The three lists of staff tasks that concern defendants. The schemas of their rows are in
  * data/api/pages/court/. */
 enum defendant_task_category {
-    TASK_LIST_SERVICES,  /* complaints to serve (schema ForwardRow) */
-    TASK_LIST_DOCUMENTS, /* documents to forward, agents to approve (schema ForwardRow) */
-    /* Defendants' requests that a judge must decide (group "decide" of the schema Cases). */
+    TASK_LIST_SERVICES,  /* Complaints that a clerk must serve on a defendant. */
+    TASK_LIST_DOCUMENTS, /* Defendants' documents to forward, and their agents to approve. */
+    /* Defendants' requests that a judge must decide. */
     TASK_LIST_RULINGS,
 };
 /* Sets *out to a new {"total", "rows"} for the user's court, with at most `max` rows, the earliest

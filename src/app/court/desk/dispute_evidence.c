@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/answer/defendant_details_in_complaint.h"
 #include "app/court/evidence/verify_filed_evidence.h"
 #include "app/court/party/defendant_document_files.h"
 #include "app/verify/report_fixing.h"
@@ -110,7 +110,7 @@ void dispute_evidence_fini(struct dispute_evidence *e)
 
 /* --- describing what the evidence proves about each issue ------------------------------------- */
 
-static bool any_row_belongs_to_dispute_topic(const json_t *row_keys, int topic)
+static bool any_complaint_row_concerns_topic(const json_t *row_keys, int topic)
 {
     JSON_EACH(row, row_keys) {
         const int at = defence_find_complaint_row_index(json_string_value(row));
@@ -128,7 +128,7 @@ bool dispute_exhibit_concerns_issue(const struct dispute_exhibit *x,
     if (issue->kind == ISSUE_EVIDENCE_ITEM)
         return x->submission->content.evidence_item == issue->number;
     return issue->kind == ISSUE_TOPIC &&
-           any_row_belongs_to_dispute_topic(x->submission->content.complaint_rows, issue->number);
+           any_complaint_row_concerns_topic(x->submission->content.complaint_rows, issue->number);
 }
 
 struct proof_summary_lists {
@@ -159,11 +159,11 @@ static void describe_what_exhibit_proves(const struct dispute_exhibit *x,
 
 /* Returns the identity number of the person who signed for this party. A borrowing firm signs
  * through the person named in its contract. */
-static struct bytes find_signer_id_number(const struct proved_records *p,
-                                          struct bytes                 party_id_number)
+static struct bytes find_signer_id_number(const struct bank_records_proved_by_evidence *p,
+                                          struct bytes party_id_number)
 {
     for (size_t i = 0; i < p->rows.records_n && party_id_number.n > 0; i++)
-        if (proved_record_is_unreplaced_with_kind(p, &p->records[i], "loan.contract") &&
+        if (proved_record_is_current_and_of_kind(p, &p->records[i], "loan.contract") &&
             id_numbers_match(proved_record_field(p, &p->records[i], "borrower.credit_code"),
                              party_id_number))
             return proved_record_field(p, &p->records[i], "borrower.id_number");
@@ -220,7 +220,7 @@ json_t *dispute_proof_summary_json(const struct case_dispute *c, const struct di
     }
     if ((issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT) ||
          issue_is_about_dispute_topic(issue, TOPIC_SUM)) &&
-        completeness_verdict_has_no_gap(records->completeness.verdict))
+        verdict_says_loan_records_have_no_gap(records->completeness.verdict))
         describe_what_loan_records_prove(records, out);
     else
         ADD_PHRASE(out.unproved, "%s",

@@ -3,7 +3,7 @@
 #include "app/court/comparison/repayment_review.h"
 #include "app/court/desk/case_disputed_issues.h"
 #include "app/court/evidence/evidence_verifier.h"
-#include "app/court/evidence/records_proved_by_evidence.h"
+#include "app/court/evidence/bank_records_proved_by_evidence.h"
 #include "litigation/fixing.h"
 
 struct dispute_exhibit {
@@ -27,9 +27,9 @@ struct dispute_exhibit {
 struct dispute_evidence {
     struct dispute_exhibit *exhibits; /* both sides' exhibits, the plaintiff's first */
     size_t                  exhibits_n;
-    struct proved_records   proved;
+    struct bank_records_proved_by_evidence proved;
     /* The verification result of each evidence item; the member `proved` points into this JSON */
-    json_t                 *verification_results;
+    json_t                                *verification_results;
 };
 /* Verifies the evidence of the plaintiff and of all defendants. *out borrows from `c`. */
 enum gz_err dispute_evidence_verify(const struct case_dispute *c, struct dispute_evidence *out);

@@ -27,7 +27,8 @@ static bool has_submitted_document_kind(const struct case_defendant *d,
 
 /* Whether the entry reports a defendant's answer, objection or evidence whose content the platform
  * does not have. The case system or a clerk can make such an entry. */
-static bool is_docketed_without_content(const struct case_dispute *c, const struct docket_entry *e)
+static bool is_submission_known_only_from_docket(const struct case_dispute *c,
+                                                 const struct docket_entry *e)
 {
     enum defendant_document_kind kind = PARTY_PAPER_ANSWER;
     bool                         has_author = false;
@@ -50,7 +51,7 @@ static bool may_have_free_text_defence(const struct case_dispute   *c,
                                        const struct disputed_issue *topic)
 {
     DOCKET_EACH(e, &c->court_case.decoded.status.progress.docket)
-        if (is_docketed_without_content(c, e)) return true;
+        if (is_submission_known_only_from_docket(c, e)) return true;
     for (size_t i = 0; i < c->court_case.defendants_n; i++) {
         const struct case_defendant       *d = &c->court_case.defendants[i];
         const struct submitted_document   *paper = defendant_newest_answer(d);
@@ -87,8 +88,8 @@ static bool is_exhibit_rejected(const struct issue_outcome_input *b,
 }
 
 /* Returns why this exhibit keeps the program from proposing a finding, or NULL if it does not. */
-static const char *reason_to_doubt_exhibit(const struct issue_outcome_input *b,
-                                           const struct dispute_exhibit     *x)
+static const char *reason_exhibit_needs_judges_review(const struct issue_outcome_input *b,
+                                                      const struct dispute_exhibit     *x)
 {
     if (x->submission != NULL)
         return dispute_defendant_is_still_party(b->dispute, x->defendant) ? "被告就本项提交了证据"
@@ -103,23 +104,24 @@ static const char *reason_to_doubt_exhibit(const struct issue_outcome_input *b,
     return NULL;
 }
 
-static const char *reason_to_doubt_disputed_issue(const struct issue_outcome_input *b,
-                                                  const struct disputed_issue      *topic)
+static const char *reason_issue_needs_judges_finding(const struct issue_outcome_input *b,
+                                                     const struct disputed_issue      *topic)
 {
     if (dispute_combined_defendants_stance(b->dispute, topic) == DEFENCE_OBJECTS)
         return "被告有异议";
     for (size_t i = 0; i < b->evidence->exhibits_n; i++) {
         const struct dispute_exhibit *x = &b->evidence->exhibits[i];
-        const char                   *doubt =
-            dispute_exhibit_concerns_issue(x, topic) ? reason_to_doubt_exhibit(b, x) : NULL;
+        const char                   *doubt = dispute_exhibit_concerns_issue(x, topic)
+                                                  ? reason_exhibit_needs_judges_review(b, x)
+                                                  : NULL;
         if (doubt != NULL) return doubt;
     }
     return may_have_free_text_defence(b->dispute, topic) ? "被告的意见未逐项录入，请查阅其材料"
                                                          : NULL;
 }
 
-static const char *reason_to_doubt_finding(const struct issue_outcome_input *b,
-                                           const struct disputed_issue      *topic)
+static const char *reason_to_recheck_judges_finding(const struct issue_outcome_input *b,
+                                                    const struct disputed_issue      *topic)
 {
     if (issue_is_about_dispute_topic(topic, TOPIC_REPAYMENT) &&
         repayment_review_contradicts_complaint(b->repayment_review))
@@ -148,7 +150,7 @@ static enum evidence_comparison_result worst_comparison_at_json_pointer(const js
     enum evidence_comparison_result worst = NOT_COMPARED;
     JSON_EACH(check, checks) {
         enum evidence_comparison_result own =
-            comparison_check_needs_attention(check) ? COMPARED_DIFFERS : COMPARED_UNCHECKED;
+            complaint_vs_evidence_check_has_warning(check) ? COMPARED_DIFFERS : COMPARED_UNCHECKED;
         if (json_member_is(check, "result", "matches")) own = COMPARED_MATCHES;
         if (json_member_is(check, "at", pointer) && own > worst) worst = own;
     }
@@ -185,8 +187,8 @@ static const struct {
     [TOPIC_SUM] = {{"term_interest", "penalty_interest", "compound_interest", "principal"}, {NULL}},
 };
 
-static const char *reason_to_doubt_complaint_fields(const struct issue_outcome_input *b,
-                                                    enum loan_dispute_topic           topic)
+static const char *reason_complaint_fields_are_unconfirmed(const struct issue_outcome_input *b,
+                                                           enum loan_dispute_topic           topic)
 {
     const struct case_dispute      *c = b->dispute;
     const char *const              *matched = compared[topic].matched;
@@ -270,7 +272,7 @@ static struct issue_outcome propose_disputed_issue_outcome(const struct issue_ou
                                                            const struct disputed_issue      *issue)
 {
     const enum loan_dispute_topic topic = issue->number;
-    const char                   *doubt = reason_to_doubt_disputed_issue(b, issue);
+    const char                   *doubt = reason_issue_needs_judges_finding(b, issue);
     if (doubt != NULL) return undecided_outcome(doubt);
     if (topic == TOPIC_GUARANTEE) return derive_loan_security_outcome(b);
     if (topic == TOPIC_COSTS)
@@ -278,7 +280,7 @@ static struct issue_outcome propose_disputed_issue_outcome(const struct issue_ou
                                   : undecided_outcome("费用和其他请求须由法官审查");
     if (topic == TOPIC_REPAYMENT && repayment_review_contradicts_complaint(b->repayment_review))
         return undecided_outcome("原告的全部记录有问题或与起诉状不符，见" RECORDS_TITLE);
-    doubt = reason_to_doubt_complaint_fields(b, topic);
+    doubt = reason_complaint_fields_are_unconfirmed(b, topic);
     if (doubt == NULL && topic == TOPIC_TERM) doubt = reason_to_doubt_loan_term(b);
     if (doubt != NULL) return undecided_outcome(doubt);
     if (topic == TOPIC_RATE && b->claim != NULL && exceeds_legal_interest_cap(b->claim))
@@ -292,11 +294,12 @@ static struct issue_outcome propose_disputed_issue_outcome(const struct issue_ou
 
 /* --- proposing a finding on each defendant's liability ---------------------------------------- */
 
-static bool is_borrower_in_contract(const struct proved_records *p, const struct case_defendant *d)
+static bool is_borrower_in_contract(const struct bank_records_proved_by_evidence *p,
+                                    const struct case_defendant                  *d)
 {
     const char *field = d->participant->is_person ? "borrower.id_number" : "borrower.credit_code";
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++)
-        if (proved_record_is_unreplaced_with_kind(p, r, "loan.contract") && d->id_number[0] != 0 &&
+        if (proved_record_is_current_and_of_kind(p, r, "loan.contract") && d->id_number[0] != 0 &&
             id_numbers_match(proved_record_field(p, r, field), bytes_str(d->id_number)) &&
             texts_compare_leniently(proved_record_field(p, r, "borrower.name"),
                                     bytes_str(d->name)) == TEXTS_SAME)
@@ -334,7 +337,8 @@ static struct issue_outcome determine_issue_outcome(const struct issue_outcome_i
     const bool is_upheld = issue->kind == ISSUE_TOPIC && found.result == RESULT_PROVED;
     if (found.result != RESULT_ABSENT)
         return (struct issue_outcome){OUTCOME_FOUND, found.result, found.liability,
-                                      is_upheld ? reason_to_doubt_finding(b, issue) : NULL};
+                                      is_upheld ? reason_to_recheck_judges_finding(b, issue)
+                                                : NULL};
     if (issue->kind == ISSUE_TOPIC) return propose_disputed_issue_outcome(b, issue);
     if (issue->kind == ISSUE_LIABILITY) return propose_liability_outcome(b, issue->number, earlier);
     return dispute_combined_defendants_stance(b->dispute, issue) == DEFENCE_OBJECTS

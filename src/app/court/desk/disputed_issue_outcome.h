@@ -13,8 +13,10 @@ enum issue_outcome_source {
 };
 struct issue_outcome {
     enum issue_outcome_source source;
-    enum docket_entry_outcome result; /* the found or proposed result, else RESULT_ABSENT */
-    /* The found or proposed liability, if the issue is a defendant's liability. */
+    /* The judge's finding, or else the program's proposal; RESULT_ABSENT if there is neither. */
+    enum docket_entry_outcome result;
+    /* If the issue is a defendant's liability: the judge's finding on it, or else the program's
+     * proposal. */
     enum liability            liability;
     /* A sentence that tells the judge why the issue is open, why its outcome is proposed, or why he
      * should check his finding again. May be NULL. */

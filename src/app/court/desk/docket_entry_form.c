@@ -148,7 +148,7 @@ static enum gz_err check_deadline_field(struct form_value *v)
     return refuse_field_unless_valid(v, ahead >= 0 && ahead <= DOCKET_AHEAD_DAYS_MAX);
 }
 
-static enum gz_err check_step_outcome_field(struct form_value *v)
+static enum gz_err check_outcome_is_allowed_for_entry(struct form_value *v)
 {
     const struct docket_form_context *r = v->form->ctx;
     return refuse_field_unless_valid(
@@ -212,7 +212,7 @@ static json_t *parse_complaint_row_or_evidence_number(const char *key, struct by
     return json_sprintf("%c%u", word.p[0], (unsigned)n);
 }
 
-static enum gz_err read_complaint_rows_or_evidence_numbers(struct form_value *v)
+static enum gz_err parse_list_of_disputed_rows_or_exhibits(struct form_value *v)
 {
     enum { LIST_ITEMS_MAX = 100 };
     TRY(form_set_value(v, json_array()));
@@ -244,7 +244,7 @@ static const struct docket_field_spec {
                 .error_message = "请填写该节点所涉当事人的序号，从 1 起"}},
     {"number", {"thing", "财产序号", TYPED_WHOLE, .max = DOCKET_NUMBER_MAX, .check = check_asset_number,
                 .error_message = "请填写保全申请中的序号；解除保全的，须为已保全的财产"}},
-    {"choice", {"result", "结果", TYPED_TEXT, .check = check_step_outcome_field,
+    {"choice", {"result", "结果", TYPED_TEXT, .check = check_outcome_is_allowed_for_entry,
                 .error_message = "请从该节点的可选结果中选择一项"}},
     {"date", {"until", "截止日期", TYPED_ANY_DAY, .check = check_deadline_field,
               .error_message = "格式应为 2027-03-05，且不早于该节点的日期"}},
@@ -259,9 +259,9 @@ static const struct docket_field_spec {
     {"date", {"came_on", "传票送达日期", TYPED_DAY, .check = check_summons_day}},
     {"choice", {"way", "送达方式", TYPED_TEXT, .check = read_service_method,
                 .error_message = "请从直接、邮寄、电子、公告中选择一项"}},
-    {"text", {"rows", "起诉状行号", TYPED_LONG, .check = read_complaint_rows_or_evidence_numbers,
+    {"text", {"rows", "起诉状行号", TYPED_LONG, .check = parse_list_of_disputed_rows_or_exhibits,
               .error_message = "格式应为 D5 D6，以空格分隔"}},
-    {"text", {"items", "证据序号", TYPED_LONG, .check = read_complaint_rows_or_evidence_numbers,
+    {"text", {"items", "证据序号", TYPED_LONG, .check = parse_list_of_disputed_rows_or_exhibits,
               .error_message = "请填写证据序号，以空格分隔"}},
     {"text", {"reason", "代为或提前裁判的理由", TYPED_TEXT, .max = DOCKET_REASON_MAX}},
     {"text", {"text", "说明", TYPED_LONG, .max = UINT_MAX}},
@@ -363,8 +363,9 @@ static json_t *party_choices_json(const struct docket_form_context *r)
         char room[TEXT_U64_SIZE];
         if (is_party_allowed_in_docket_entry(r, i + 1))
             (void)json_array_append_new(
-                choices, json_pack("{s:s, s:o}", "value", text_of_u64(i + 1, room), "label",
-                                   docket_roster_label(r->court_case->parties_json, one)));
+                choices,
+                json_pack("{s:s, s:o}", "value", text_of_u64(i + 1, room), "label",
+                          case_participant_display_name(r->court_case->parties_json, one)));
     }
     return choices;
 }
@@ -401,10 +402,11 @@ static json_t *form_fields_json(const struct docket_form_context *r)
          m++) {
         const struct form_field *f = &m->field;
         if (!form_has_field_key(r->form, f->key)) continue;
-        json_t *choices = f->check == read_party_field           ? party_choices_json(r)
-                          : f->check == check_step_outcome_field ? outcome_choices_json(r->form)
-                          : f->check == read_service_method      ? service_method_choices_json()
-                                                                 : NULL;
+        json_t *choices = f->check == read_party_field ? party_choices_json(r)
+                          : f->check == check_outcome_is_allowed_for_entry
+                              ? outcome_choices_json(r->form)
+                          : f->check == read_service_method ? service_method_choices_json()
+                                                            : NULL;
         (void)json_array_append_new(fields,
                                     json_pack("{s:s, s:s, s:s, s:b, s:o*}", "name", f->key, "label",
                                               f->label, "kind", m->kind, "is_needed",

@@ -7,7 +7,7 @@
 #include "app/court/filing_status.h"
 #include "app/docket_decoding.h"
 #include "app/docket_text.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -168,9 +168,9 @@ static enum gz_err add_transfer_to_list(void *ctx, const struct filing_transfer 
     return add_acting_staff_name(s->desk, &f, t->at_ms, row);
 }
 
-enum gz_err filing_history_list_transfers_out(const struct court_staff_context *d,
-                                              const char *search_text, size_t rows_max,
-                                              json_t **out)
+enum gz_err filing_history_list_outgoing_transfers(const struct court_staff_context *d,
+                                                   const char *search_text, size_t rows_max,
+                                                   json_t **out)
 {
     DEFER(json_unref) json_t       *list = json_array();
     struct outgoing_transfer_search s = {d, search_text, rows_max, list};

@@ -19,6 +19,6 @@ enum gz_err filing_history_add_staff_details(const struct court_staff_context *d
 /* Lists the filings that this court has transferred to other courts, newest first. Unless
  * `search_text` is "", only those whose numbers or party names match it. *out is [{"organisation",
  * "reference", "defendants", "to", "at", "person", "text"}]. */
-enum gz_err filing_history_list_transfers_out(const struct court_staff_context *d,
-                                              const char *search_text, size_t rows_max,
-                                              json_t **out);
+enum gz_err filing_history_list_outgoing_transfers(const struct court_staff_context *d,
+                                                   const char *search_text, size_t rows_max,
+                                                   json_t **out);

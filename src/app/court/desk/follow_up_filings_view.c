@@ -8,7 +8,7 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/late_filing_warning.h"
 #include "app/case_participant_roster.h"
-#include "app/plaintiff_responses.h"
+#include "app/plaintiff_response_to_defendant.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/suit_field_schema.h"
@@ -26,7 +26,7 @@ enum gz_err follow_up_grant_blocking_reason(const struct decoded_suit *c,
             *out = "该申请的期限存疑：须由法官决定";
         return GZ_OK;
     }
-    if (court_case_why_filing_is_barred(&c->status.progress, request->kind) != NULL)
+    if (court_case_explain_why_filing_is_barred(&c->status.progress, request->kind) != NULL)
         *out = "原案已终结，不能再准许";
     if (*out != NULL || strcmp(request->kind, "amendment") != 0) return GZ_OK;
     /* Amendments are granted in order, because each applies on top of the previous one. */
@@ -88,14 +88,15 @@ static void add_party_changes(const json_t *parties_json, const json_t *amended,
     static const char *const members[][2] = {
         {"name", "名称"}, {"id_number", "证件号码"}, {"address", "住所地"}, {"phone", "电话"}};
     DEFER(json_unref)
-    json_t       *after = amended == NULL ? NULL : docket_roster_amend(parties_json, amended);
+    json_t *after =
+        amended == NULL ? NULL : case_participants_apply_amendment(parties_json, amended);
     const json_t *now;
     size_t        i;
     json_array_foreach(after, i, now) {
         const json_t *old = json_array_get(parties_json, i);
         const char   *name = json_member_str(now, "name");
         const bool    was_named = old != NULL && json_object_get(old, "is_dropped") == NULL;
-        const bool    is_named = docket_roster_position(amended, now) != 0;
+        const bool    is_named = case_participant_position(amended, now) != 0;
         if (json_member_is(now, "role", "defendant"))
             add_change_if_different(changes, json_string("被告"), was_named ? name : "",
                                     is_named ? name : "");
@@ -111,10 +112,10 @@ static void add_party_changes(const json_t *parties_json, const json_t *amended,
 static enum gz_err add_amendment_evidence_checks(const struct decoded_suit *c,
                                                  const struct filing_row *f, json_t *checks)
 {
-    DEFER(json_unref) json_t                                *line = NULL, *evidence = NULL;
-    DEFER(loan_records_fini) struct loan_records             held = {0};
-    DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
-    DEFER(proved_records_fini) struct proved_records         proved = {0};
+    DEFER(json_unref) json_t *line = NULL, *evidence = NULL;
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
+    DEFER(comparison_outcome_fini) struct comparison_outcome           compared = {0};
+    DEFER(proved_records_fini) struct bank_records_proved_by_evidence  proved = {0};
     TRY(merged_filing_json_if_amended(c->desk, c->suit, f, &line));
     DEFER(filing_content_fini) struct filing_content amended = {0};
     TRY(filing_content_decode(line, &amended));
@@ -161,7 +162,7 @@ static json_t *freeze_request_assets_json(const struct decoded_suit   *c,
         const bool is_done = last != NULL && time_cmp(last->recorded_at, status->received_at) >= 0;
         json_t    *row = JSON_OBJECT_OF(
                PUT("kind_label", docket_outcome_label(docket_outcome_from_name(asset->kind))),
-               PUT_IF(last != NULL, "until", json_of_date_if_any(last->until)),
+               PUT_IF(last != NULL, "until", json_of_date_unless_unset(last->until)),
                PUT("is_released", docket_entry_has_code(last, DOCKET_BIT(RELEASED))),
                PUT("is_open", (bool)(!is_done && status->progress.state == COURT_ACCEPTED)));
         (void)json_object_update(row, asset->stored);
@@ -177,9 +178,10 @@ static json_t *follow_up_evidence_json(const json_t *policy, const struct eviden
     POOL_EACH(item, content->evidence) {
         const char *result = evidence_result_of(results, item->number).code;
         (void)json_array_append_new(
-            list, JSON_OBJECT_OF(PUT("number", item->number), PUT("name", item->name),
-                                 PUT("sm3", item->sm3), PUT("result", result),
-                                 PUT("result_label", acceptance_rules_label(policy, result))));
+            list,
+            JSON_OBJECT_OF(PUT("number", item->number), PUT("name", item->name),
+                           PUT("sm3", item->sm3), PUT("result", result),
+                           PUT("result_label", label_of_code_in_acceptance_rules(policy, result))));
     }
     return list;
 }
@@ -199,7 +201,8 @@ static const char *settlement_state_label(const struct court_case_progress *suit
                                           enum court_filing_state           state)
 {
     if (state == COURT_RECEIVED)
-        return court_case_why_filing_is_barred(suit, "settlement") == NULL ? "待调解" : "不再调解";
+        return court_case_explain_why_filing_is_barred(suit, "settlement") == NULL ? "待调解"
+                                                                                   : "不再调解";
     if (state == COURT_REFUSED) return "不予调解";
     return state == COURT_WITHDRAWN ? "已由新申请取代" : "已同意调解";
 }
@@ -210,7 +213,7 @@ static const char *follow_up_state_label(const struct decoded_suit *c, const str
     if (suit_request_is_settlement(f)) return settlement_state_label(&c->status.progress, f->state);
     if (f->state == COURT_RECEIVED) return is_registered ? "待登记" : "待裁定";
     if (f->state == COURT_REFUSED) return is_registered ? "不予受理" : "不准许";
-    if (plaintiff_response_kind_of(bytes_str(f->kind)) != RESPONSE_KINDS) return "已入卷";
+    if (plaintiff_response_kind_from_code(bytes_str(f->kind)) != RESPONSE_KINDS) return "已入卷";
     return is_registered ? "已登记" : strcmp(f->kind, "evidence") == 0 ? "已入卷" : "已准许";
 }
 
@@ -233,7 +236,7 @@ static enum gz_err add_follow_up_to_list(void *ctx, const struct filing_row *f)
                        : NULL;
     json_t *one = JSON_OBJECT_OF(
         PUT("reference", f->reference), PUT("version", f->version), PUT("kind", f->kind),
-        PUT("kind_label", acceptance_rules_label(s->policy, f->kind)),
+        PUT("kind_label", label_of_code_in_acceptance_rules(s->policy, f->kind)),
         PUT("state", court_filing_state_name(f->state)),
         PUT("state_label", follow_up_state_label(c, f)), PUT("received_at", status.received_at),
         PUT_IF(line.amount[0] != 0, "amount", line.amount), PUT_IF_ANY("late", late),

@@ -69,7 +69,7 @@ enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progres
 
 /* --- entering hearing attendance for several cases at once ------------------------------------ */
 
-struct attendance_batch {
+struct multi_case_attendance_entry_context {
     const struct court_staff_context *desk;
     struct buf                       *why;
     enum gz_err                       refusal; /* the first validation error; GZ_OK: none so far */
@@ -77,8 +77,8 @@ struct attendance_batch {
 
 /* Collects a validation error and returns GZ_OK, so that the errors of all cases are reported
  * together. Any other error is returned and aborts the request. */
-static enum gz_err collect_attendance_error(struct attendance_batch *t, enum gz_err e,
-                                            const char *about, const char *party,
+static enum gz_err collect_attendance_error(struct multi_case_attendance_entry_context *t,
+                                            enum gz_err e, const char *about, const char *party,
                                             const struct buf *why)
 {
     if (e != GZ_MISSING && e != GZ_CONFLICT && e != GZ_MALFORMED && e != GZ_DENIED) return e;
@@ -142,7 +142,8 @@ static enum gz_err load_case_for_attendance(const struct court_staff_context *d,
                : refuse(why, GZ_MALFORMED, "请填写开庭日期，格式如 2027-03-05");
 }
 
-static enum gz_err enter_case_attendance(struct attendance_batch *t, const json_t *case_input)
+static enum gz_err enter_case_attendance(struct multi_case_attendance_entry_context *t,
+                                         const json_t                               *case_input)
 {
     const struct court_staff_context            *d = t->desk;
     DEFER(filing_row_fini) struct filing_row     suit = {0};
@@ -167,13 +168,13 @@ static enum gz_err enter_case_attendance(struct attendance_batch *t, const json_
     TRY(filing_row_update(d->db, &suit));
     TRY(staff_action_write_to_audit_log(d, &suit, docket_code_name(DOCKET_HEARD),
                                         (struct bytes){0}));
-    return status_webhook_queue_now(d->db, &suit, d->now);
+    return status_webhook_enqueue_for_filing(d->db, &suit, d->now);
 }
 
 enum gz_err hearing_attendance_enter_for_cases(const struct court_staff_context *d,
                                                const json_t *cases, struct buf *why)
 {
-    struct attendance_batch t = {d, why, GZ_OK};
+    struct multi_case_attendance_entry_context t = {d, why, GZ_OK};
     if (json_array_size(cases) == 0 || json_array_size(cases) > ATTENDANCE_CASES_MAX)
         return refusef(why, GZ_MALFORMED, "请选择要登记的案件，一次至多 %d 件",
                        ATTENDANCE_CASES_MAX);

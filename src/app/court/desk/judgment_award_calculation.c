@@ -104,22 +104,22 @@ static void decide_award_from_issue_outcomes(struct case_award *a)
         a->undecided_issues_n += a->outcomes[i].source == OUTCOME_OPEN;
         if (issue->kind == ISSUE_TOPIC) *results[issue->number] = a->outcomes[i].result;
         if (issue->kind != ISSUE_LIABILITY) continue;
-        a->parties[in.parties_n++] = defendant_liability_with_finding(
+        a->parties[in.parties_n++] = defendant_liability_as_found_by_judge(
             c, case_defendant_at_position(&c->court_case, issue->number), a->outcomes[i].liability);
     }
     POOL_EACH(r, a->compared.repayment_review.repayments) {
         a->open_repayments_n += r->ruling == REPAYMENT_UNDECIDED;
-        in.has_omitted_repayments |=
-            r->relation == REPAYMENT_OMITTED &&
-            completeness_verdict_has_no_gap(a->compared.repayment_review.completeness.verdict);
+        in.has_omitted_repayments |= r->relation == REPAYMENT_OMITTED &&
+                                     verdict_says_loan_records_have_no_gap(
+                                         a->compared.repayment_review.completeness.verdict);
     }
     award_decide(&in, &a->award);
 }
 
 static enum gz_err derive_award_from_findings(const struct case_dispute *c, struct case_award *out)
 {
-    DEFER(loan_records_fini) struct loan_records held = {0};
-    const struct decoded_suit                   *open = &c->court_case.decoded;
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
+    const struct decoded_suit *open = &c->court_case.decoded;
     out->dispute = c;
     out->outcomes = calloc(c->issues_n + 1, sizeof *out->outcomes);
     out->parties = calloc(c->court_case.defendants_n + 1, sizeof *out->parties);
@@ -146,8 +146,8 @@ enum gz_err case_award_calculate(const struct case_dispute *c, struct case_award
     return derive_award_from_findings(c, out);
 }
 
-enum gz_err case_award_calculate_with_entered_findings(const struct case_dispute *c,
-                                                       struct case_award         *out)
+enum gz_err case_award_calculate_from_docketed_findings(const struct case_dispute *c,
+                                                        struct case_award         *out)
 {
     TRY(findings_read_docketed_or_own_draft(c, &out->findings));
     return derive_award_from_findings(c, out);

@@ -38,8 +38,8 @@ struct case_award {
 enum gz_err case_award_calculate(const struct case_dispute *c, struct case_award *out);
 /* Calculates the award like case_award_calculate. If another judge's findings were entered together
  * with the judgment, it uses those instead of the current user's. */
-enum gz_err case_award_calculate_with_entered_findings(const struct case_dispute *c,
-                                                       struct case_award         *out);
+enum gz_err case_award_calculate_from_docketed_findings(const struct case_dispute *c,
+                                                        struct case_award         *out);
 void        case_award_fini(struct case_award *a); /* Frees its contents. Use with DEFER. */
 
 const struct issue_outcome *case_award_issue_outcome(const struct case_award     *a,

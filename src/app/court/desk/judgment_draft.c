@@ -490,7 +490,7 @@ enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *
                                          .is_less = j->award.award.is_less_than_claimed};
     add_issues_to_draft(j, &pool, &f);
     add_appeal_periods_to_draft(c, &pool, &f.appeals);
-    TRY(pool_check_allocations(&pool));
+    TRY(pool_check_for_failed_allocation(&pool));
     if (f.is_anybody_liable) TRY(award_calculation_sheet_make(&j->award, &sheet, why));
     return decision_draft_write_docx(
         c,

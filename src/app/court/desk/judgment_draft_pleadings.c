@@ -173,8 +173,9 @@ static void add_defendant_answer_to_draft(const struct case_dispute   *c,
 
 /* --- adding the verification results and the pleadings to the draft judgment ------------------ */
 
-static void add_verification_to_draft(const struct dispute_evidence *e, struct memory_pool *pool,
-                                      struct judgment_pleadings *out)
+static void add_evidence_check_results_to_draft(const struct dispute_evidence *e,
+                                                struct memory_pool            *pool,
+                                                struct judgment_pleadings     *out)
 {
     for (const struct dispute_exhibit *x = e->exhibits; x < e->exhibits + e->exhibits_n; x++) {
         const struct draft_list_item item = {bytes_str(evidence_result_label(x->result)),
@@ -188,9 +189,9 @@ static void add_verification_to_draft(const struct dispute_evidence *e, struct m
     }
 }
 
-static void add_loan_records_review_to_draft(const struct repayment_review *review,
-                                             struct memory_pool            *pool,
-                                             struct judgment_pleadings     *out)
+static void add_completeness_of_loan_records_to_draft(const struct repayment_review *review,
+                                                      struct memory_pool            *pool,
+                                                      struct judgment_pleadings     *out)
 {
     DEFER(buf_fini) struct buf text = {0}, periods = {0};
     if (review->completeness.verdict == CHAIN_NONE) return;
@@ -218,7 +219,7 @@ struct judgment_pleadings judgment_pleadings_collect(const struct case_award *a,
         append_draft_list_item(
             pool, &out.exhibits,
             (struct draft_list_item){.what = draft_sanitise_line(pool, item->name)});
-    add_verification_to_draft(&a->evidence, pool, &out);
-    add_loan_records_review_to_draft(&a->compared.repayment_review, pool, &out);
+    add_evidence_check_results_to_draft(&a->evidence, pool, &out);
+    add_completeness_of_loan_records_to_draft(&a->compared.repayment_review, pool, &out);
     return out;
 }

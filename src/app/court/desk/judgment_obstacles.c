@@ -48,9 +48,9 @@ static void add_undecided_defendant_requests(struct judgment_obstacle_input_buil
                                   party_request_kind_label(p->content.request_kind));
 }
 
-enum gz_err judgment_obstacles_find(const struct case_with_defendants *c,
-                                    struct missing_award_inputs        gaps,
-                                    struct judgment_obstacles         *out)
+enum gz_err judgment_obstacles_find(const struct case_with_defendants     *c,
+                                    struct inputs_missing_for_award_amount gaps,
+                                    struct judgment_obstacles             *out)
 {
     const struct court_case_progress *progress = &c->decoded.status.progress;
     DEFER(judgment_obstacle_input_builder_fini)
@@ -66,7 +66,7 @@ enum gz_err judgment_obstacles_find(const struct case_with_defendants *c,
         parties[d->position - 1].has_answered = defendant_newest_answer(d) != NULL;
         add_undecided_defendant_requests(&g, c, d);
     }
-    TRY(pool_check_allocations(&g.pool));
+    TRY(pool_check_for_failed_allocation(&g.pool));
     return judgment_obstacles_collect(&g.facts, out);
 }
 

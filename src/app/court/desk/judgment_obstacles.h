@@ -7,8 +7,8 @@
 
 /* Lists what prevents a judgment in the case. *out starts as {0}, and needs judgment_obstacles_fini
  * even after an error. */
-enum gz_err judgment_obstacles_find(const struct case_with_defendants *c,
-                                    struct missing_award_inputs        gaps,
-                                    struct judgment_obstacles         *out);
+enum gz_err judgment_obstacles_find(const struct case_with_defendants     *c,
+                                    struct inputs_missing_for_award_amount gaps,
+                                    struct judgment_obstacles             *out);
 /* Returns the obstacles as a new JSON array of TrialObstacle (data/api/pages/court/trial.json). */
 json_t     *judgment_obstacles_json(const struct judgment_obstacles *obstacles);

@@ -15,7 +15,7 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/suit_field_schema.h"
 #include "store/court/status_webhook_queue.h"
-#include "store/court/judge_findings.h"
+#include "store/court/judge_draft_findings.h"
 
 #define SEAL_USE "findings"
 enum { REASON_MAX = 500 };
@@ -41,7 +41,7 @@ static struct judge_payment_and_fee_choices decode_judgment_choices(const json_t
 {
     return (struct judge_payment_and_fee_choices){
         stored != NULL, (int)json_member_int(stored, "days"), json_member_int(stored, "share"),
-        json_member_int(stored, "fee"), json_member_flag(stored, "is_direct")};
+        json_member_int(stored, "fee"), json_member_bool(stored, "is_direct")};
 }
 
 static json_t *encode_judgment_choices(struct judge_payment_and_fee_choices c)
@@ -310,7 +310,8 @@ static void read_finding_figures(struct form *form, const struct disputed_issue 
             form_read_field(form, &facts[i].field);
 }
 
-static enum gz_err check_finding_figures(struct finding_form_input finding, struct buf *why)
+static enum gz_err check_figures_agree_with_judges_finding(struct finding_form_input finding,
+                                                           struct buf               *why)
 {
     if ((finding.acceleration == ACCELERATION_MOVED) != (finding.accelerated_on.year != 0))
         return refuse(why, GZ_MALFORMED, "提前到期改按其他日期的，须同时选择该项并填写提前到期日");
@@ -344,7 +345,7 @@ static enum gz_err save_draft_finding(const struct case_dispute *c, struct findi
                                                 is_liability || is_uncontested, .max = REASON_MAX});
     read_finding_figures(&form, issue);
     TRY(form_finish_and_report_errors(&form, why));
-    TRY(check_finding_figures(decode_finding(form.values), why));
+    TRY(check_figures_agree_with_judges_finding(decode_finding(form.values), why));
     if (json_object_set(f->by_issue, issue->key, form.values) != 0) return GZ_MEMORY;
     return store_findings(c, f);
 }
@@ -461,8 +462,8 @@ static enum gz_err add_finding_docket_entry(struct case_with_defendants *c, json
     TRY(json_put(fields, DOCKET_ENTERED, json_true()));
     TRY(merged_filing_mask_parties(&c->desk, &c->suit, c->decoded.filing.stored, text));
     TRY(buf_add_byte(text, 0));
-    /* An entry is identified by its time when it is struck out, so each finding gets its own
-     * millisecond. */
+    /* Each finding gets a different timestamp, one millisecond apart, because a request to strike
+     * out a docket entry identifies that entry by its timestamp. */
     c->desk.now = court_time_of_ms(time_to_ms(c->desk.now) + 1);
     const struct docket_entry_draft entry = {.by = BY_JUDGE,
                                              .code = docket_code_name(DOCKET_FINDING),
@@ -485,9 +486,9 @@ static enum gz_err add_finding_to_docket(struct case_with_defendants *c,
 
 /* Adds one docket entry for all recorded repayments with this ruling. Repayments that the judge
  * also typed in by hand are skipped, because his finding on repayments already lists them. */
-static enum gz_err add_repayment_rulings_to_docket(struct case_with_defendants      *c,
-                                                   const struct recorded_repayments *recorded,
-                                                   enum judge_ruling_on_repayment    ruling)
+static enum gz_err add_repayments_with_ruling_to_docket(struct case_with_defendants      *c,
+                                                        const struct recorded_repayments *recorded,
+                                                        enum judge_ruling_on_repayment    ruling)
 {
     DEFER(buf_fini) struct buf text = {0};
     const char                *result = ruling == REPAYMENT_ADOPTED ? "proved" : "not_proved";
@@ -522,8 +523,10 @@ static enum gz_err add_all_findings_to_docket(struct case_dispute *c, struct fin
         if (finding != NULL)
             TRY(add_finding_to_docket(&c->court_case, &c->issues[i], decode_finding(finding)));
     }
-    TRY(add_repayment_rulings_to_docket(&c->court_case, &review.repayments, REPAYMENT_ADOPTED));
-    TRY(add_repayment_rulings_to_docket(&c->court_case, &review.repayments, REPAYMENT_DECLINED));
+    TRY(add_repayments_with_ruling_to_docket(&c->court_case, &review.repayments,
+                                             REPAYMENT_ADOPTED));
+    TRY(add_repayments_with_ruling_to_docket(&c->court_case, &review.repayments,
+                                             REPAYMENT_DECLINED));
     f->entered_with = c->court_case.decoded.status.progress.decision->index;
     TRY(store_findings(c, f));
     return filing_row_update(c->court_case.desk.db, &c->court_case.suit);
@@ -543,8 +546,8 @@ enum gz_err findings_enter_in_docket(const struct court_staff_context *d, struct
     return filing_row_get_by_id(d->db, suit->id, suit);
 }
 
-static enum gz_err docket_findings_after_judgment(struct case_dispute *c, struct findings *f,
-                                                  struct buf *why)
+static enum gz_err enter_findings_in_docket_after_judgment(struct case_dispute *c,
+                                                           struct findings *f, struct buf *why)
 {
     const struct court_staff_context *d = &c->court_case.desk;
     if (!may_enter_findings(c, f))
@@ -552,7 +555,7 @@ static enum gz_err docket_findings_after_judgment(struct case_dispute *c, struct
     if (case_is_assigned_to_other_judge(d, &c->court_case.decoded.status.progress.docket))
         return refuse(why, GZ_DENIED, "认定须由承办法官登记");
     TRY(add_all_findings_to_docket(c, f));
-    return status_webhook_queue_now(d->db, &c->court_case.suit, d->now);
+    return status_webhook_enqueue_for_filing(d->db, &c->court_case.suit, d->now);
 }
 
 static enum gz_err read_editable_findings(const struct case_dispute *c, struct findings *out,
@@ -583,8 +586,9 @@ enum gz_err findings_store_judgment_choices(const struct court_staff_context *d,
 /* Stores a judge's rulings on recorded repayments. The loan's records are verified before the
  * transaction begins. If a repayment changes in between, the ruling on it is stored but has no
  * effect. */
-static enum gz_err change_repayment_rulings(const struct court_staff_context *d, int64_t suit_id,
-                                            const json_t *request, struct buf *why)
+static enum gz_err store_judges_rulings_on_repayments(const struct court_staff_context *d,
+                                                      int64_t suit_id, const json_t *request,
+                                                      struct buf *why)
 {
     DEFER(dispute_fini) struct case_dispute              before = {0}, c = {0};
     DEFER(findings_fini) struct findings                 f = {0};
@@ -599,22 +603,22 @@ static enum gz_err change_repayment_rulings(const struct court_staff_context *d,
     return db_commit(d->db);
 }
 
-enum gz_err findings_run_judge_request(const struct court_staff_context *d, int64_t suit_id,
-                                       const json_t *request, struct buf *why)
+enum gz_err findings_save_clear_or_enter(const struct court_staff_context *d, int64_t suit_id,
+                                         const json_t *request, struct buf *why)
 {
     DEFER(dispute_fini) struct case_dispute c = {0};
     DEFER(findings_fini) struct findings    f = {0};
     const bool                              enters = json_member_is(request, "act", "enter");
     if (spaced_list_contains_word(BYTES_LIT("adopt decline reopen"),
                                   json_member_bytes(request, "act")))
-        return change_repayment_rulings(d, suit_id, request, why);
+        return store_judges_rulings_on_repayments(d, suit_id, request, why);
     if (!enters && !json_member_is(request, "act", "save") &&
         !json_member_is(request, "act", "clear"))
         return refuse(why, GZ_MALFORMED, "不支持该操作");
     DB_BEGIN(d->db);
     TRY(dispute_load(&c, d, suit_id));
     TRY(read_editable_findings(&c, &f, why));
-    TRY(enters ? docket_findings_after_judgment(&c, &f, why)
+    TRY(enters ? enter_findings_in_docket_after_judgment(&c, &f, why)
                : save_draft_finding(&c, &f, request, why));
     TRY(db_commit(d->db));
     if (enters) d->court->changed(d->court->ctx);

@@ -51,8 +51,8 @@ struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_d
 
 /* Carries out a judge's request to save, clear or enter findings, or to rule on repayments (the
  * API's FindingOrder), in its own transaction. Every refusal comes with a message in *why. */
-enum gz_err findings_run_judge_request(const struct court_staff_context *d, int64_t suit_id,
-                                       const json_t *request, struct buf *why);
+enum gz_err findings_save_clear_or_enter(const struct court_staff_context *d, int64_t suit_id,
+                                         const json_t *request, struct buf *why);
 /* Stores the judge's choices of payment period and fee split along with his findings. GZ_CONFLICT,
  * with a message in *why: the findings are already entered, or the case allows none. */
 enum gz_err findings_store_judgment_choices(const struct court_staff_context *d, int64_t suit_id,

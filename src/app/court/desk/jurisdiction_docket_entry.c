@@ -91,8 +91,9 @@ const char *jurisdiction_entry_blocking_reason(enum docket_entry_code           
 
 /* Checks the date of the new docket entry `e`, which adds details to a ruling on jurisdiction that
  * the docket already has as `known`. The two dates must be consistent. */
-static enum gz_err check_date_fits_docketed_ruling(const struct docket_entry *known,
-                                                   const struct docket_entry *e, struct buf *why)
+static enum gz_err check_date_agrees_with_known_ruling(const struct docket_entry *known,
+                                                       const struct docket_entry *e,
+                                                       struct buf                *why)
 {
     const int32_t later = days_since_1970_or_zero(e->on) - days_since_1970_or_zero(known->on);
     if (known->code == DOCKET_JURISDICTION_RULED)
@@ -105,8 +106,8 @@ static enum gz_err check_date_fits_docketed_ruling(const struct docket_entry *kn
                                 date_in_chinese(known->on).text);
 }
 
-static bool entry_completes_docketed_ruling(const struct docket_entry *known,
-                                            const struct docket_entry *e)
+static bool entry_adds_details_to_known_ruling(const struct docket_entry *known,
+                                               const struct docket_entry *e)
 {
     return known != NULL && !jurisdiction_ruling_has_outcome_and_pdf(known) &&
            e->code == (jurisdiction_ruling_is_final(known) ? DOCKET_JURISDICTION_FINAL
@@ -115,8 +116,9 @@ static bool entry_completes_docketed_ruling(const struct docket_entry *known,
 
 /* Checks that there is a challenge to jurisdiction which this ruling decides, or which this entry
  * withdraws. An entry that names no party applies to all pending challenges. */
-static enum gz_err check_challenge_exists_for_entry(const struct decoded_suit *open,
-                                                    const struct docket_entry *e, struct buf *why)
+static enum gz_err check_jurisdiction_challenge_exists(const struct decoded_suit *open,
+                                                       const struct docket_entry *e,
+                                                       struct buf                *why)
 {
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     const struct docket_entry                                   *known =
@@ -137,8 +139,8 @@ static enum gz_err check_challenge_exists_for_entry(const struct decoded_suit *o
                            date_in_chinese(challenge.challenge.received_on).text);
     }
     if (has_pending) return GZ_OK;
-    if (entry_completes_docketed_ruling(known, e))
-        return check_date_fits_docketed_ruling(known, e, why);
+    if (entry_adds_details_to_known_ruling(known, e))
+        return check_date_agrees_with_known_ruling(known, e, why);
     if (e->code == DOCKET_JURISDICTION_FINAL) return GZ_OK;
     return refuse(why, GZ_CONFLICT,
                   has_any ? "该异议已裁定或已撤回：如登记有误，请先撤销原记录"
@@ -156,7 +158,7 @@ enum gz_err jurisdiction_entry_validate_and_fill(const struct decoded_suit *c,
     DEFER(json_unref) json_t *stored = docket_entry_json(entry);
     const struct docket_entry e = docket_entry_decode(stored);
     if (stored == NULL) return GZ_MEMORY;
-    TRY(check_challenge_exists_for_entry(c, &e, why));
+    TRY(check_jurisdiction_challenge_exists(c, &e, why));
     if (code == DOCKET_JURISDICTION_WITHDRAWN) return GZ_OK;
     TRY(check_receiving_court(c, &e, fields, why));
     const bool ends_hearing =
@@ -170,10 +172,10 @@ enum gz_err jurisdiction_entry_validate_and_fill(const struct decoded_suit *c,
     return GZ_OK;
 }
 
-enum gz_err jurisdiction_strike_service_entries(const struct decoded_suit       *c,
-                                                struct filing_row               *suit,
-                                                const struct docket_entry       *ruling,
-                                                const struct docket_entry_draft *strike)
+enum gz_err strike_service_of_jurisdiction_ruling(const struct decoded_suit       *c,
+                                                  struct filing_row               *suit,
+                                                  const struct docket_entry       *ruling,
+                                                  const struct docket_entry_draft *strike)
 {
     const struct docket *d = &c->status.progress.docket;
     DOCKET_EACH(e, d) {
@@ -182,7 +184,8 @@ enum gz_err jurisdiction_strike_service_entries(const struct decoded_suit       
             ruling->code == DOCKET_JURISDICTION_RULED || !e->is_entered || e->index < ruling->index)
             continue;
         DEFER(json_unref)
-        json_t *members = docket_cancellation_fields(docket_entry_stored_json(c->status.stored, e));
+        json_t *members =
+            docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         struct docket_entry_draft own = *strike;
         own.text = "所送达的裁定已撤销登记";
         own.extra_fields = members;

@@ -17,10 +17,10 @@ enum gz_err jurisdiction_entry_validate_and_fill(const struct decoded_suit *c,
 /* Call before striking out a ruling on jurisdiction. Strikes out the manual entries on the service
  * of that ruling, which would otherwise imply that it still exists. Does nothing for other
  * entries. */
-enum gz_err jurisdiction_strike_service_entries(const struct decoded_suit       *c,
-                                                struct filing_row               *suit,
-                                                const struct docket_entry       *ruling,
-                                                const struct docket_entry_draft *strike);
+enum gz_err strike_service_of_jurisdiction_ruling(const struct decoded_suit       *c,
+                                                  struct filing_row               *suit,
+                                                  const struct docket_entry       *ruling,
+                                                  const struct docket_entry_draft *strike);
 
 /* Finds the court on the platform that has this name or code. Returns false if there is none. */
 bool    court_find_by_name_or_code(const struct court_staff_context *d, const char *name,

@@ -38,7 +38,7 @@ const char *reason_to_check_domicile(const struct decoded_suit *c, int position)
         return NULL;
     if (!can_domicile_affect_deadlines(c)) return NULL;
     const struct docket_entry *domicile =
-        docket_newest_domicile_entry(&c->status.progress.docket, position);
+        docket_newest_entry_on_party_domicile(&c->status.progress.docket, position);
     if (has_new_non_mainland_address(c, position, domicile)) return "被告确认的送达地址不在内地";
     if (domicile != NULL) return NULL;
     const struct filed_party *participant = &c->filing.parties.all[position - 1];
@@ -56,10 +56,10 @@ int first_party_with_unchecked_domicile(const struct decoded_suit *c)
 
 /* If the judge confirmed the decision's effective date when the party's foreign domicile was
  * already entered, the date is not questioned, because the judge has given a reason for it. */
-bool domicile_invalidates_effective_date(const struct decoded_suit *c, int position)
+bool foreign_domicile_invalidates_final_date(const struct decoded_suit *c, int position)
 {
     const struct docket_entry *domicile =
-        docket_newest_domicile_entry(&c->status.progress.docket, position);
+        docket_newest_entry_on_party_domicile(&c->status.progress.docket, position);
     const struct docket_entry *effective =
         docket_find_last_entry(&c->status.progress.docket, DOCKET_BIT(EFFECTIVE), 0);
     struct date appeal_by;
@@ -73,7 +73,7 @@ bool domicile_invalidates_effective_date(const struct decoded_suit *c, int posit
 json_t *domicile_add_to_party_json(const struct decoded_suit *c, int position, json_t *party)
 {
     const struct docket_entry *entry =
-        docket_newest_domicile_entry(&c->status.progress.docket, position);
+        docket_newest_entry_on_party_domicile(&c->status.progress.docket, position);
     (void)json_object_update_new(
         party, json_pack("{s:s*, s:s*}", "domicile", entry == NULL ? NULL : entry->result_name,
                          "domicile_question", reason_to_check_domicile(c, position)));

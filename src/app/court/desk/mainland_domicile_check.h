@@ -14,6 +14,6 @@ const char *reason_to_check_domicile(const struct decoded_suit *c, int position)
 int         first_party_with_unchecked_domicile(const struct decoded_suit *c);
 /* Whether the decision's effective date is now wrong: the party was entered as living abroad after
  * that date was confirmed, and his longer appeal period was still running on it. */
-bool        domicile_invalidates_effective_date(const struct decoded_suit *c, int position);
+bool        foreign_domicile_invalidates_final_date(const struct decoded_suit *c, int position);
 /* Adds "domicile" and "domicile_question", where they apply, to a party's JSON. Returns `party`. */
 json_t     *domicile_add_to_party_json(const struct decoded_suit *c, int position, json_t *party);

@@ -115,9 +115,9 @@ static enum gz_err strike_docket_entry(struct manual_entry_context *e)
     if (e->entry.text == NULL)
         return refuse(e->why, GZ_MALFORMED, "请填写理由，当事人可见 (--text)");
     if (docket_entry_has_code(wrong, DOCKET_BIT(FEE_PAID))) TRY(set_fee_paid(e->status, "0.00"));
-    TRY(jurisdiction_strike_service_entries(&e->decoded, e->suit, wrong, &e->entry));
+    TRY(strike_service_of_jurisdiction_ruling(&e->decoded, e->suit, wrong, &e->entry));
     e->entry.extra_fields = e->entry_fields =
-        docket_cancellation_fields(docket_entry_stored_json(e->status, wrong));
+        docket_fields_to_cancel_entry(docket_entry_stored_json(e->status, wrong));
     if (e->entry_fields == NULL) return GZ_MEMORY;
     TRY(operative_part_strike_if_decision_struck(&e->decoded, wrong, e->suit));
     return filing_status_apply_change(e->suit, e->status, &e->entry);
@@ -151,7 +151,8 @@ static enum gz_err fill_effective_date(struct manual_entry_context *e)
     if (json_member_str(e->typed_fields, "until")[0] == 0 &&
         docket_entry_has_code(e->progress->decision, DOCKET_BIT(DECISION)))
         (void)json_object_set_new(
-            known, "until", json_of_date_if_any(court_case_payment_deadline(e->progress, on)));
+            known, "until",
+            json_of_date_unless_unset(court_case_payment_deadline(e->progress, on)));
     return json_object_update_new(e->typed_fields, known) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -205,8 +206,8 @@ static enum gz_err attach_pdf_to_entry(struct manual_entry_context *e)
 /* Handles a manual entry for a step that the docket already has. If it brings a new PDF, that is
  * entered as a `notice`, because a case system may report a judgment without its PDF. Anything else
  * is refused as a duplicate. */
-static enum gz_err add_late_pdf_or_refuse_duplicate(struct manual_entry_context *e,
-                                                    const json_t                *known)
+static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_context *e,
+                                                          const json_t                *known)
 {
     char hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(e->paper.sm3.b), hex);
@@ -234,7 +235,7 @@ static enum gz_err check_no_second_decision(const struct manual_entry_context *e
 /* Asks for a reason if the judge is not the assigned one, or gives judgment before the hearing.
  * Both can be legitimate, but more often the wrong case is open. Older API clients do not know the
  * `reason` field, so their decision is entered and the audit log notes the irregularity. */
-static enum gz_err require_reason_if_decision_unusual(const struct manual_entry_context *e)
+static enum gz_err require_reason_if_wrong_judge_or_early(const struct manual_entry_context *e)
 {
     DEFER(buf_fini) struct buf unusual = {0};
     const struct date          hearing = court_case_hearing_date(e->progress);
@@ -258,7 +259,7 @@ static enum gz_err require_reason_if_decision_unusual(const struct manual_entry_
 
 /* Moves the suit to the state `concluded`. Like every change of state, this gets a docket entry
  * whose code is the new state. */
-static enum gz_err conclude_suit(struct manual_entry_context *e)
+static enum gz_err set_suit_state_to_concluded(struct manual_entry_context *e)
 {
     if (court_filing_state_transition(&e->suit->state, e->entry.by, COURT_CONCLUDED) != GZ_OK)
         return GZ_OK;
@@ -273,17 +274,17 @@ static enum gz_err conclude_suit(struct manual_entry_context *e)
                                      .extra_fields = more});
 }
 
-static enum gz_err apply_entry_effects_to_suit(struct manual_entry_context *e)
+static enum gz_err update_suit_state_and_fee_from_entry(struct manual_entry_context *e)
 {
     struct db *db = e->desk->db;
     if (manual_entry_has_code(e, "effective") || manual_entry_has_code(e, "concluded"))
-        TRY(conclude_suit(e));
+        TRY(set_suit_state_to_concluded(e));
     if (manual_entry_has_code(e, "dismissed")) TRY(acceptance_notice_clear_due(db, e->suit->id));
     if (manual_entry_has_code(e, "fee_paid"))
         TRY(set_fee_paid(e->status, json_member_str(json_object_get(e->status, "fee"), "amount")));
     /* Only an entry made by a judge can grant the pending requests that it fulfils. */
     if (is_user_a_judge(e->desk))
-        TRY(suit_accept_requests_fulfilled_by_step(e->desk->court, db, e->suit, &e->entry));
+        TRY(suit_mark_carried_out_requests_accepted(e->desk->court, db, e->suit, &e->entry));
     TRY(attach_pdf_to_entry(e));
     return filing_status_apply_change(e->suit, e->status, &e->entry);
 }
@@ -343,10 +344,11 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
     const struct docket_entry *known;
     TRY(find_duplicate_of_manual_entry(e, &known));
     if (known != NULL)
-        return add_late_pdf_or_refuse_duplicate(e, docket_entry_stored_json(e->status, known));
+        return attach_pdf_to_existing_entry_or_refuse(e,
+                                                      docket_entry_stored_json(e->status, known));
     TRY(check_no_second_decision(e));
-    TRY(require_reason_if_decision_unusual(e));
-    return apply_entry_effects_to_suit(e);
+    TRY(require_reason_if_wrong_judge_or_early(e));
+    return update_suit_state_and_fee_from_entry(e);
 }
 
 /* --- reading the request with which a user adds a docket entry by hand ------------------------ */
@@ -380,7 +382,7 @@ static enum gz_err find_suit_for_manual_entry(const struct manual_entry_context 
 {
     const enum docket_entry_code code =
         docket_code_from_name(json_member_str(e->request->docket_fields, "code"));
-    audit_note_set_item_label(docket_code_label(code));
+    audit_note_set_label_of_handled_item(docket_code_label(code));
     return staff_find_filing_for_docket_entry(e->desk, e->request->reference, code, out, e->why);
 }
 
@@ -419,7 +421,7 @@ static enum gz_err stage_uploaded_pdf(struct manual_entry_context *e)
     e->decision = court_attachment_of_decision(o->pdf);
     TRY(court_document_stage_file(d->court, d->db, &suit, &e->staged, &e->paper));
     if (!is_decision_code(json_member_str(o->docket_fields, "code"))) return GZ_OK;
-    return court_record_attachment_stage(d->court, d->db, &suit, &e->staged, &e->decision);
+    return court_attachment_encrypt_and_store(d->court, d->db, &suit, &e->staged, &e->decision);
 }
 
 static enum gz_err add_or_strike_manual_entry(struct manual_entry_context *e)
@@ -433,7 +435,7 @@ static enum gz_err add_or_strike_manual_entry(struct manual_entry_context *e)
     if (manual_entry_has_code(e, "decision") && e->result == RESULT_JUDGMENT)
         TRY(findings_enter_in_docket(d, e->suit));
     TRY(recheck_appeals_after_docket_entry(d, docket_code_from_name(e->entry.code), e->suit));
-    return status_webhook_queue_now(d->db, e->suit, d->now);
+    return status_webhook_enqueue_for_filing(d->db, e->suit, d->now);
 }
 
 enum gz_err manual_docket_entry_add_in_transaction(struct court_staff_context        *d,

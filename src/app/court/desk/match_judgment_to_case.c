@@ -69,7 +69,8 @@ enum gz_err uploaded_judgment_find_case(const struct court_staff_context   *d,
         if (!judgment_heading_has_case_number(&judgment->heading, status.case_number)) continue;
         const struct docket       *docket = &status.progress.docket;
         const struct docket_entry *reported = docket_find_current_judgment(docket);
-        const char *known = docket_entry_file_hash(docket_decision_pdf_entry(stored, docket));
+        const char                *known =
+            docket_entry_file_hash(docket_find_entry_with_decision_pdf(stored, docket));
         if (known[0] != 0)
             return refuse_all(why, GZ_CONFLICT, status.case_number,
                               strcmp(judgment->sm3, known) == 0

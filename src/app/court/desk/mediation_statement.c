@@ -123,7 +123,7 @@ enum gz_err mediation_statement_prefilled_form(const struct decoded_suit *c, jso
     DEFER(prefilled_operative_form_fini) struct prefilled_operative_part_form terms = {0};
     DEFER(form_fini) struct form                                              form = {0};
     const struct decision_document paper = {DECIDED_BY_SETTLEMENT, c->today, .is_draft = true};
-    TRY(settlement_filing_load_newest(c, &s));
+    TRY(settlement_filing_load_newest_with_content(c, &s));
     TRY(prefilled_operative_form_build(c, &paper, &terms));
     add_date_and_effect_form_fields(&form, c, &s);
     TRY(form.failure);
@@ -156,7 +156,7 @@ static enum gz_err read_plaintiff_consent(const struct decoded_suit  *c,
     if (stated[0] == 0) return GZ_OK;
     TRY(buf_add_all(&remark, stated, p->remark[0] == 0 ? "" : "；", p->remark));
     p->remark = pool_copy_string(&p->pool, buf_bytes(&remark));
-    return pool_check_allocations(&p->pool);
+    return pool_check_for_failed_allocation(&p->pool);
 }
 
 enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const json_t *answers,
@@ -165,7 +165,7 @@ enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const j
 {
     DEFER(decision_document_fini) struct decision_document paper = {.is_draft = pdf.n == 0};
     const struct judgment_orders                          *terms = &out->prepared.part;
-    TRY(settlement_filing_load_newest(c, &out->request));
+    TRY(settlement_filing_load_newest_with_content(c, &out->request));
     out->form = (struct form){.body = answers, .today = c->today};
     add_date_and_effect_form_fields(&out->form, c, &out->request);
     TRY(form_finish_and_report_errors(&out->form, why));

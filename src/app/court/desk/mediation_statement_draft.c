@@ -198,7 +198,7 @@ enum gz_err mediation_draft_write(const struct case_with_defendants *c,
     fill_late_payment_terms(&pool, p, &t);
     fill_agreed_fee(c, p, &t);
     TRY(fill_liable_parties(&pool, c, m, &t));
-    TRY(pool_check_allocations(&pool));
+    TRY(pool_check_for_failed_allocation(&pool));
     return decision_draft_write_docx(
         c, &(struct decision_draft){"forms/mediation", &mediation_group, .facts = &facts}, out);
 }

@@ -22,7 +22,7 @@ app_sources += files(
   'mainland_domicile_check.c',
   'judicial_findings.c',
   'mediation_statement.c',
-  'case_system_import_task.c',
+  'clerk_file_import_reminder.c',
   'disputed_issue_outcome.c',
   'judgment_draft.c',
   'judgment_draft_pleadings.c',

@@ -9,7 +9,7 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
 #include "app/form/judgment_orders_form.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -49,7 +49,7 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
 }
 
 static enum decision_document_kind classify_judgment_or_settlement(
-    struct docket_decision_entries d, enum decision_document_kind appeal_outcome_kind)
+    struct docket_entries_of_court_decision d, enum decision_document_kind appeal_outcome_kind)
 {
     const bool is_second = d.newest_entry->code == DOCKET_APPEAL_DECISION;
     if (is_second && appeal_outcome_kind != DECIDED_BY_UNKNOWN) return appeal_outcome_kind;
@@ -62,11 +62,12 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                              enum decision_document_kind wanted,
                                              struct decision_document *out, struct buf *why)
 {
-    DEFER(wiped_buf_fini) struct buf     pdf = {0};
-    const struct docket                 *docket = &c->status.progress.docket;
-    const struct docket_decision_entries d = docket_find_current_decision(docket);
-    const struct docket_entry *paper = docket_decision_pdf_entry(c->status.stored, docket);
-    const char                *obstacle = case_operative_part_why_not_confirmable(c);
+    DEFER(wiped_buf_fini) struct buf              pdf = {0};
+    const struct docket                          *docket = &c->status.progress.docket;
+    const struct docket_entries_of_court_decision d = docket_find_standing_court_decision(docket);
+    const struct docket_entry                    *paper =
+        docket_find_entry_with_decision_pdf(c->status.stored, docket);
+    const char *obstacle = case_operative_part_why_not_confirmable(c);
     if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     const enum gz_err e = case_docket_file_read(c, docket_entry_file_hash(paper), SIZE_MAX, &pdf);
     if (e != GZ_MISSING) TRY(e);
@@ -168,7 +169,7 @@ enum gz_err prefilled_operative_form_build(const struct decoded_suit            
     if (out->is_checked)
         TRY(judgment_orders_check_against_pdf(&proposed.part, buf_bytes(&decision->text),
                                               &out->pool, &out->check));
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* --- validating the operative part that the judge has entered --------------------------------- */
@@ -216,7 +217,7 @@ enum gz_err operative_part_validate(const struct decoded_suit      *c,
     TRY(buf_add(&remark, json_member_bytes(out->form.values, "reason")));
     if (remark.n > 0) TRY(merged_filing_mask_parties(c->desk, c->suit, c->filing.stored, &remark));
     out->remark = pool_copy_string(&out->pool, buf_bytes(&remark));
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* --- entering the operative part in the docket ------------------------------------------------ */
@@ -239,7 +240,7 @@ enum gz_err operative_part_store(const struct decoded_suit             *c,
 {
     DEFER(wiped_buf_fini) struct buf file = {0};
     DEFER(json_unref)
-    json_t *json = operative_part_to_json(&p->part),
+    json_t *json = judgment_orders_to_json(&p->part),
            *members = operative_part_docket_fields(&p->part);
     const struct court_staff_context *d = c->desk;
     char                              now[TIME_TEXT_SIZE];
@@ -261,7 +262,7 @@ enum gz_err operative_part_store(const struct decoded_suit             *c,
     TRY(filing_status_apply_change(suit, c->status.stored, &entry));
     TRY(filing_row_update(d->db, suit));
     TRY(staff_action_write_to_audit_log(d, suit, entry.code, (struct bytes){0}));
-    return status_webhook_queue_now(d->db, suit, d->now);
+    return status_webhook_enqueue_for_filing(d->db, suit, d->now);
 }
 
 enum gz_err operative_part_store_and_commit(const struct court_staff_context      *d,
@@ -285,12 +286,12 @@ enum gz_err operative_part_store_and_commit(const struct court_staff_context    
 
 /* Whether the entry to be struck has no PDF and merely repeats a decision that stays in the
  * docket. */
-static bool entry_only_repeats_decision(const struct decoded_suit *c,
-                                        const struct docket_entry *entry)
+static bool is_duplicate_entry_of_decision(const struct decoded_suit *c,
+                                           const struct docket_entry *entry)
 {
     if (entry->file_hash[0] != 0) return false;
     const struct docket *docket = &c->status.progress.docket;
-    const size_t         since = docket_find_current_decision(docket).first_entry_index;
+    const size_t         since = docket_find_standing_court_decision(docket).first_entry_index;
     DOCKET_EACH(e, docket)
         if (e->index >= since && e->index != entry->index && e->code == entry->code &&
             e->result == entry->result)
@@ -302,13 +303,15 @@ enum gz_err operative_part_strike_if_decision_struck(const struct decoded_suit *
                                                      const struct docket_entry *struck,
                                                      struct filing_row         *suit)
 {
-    if (!docket_entry_decides_claim(struck) || entry_only_repeats_decision(c, struck)) return GZ_OK;
+    if (!docket_entry_decides_claim(struck) || is_duplicate_entry_of_decision(c, struck))
+        return GZ_OK;
     const bool is_void = settlement_is_void(&c->status.progress);
     DOCKET_EACH(e, &c->status.progress.docket) {
         const bool is_signature = is_void && e->code == DOCKET_DECISION_SERVED;
         if ((e->code != DOCKET_OPERATIVE && !is_signature) || e->index < struck->index) continue;
         DEFER(json_unref)
-        json_t *members = docket_cancellation_fields(docket_entry_stored_json(c->status.stored, e));
+        json_t *members =
+            docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         const struct docket_entry_draft strike = {
             account_role_allows(&c->desk->user, ACT_DESK_RULE) ? BY_JUDGE : BY_CLERK,
             docket_code_name(DOCKET_STRUCK), c->desk->now, .text = "所属裁判的登记已撤销",

@@ -39,7 +39,8 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
  */
 struct prefilled_operative_part_form {
     json_t *fields; /* the form's fields as a JSON array (schema ActField) */
-    /* Whether `check` is set; false if the proposed operative part is incomplete */
+    /* Whether the proposed figures were compared with the decision's PDF (result in `check`). False
+     * if the proposal is incomplete. */
     bool    is_checked;
     struct judgment_orders_pdf_check check;
     struct memory_pool               pool;

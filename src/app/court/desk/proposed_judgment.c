@@ -14,7 +14,7 @@ static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
     DEFER(wiped_buf_fini) struct buf title = {0};
     const struct case_dispute       *c = j->award.dispute;
     const char **unfound = (const char **)pool_alloc(&j->pool, (c->issues_n + 1) * sizeof *unfound);
-    struct missing_award_inputs gaps = {
+    struct inputs_missing_for_award_amount gaps = {
         unfound, .why_no_amount = j->has_operative_part ? NULL : j->award.award.why_no_amount,
         .undecided_repayments_n = j->award.open_repayments_n};
     if (unfound == NULL) return GZ_MEMORY;
@@ -74,8 +74,8 @@ static enum collateral_priority_verdict decide_collateral_priority(
 
 /* If several defendants have provided the same collateral, the verdict most favourable to the
  * plaintiff counts. */
-static void add_judged_collateral(struct proposed_judgment *j, size_t index,
-                                  struct filed_collateral_item filed)
+static void decide_priority_and_add_collateral(struct proposed_judgment *j, size_t index,
+                                               struct filed_collateral_item filed)
 {
     const struct case_with_defendants *c = &j->award.dispute->court_case;
     const enum docket_entry_outcome    security =
@@ -108,8 +108,8 @@ static enum gz_err append_judgment_order_text(struct buf *out, const char *prefi
 
 /* Describes in words the orders for which the structured operative part has no field: limits of
  * liability, and priority over collateral. Only the judgment itself lists the collateral. */
-static enum gz_err describe_unstructured_judgment_orders(const struct proposed_judgment *j,
-                                                         struct buf                     *out)
+static enum gz_err describe_liability_limits_and_collateral(const struct proposed_judgment *j,
+                                                            struct buf                     *out)
 {
     const struct decoded_suit   *c = &j->award.dispute->court_case.decoded;
     const struct judgment_award *award = &j->award.award;
@@ -153,8 +153,8 @@ static enum gz_err derive_operative_part(struct proposed_judgment *j)
     j->operative_part = award_to_judgment_orders(&j->award.award, j->choices, &j->pool);
     if (j->award.award.total == 0) return GZ_OK;
     for (size_t i = 0; filed_suit_collateral_item_at(&suit, i, &filed); i++)
-        add_judged_collateral(j, i, filed);
-    TRY(describe_unstructured_judgment_orders(j, &other));
+        decide_priority_and_add_collateral(j, i, filed);
+    TRY(describe_liability_limits_and_collateral(j, &other));
     j->operative_part.other = pool_copy_string(&j->pool, buf_bytes(&other));
     return GZ_OK;
 }
@@ -164,15 +164,15 @@ enum gz_err proposed_judgment_derive_operative_part(struct proposed_judgment *j)
     j->choices = resolve_payment_and_fee_choices(j);
     j->has_operative_part = j->award.award.why_no_amount[0] == 0;
     if (j->has_operative_part) TRY(derive_operative_part(j));
-    return pool_check_allocations(&j->pool);
+    return pool_check_for_failed_allocation(&j->pool);
 }
 
 enum gz_err proposed_judgment_calculate(const struct case_dispute *c, struct proposed_judgment *out)
 {
-    TRY(case_award_calculate_with_entered_findings(c, &out->award));
+    TRY(case_award_calculate_from_docketed_findings(c, &out->award));
     TRY(proposed_judgment_derive_operative_part(out));
     TRY(find_obstacles_to_judgment(out));
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 void proposed_judgment_fini(struct proposed_judgment *j)

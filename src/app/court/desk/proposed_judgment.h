@@ -31,9 +31,9 @@ struct proposed_judgment {
     /* Payment period and fee split: as the judge chose, or else the defaults. */
     struct judge_payment_and_fee_choices choices;
 
-    /* Whether `operative_part` is set; false if the award cannot be calculated. It is provisional
-     * while anything prevents the judgment. It has no case number or PDF yet, and its texts and
-     * lists are in `pool`. */
+    /* Whether `operative_part` is set; false if the award cannot be calculated. The operative part
+     * is provisional while the case is not ready for judgment, and has no case number or PDF
+     * yet. */
     bool                   has_operative_part;
     struct judgment_orders operative_part;
     struct {

@@ -1,6 +1,6 @@
 #include "app/court/desk/proposed_operative_part.h"
 
-#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/answer/defendant_details_in_complaint.h"
 #include "app/court/desk/proposed_judgment.h"
 #include "app/court/desk/claim_after_repayments.h"
 #include "app/court/filing_json_helpers.h"
@@ -93,7 +93,7 @@ static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
     p->days_to_pay = days >= 0 ? days : JUDGMENT_USUAL_DAYS;
     propose_continuing_interest(line, out);
     propose_borrowers_as_liable(c, out);
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* Proposes the operative part of the draft judgment. GZ_MISSING: no amount can be calculated from
@@ -162,13 +162,13 @@ static enum gz_err propose_from_settlement_plan(const struct decoded_suit  *c,
     if (e != GZ_MISSING) TRY(e);
     out->part.delay = DELAY_INTEREST_APPLIES;
     if (docket_find_last_entry(&c->status.progress.docket, DOCKET_BIT(APPEAL_DECISION), 0) == NULL)
-        TRY(settlement_filing_load_newest(c, &s));
+        TRY(settlement_filing_load_newest_with_content(c, &s));
     const bool has_plan = settlement_filing_offers_plan(&s);
     if (e == GZ_OK)
         TRY(deduct_repayments(c, has_plan ? s.plan.terms.counted_until : 0, &out->part));
     if (!has_plan) return e;
     apply_settlement_plan(c, &s.plan, out);
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* Returns the docket entry of the newest confirmed operative part, or NULL. If the case was decided

@@ -80,8 +80,8 @@ static enum gz_err check_filing_unchanged(const struct court_staff_context  *d,
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && (f->state == COURT_RECEIVED || f->state == COURT_SUPPLEMENT_DUE))
         return refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
-    /* An acceptance notice that is still due may be sent even if the case system has changed the
-     * filing's status since the page was opened. */
+    /* A clerk may send an outstanding acceptance notice even if the court's case management system
+     * has changed the filing since he opened the page. */
     bool is_owed = false;
     if (strcmp(o->action, "notice") == 0) TRY(acceptance_notice_is_due(d->db, f->id, &is_owed));
     if (o->version == 0 || filing_has_no_major_change_since(f, o->version) || is_owed) return GZ_OK;
@@ -99,20 +99,20 @@ static enum gz_err action_approve_filing(struct staff_action_context *d, enum co
         d->filing->parent_filing_id != 0)
         return refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许立案");
     d->entry.code = "approved";
-    TRY(lost_cases_apply_clerk_match(d->desk->db, d->filing, d->request->case_number, &link,
-                                     d->why));
+    TRY(lost_cases_apply_match_chosen_by_clerk(d->desk->db, d->filing, d->request->case_number,
+                                               &link, d->why));
     TRY(filing_set_last_handling_clerk(d->desk->db, d->filing->id, bytes_str(d->filing->court),
                                        bytes_str(d->desk->user.name)));
     return case_system_queue_put_suit(d->desk->db, &link);
 }
 
-static enum gz_err add_supplement_reason(const struct staff_action_context *d, struct bytes code,
-                                         json_t *reasons)
+static enum gz_err add_reason_to_supplement_request(const struct staff_action_context *d,
+                                                    struct bytes code, json_t *reasons)
 {
     const struct court_filing_rules *p =
         court_rules_in_force_on(d->desk->court->rules, date_in_beijing(d->desk->now));
     struct supplement_request_reason r;
-    if (!filing_rules_find_supplement_reason(p, code, &r))
+    if (!filing_rules_find_reason_for_correction(p, code, &r))
         return refusef(d->why, GZ_MALFORMED, "补正理由不存在：%.*s", (int)code.n,
                        (const char *)code.p);
     json_t *j =
@@ -130,7 +130,8 @@ static enum gz_err action_request_supplement(struct staff_action_context *d,
     DEFER(json_unref) json_t *reasons = json_array();
     char                      day[DATE_TEXT_SIZE];
     if (o->reasons_n == 0) return refuse(d->why, GZ_MALFORMED, "请一次写明全部补正理由 (--reason)");
-    for (size_t i = 0; i < o->reasons_n; i++) TRY(add_supplement_reason(d, o->reasons[i], reasons));
+    for (size_t i = 0; i < o->reasons_n; i++)
+        TRY(add_reason_to_supplement_request(d, o->reasons[i], reasons));
     TRY(set_filing_state(d, to));
     const struct date due =
         period_end_moved_to_working_day(date_in_beijing(d->desk->now), days).date;
@@ -142,8 +143,8 @@ static enum gz_err action_request_supplement(struct staff_action_context *d,
 
 /* Copies the corrections that the court had asked for into the docket entry's text, because
  * returning the filing removes them from its status. */
-static enum gz_err write_filing_return_reason(struct staff_action_context           *d,
-                                              const struct court_supplement_request *asked)
+static enum gz_err list_unfixed_defects_as_reason_for_return(
+    struct staff_action_context *d, const struct court_supplement_request *asked)
 {
     const json_t *reason;
     size_t        i;
@@ -165,7 +166,8 @@ static enum gz_err action_return_filing(struct staff_action_context *d, enum cou
     if (due.year == 0) return refuse(d->why, GZ_CONFLICT, "未要求过补正，不能退回");
     if (date_to_days(date_in_beijing(d->desk->now)) <= date_to_days(due))
         return refuse(d->why, GZ_CONFLICT, "补正期限未届满，不能退回");
-    if (d->entry.text == NULL) TRY(write_filing_return_reason(d, &status.supplement));
+    if (d->entry.text == NULL)
+        TRY(list_unfixed_defects_as_reason_for_return(d, &status.supplement));
     return set_filing_state(d, to);
 }
 
@@ -253,7 +255,7 @@ static enum gz_err apply_ruling_to_related_filing(struct staff_action_context *d
 {
     struct db *db = d->desk->db;
     if (d->filing->state == COURT_WITHDRAWN)
-        return suit_requests_grant_withdrawals(db, d->filing, &d->entry);
+        return suit_grant_pending_withdrawal_requests(db, d->filing, &d->entry);
     if (d->filing->parent_filing_id == 0) return GZ_OK;
     const enum gz_err e = suit_request_apply_ruling(d->desk->court, db, d->filing, &d->entry);
     return e == GZ_CONFLICT ? refuse(d->why, e, "原案已终结，不能再准许撤诉") : e;
@@ -353,7 +355,7 @@ static enum gz_err strike_entries_of_replaced_defendant(struct staff_action_cont
     DOCKET_EACH(e, &docket) {
         if (reasons[e->code] == NULL || e->party != position) continue;
         DEFER(json_unref)
-        json_t *members = docket_cancellation_fields(docket_entry_stored_json(d->status, e));
+        json_t *members = docket_fields_to_cancel_entry(docket_entry_stored_json(d->status, e));
         const struct docket_entry_draft strike = {.by = d->entry.by,
                                                   .code = "struck",
                                                   .at = d->desk->now,
@@ -382,7 +384,7 @@ static enum gz_err apply_registration_corrections(struct staff_action_context *d
         const struct defendant_row_key key = {d->filing->id, party->position};
         const char                    *number = before.parties.all[party->position - 1].id_number;
         if (party->role != CASE_DEFENDANT || strcasecmp(number, party->id_number) == 0) continue;
-        TRY(defendant_reset_for_replacement(d->desk->db, key, time_to_ms(d->desk->now)));
+        TRY(defendant_reset_data_when_person_replaced(d->desk->db, key, time_to_ms(d->desk->now)));
         TRY(strike_entries_of_replaced_defendant(d, key.participant_position));
     }
     return GZ_OK;
@@ -390,8 +392,8 @@ static enum gz_err apply_registration_corrections(struct staff_action_context *d
 
 /* Prepares the docket entry `corrected`. A filing's status must not name anybody, so both the
  * registered and the corrected names are masked in the reason. */
-static enum gz_err prepare_correction_entry(struct staff_action_context *d,
-                                            const char                  *correction_type)
+static enum gz_err prepare_docket_entry_for_correction(struct staff_action_context *d,
+                                                       const char                  *correction_type)
 {
     DEFER(json_unref) json_t *line = NULL;
     if (!text_says_something(d->request->text))
@@ -413,9 +415,9 @@ static enum gz_err prepare_correction_entry(struct staff_action_context *d,
 
 /* Corrects a registration by transferring the suit to another court. This makes two docket entries:
  * the correction with its reason, and an ordinary transfer. */
-static enum gz_err transfer_to_correct_registration(struct staff_action_context *d)
+static enum gz_err transfer_suit_registered_at_wrong_court(struct staff_action_context *d)
 {
-    TRY(prepare_correction_entry(d, CORRECTION_TRANSFER));
+    TRY(prepare_docket_entry_for_correction(d, CORRECTION_TRANSFER));
     TRY(filing_status_apply_change(d->filing, d->status, &d->entry));
     d->entry.extra_fields = NULL;
     return transfer_to_court(d, d->request->target_court);
@@ -434,13 +436,13 @@ static enum gz_err action_correct_registration(struct staff_action_context *d,
     if (has_changes + (o->target_court.n > 0) + o->is_for_judge != 1)
         return refuse(d->why, GZ_MALFORMED,
                       "请选择一种更正方式：更正信息 (--set)、移送 (--to) 或提请法官审查 (--judge)");
-    if (has_changes) return prepare_correction_entry(d, CORRECTION_DATA);
+    if (has_changes) return prepare_docket_entry_for_correction(d, CORRECTION_DATA);
     if (d->filing->state != to || referral == REFERRAL_DISMISSED)
         return refuse(d->why, GZ_CONFLICT, "本案已终结，只能更正信息");
     if (referral == REFERRAL_OPEN)
         return refuse(d->why, GZ_CONFLICT, "本案已提请法官审查，请等待法官决定");
-    return o->is_for_judge ? prepare_correction_entry(d, CORRECTION_REFERRED)
-                           : transfer_to_correct_registration(d);
+    return o->is_for_judge ? prepare_docket_entry_for_correction(d, CORRECTION_REFERRED)
+                           : transfer_suit_registered_at_wrong_court(d);
 }
 
 static enum gz_err check_referred_to_judge(const struct staff_action_context *d)
@@ -449,12 +451,12 @@ static enum gz_err check_referred_to_judge(const struct staff_action_context *d)
     return refuse(d->why, GZ_CONFLICT, "本案未经立案人员提请法官审查，或已审查完毕");
 }
 
-static enum gz_err action_uphold_registration(struct staff_action_context *d,
-                                              enum court_filing_state      to)
+static enum gz_err action_uphold_acceptance_of_suit(struct staff_action_context *d,
+                                                    enum court_filing_state      to)
 {
     (void)to;
     TRY(check_referred_to_judge(d));
-    return prepare_correction_entry(d, CORRECTION_UPHELD);
+    return prepare_docket_entry_for_correction(d, CORRECTION_UPHELD);
 }
 
 /* Enters a judge's dismissal in the docket. The suit's state stays unchanged, because the dismissal
@@ -487,7 +489,7 @@ static const struct {
     {"transfer", ACT_DESK_DECIDE, COURT_RECEIVED, action_transfer_filing, TARGET_SUIT},
     {"notice", ACT_DESK_DECIDE, COURT_ACCEPTED, action_send_acceptance_notice, TARGET_SUIT},
     {"correct", ACT_DESK_CORRECT, COURT_ACCEPTED, action_correct_registration, TARGET_SUIT},
-    {"uphold", ACT_DESK_RULE, COURT_ACCEPTED, action_uphold_registration, TARGET_SUIT},
+    {"uphold", ACT_DESK_RULE, COURT_ACCEPTED, action_uphold_acceptance_of_suit, TARGET_SUIT},
     {"dismiss", ACT_DESK_RULE, COURT_ACCEPTED, action_dismiss_suit, TARGET_SUIT},
     {"grant", ACT_DESK_RULE, COURT_ACCEPTED, action_enter_ruling, TARGET_FOLLOW_UP},
     {"register", ACT_DESK_ENTER, COURT_ACCEPTED, action_register_appeal_or_enforcement,
@@ -565,7 +567,7 @@ static enum gz_err store_staff_action(struct staff_action_context *d)
     TRY(filing_row_update(db, d->filing));
     TRY(staff_action_write_to_audit_log(d->desk, d->filing, d->entry.code,
                                         d->request->case_number));
-    return status_webhook_queue_now(db, d->filing, d->desk->now);
+    return status_webhook_enqueue_for_filing(db, d->filing, d->desk->now);
 }
 
 static enum gz_err perform_action_in_transaction(struct court_staff_context        *d,
@@ -635,7 +637,7 @@ enum gz_err staff_filing_details_json(struct court_staff_context *d, struct byte
     TRY(staff_find_accessible_filing(d, reference, &f, why));
     TRY(staff_decrypt_filing_json(d, &f, &line));
     TRY(filing_row_list_follow_ups(d->db, f.id, add_follow_up_filing_to_list, &l));
-    TRY(lost_docket_steps_list(d->db, &f, &lost_entries));
+    TRY(lost_docket_entries_of_filing_json(d->db, &f, &lost_entries));
     DEFER(json_unref) json_t *status = filing_status_load(&f);
     DEFER(json_unref) json_t *trail = json_deep_copy(json_object_get(status, "docket"));
     TRY(filing_history_add_staff_details(d, &f, trail));
@@ -717,8 +719,8 @@ static enum gz_err is_grace_period_after_restore_over(const struct court *c, str
     return GZ_OK;
 }
 
-/* LAW 最高人民法院关于人民法院登记立案若干问题的规定#8: a suit that is still undecided at the
- * review deadline is registered. That happens from 17:00 on the last day. */
+/* A suit is accepted automatically if the court has not decided on it by 17:00 on the last day of
+ * its review period (LAW 最高人民法院关于人民法院登记立案若干问题的规定#8). */
 enum gz_err staff_auto_register_overdue_suits(const struct court *c, struct db *db, struct time now)
 {
     enum { LAST_HOUR_S = 17 * 3600 };

@@ -13,7 +13,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "store/court/acceptance_batch_suits.h"
+#include "store/court/suits_in_bulk_acceptance.h"
 #include "store/court/lost_docket_entry.h"
 
 enum { SAMPLE_MIN = 3, SAMPLE_ONE_IN = 10, BATCH_MEMBERS_MIN = SAMPLE_MIN + 2 };
@@ -69,8 +69,8 @@ static enum gz_err add_batch_candidate(void *ctx, const struct filing_list_row *
     if (e == GZ_MISSING)
         return buf_add(&w->unbatched, (struct bytes){(const uint8_t *)r, sizeof *r});
     TRY(e);
-    /* Skip a suit that has changed since its acceptance batch was created. This includes a suit
-     * transferred from another court, so that court's batch stays hidden. */
+    /* Ignore a suit that has changed since it was put in a batch for bulk acceptance. A transfer is
+     * such a change, so the former court's batch is not listed at the new court. */
     return m.change_number == r->change_number ? id_set_add(&w->batch_ids, m.batch_id) : GZ_OK;
 }
 
@@ -93,9 +93,9 @@ static enum gz_err read_suit_list_row_json(struct suits_awaiting_acceptance *w,
     return json_assign_or_fail_if_null(out, json_parse(buf_bytes(&text)));
 }
 
-static enum gz_err read_batch_eligibility_of_suit(struct suits_awaiting_acceptance *w,
-                                                  const struct filing_list_row     *r,
-                                                  struct batch_acceptance_summary  *out)
+static enum gz_err read_batch_eligibility_of_suit(struct suits_awaiting_acceptance         *w,
+                                                  const struct filing_list_row             *r,
+                                                  struct suit_summary_for_batch_acceptance *out)
 {
     TRY(listed_suit_batch_eligibility(&w->lister, r, out));
     if (r->has_pending_follow_up || id_set_has(&w->lost_entry_suit_ids, r->id))
@@ -112,7 +112,7 @@ static int compare_review_deadlines(const void *a, const void *b)
 }
 
 typedef enum gz_err (*eligible_suit_visitor)(void *ctx, const struct filing_list_row *r,
-                                             const struct batch_acceptance_summary *s);
+                                             const struct suit_summary_for_batch_acceptance *s);
 
 /* Visits the suits that passed all automatic checks and are in no batch yet, the earliest review
  * deadline first. */
@@ -123,7 +123,7 @@ static enum gz_err visit_batch_eligible_suits(struct suits_awaiting_acceptance *
     const size_t            n = w->unbatched.n / sizeof *suits;
     if (n > 0) qsort(suits, n, sizeof *suits, compare_review_deadlines);
     for (size_t i = 0; i < n && i < SUITS_CONSIDERED_MAX; i++) {
-        struct batch_acceptance_summary s;
+        struct suit_summary_for_batch_acceptance s;
         TRY(read_batch_eligibility_of_suit(w, &suits[i], &s));
         if (s.is_eligible) TRY(visit(ctx, &suits[i], &s));
     }
@@ -140,7 +140,7 @@ struct batch_candidates {
 };
 
 static enum gz_err add_suit_to_batch(void *ctx, const struct filing_list_row *r,
-                                     const struct batch_acceptance_summary *s)
+                                     const struct suit_summary_for_batch_acceptance *s)
 {
     struct batch_candidates *draw = ctx;
     if (draw->n == BATCH_MEMBERS_MAX || strcmp(s->filer, draw->filer) != 0) return GZ_OK;
@@ -153,7 +153,7 @@ static enum gz_err add_suit_to_batch(void *ctx, const struct filing_list_row *r,
     return GZ_OK;
 }
 
-static void choose_batch_sample(struct batch_candidates *draw)
+static void pick_random_suits_for_manual_review(struct batch_candidates *draw)
 {
     const size_t tenth = (draw->n + SAMPLE_ONE_IN - 1) / SAMPLE_ONE_IN;
     draw->members[draw->largest_claim_index].is_sample = true;
@@ -169,11 +169,11 @@ static void choose_batch_sample(struct batch_candidates *draw)
 /* Updates the stored version of a suit that changed while its batch was being created, for example
  * through newly submitted loan records. This is done only if the suit still passes all automatic
  * checks. */
-static enum gz_err refresh_batched_suit_version(struct suits_awaiting_acceptance *w,
-                                                struct acceptance_batch_suit     *m)
+static enum gz_err refresh_suit_version_stored_in_batch(struct suits_awaiting_acceptance *w,
+                                                        struct acceptance_batch_suit     *m)
 {
-    struct filing_list_row          r;
-    struct batch_acceptance_summary s;
+    struct filing_list_row                   r;
+    struct suit_summary_for_batch_acceptance s;
     TRY(filing_list_row_get(w->lister.desk.db, m->filed_id, &r));
     if (r.change_number == m->change_number || r.state != COURT_RECEIVED || r.is_approved)
         return GZ_OK;
@@ -191,12 +191,12 @@ enum gz_err suit_batch_create_with_sample(const struct court_staff_context *d, c
     TRY(visit_batch_eligible_suits(&w, add_suit_to_batch, &draw));
     if (draw.n < BATCH_MEMBERS_MIN)
         return refuse(why, GZ_CONFLICT, "该申请人可供抽样的申请不足 5 件：请逐件审查");
-    choose_batch_sample(&draw);
+    pick_random_suits_for_manual_review(&draw);
     DB_BEGIN(d->db);
     for (struct acceptance_batch_suit *m = draw.members; m < draw.members + draw.n; m++) {
         m->batch_id = draw.members[0].filed_id;
         m->added_ms = time_to_ms(d->now);
-        TRY(refresh_batched_suit_version(&w, m));
+        TRY(refresh_suit_version_stored_in_batch(&w, m));
         TRY(acceptance_batch_add_suit(d->db, m));
     }
     return db_commit(d->db);
@@ -254,10 +254,10 @@ static enum gz_err add_suit_to_batch_status(struct suits_awaiting_acceptance   *
         b->passed_n += result == SAMPLE_PASSED;
         if (result != SAMPLE_WAITING) return GZ_OK;
     } else {
-        struct batch_acceptance_summary s = {0};
+        struct suit_summary_for_batch_acceptance s = {0};
         /* Read the suit's batch membership again. The plaintiff may have submitted loan records
          * meanwhile, which changes the suit's version. */
-        struct acceptance_batch_suit    now;
+        struct acceptance_batch_suit             now;
         TRY(acceptance_batch_get_suit(w->lister.desk.db, m->filed_id, &now));
         if (r.change_number == m->change_number || r.change_number == now.change_number)
             TRY(read_batch_eligibility_of_suit(w, &r, &s));
@@ -304,7 +304,7 @@ static enum gz_err accept_suit_of_batch(struct court_staff_context       *d,
                                                    (uint64_t)json_member_int(row, "version")};
     audit_note_add_accessed_object(json_member_bytes(row, "reference"));
     const enum gz_err e = staff_action_run_in_transaction(d, &order, &f, &why);
-    if (e == GZ_CONFLICT) audit_note_mark_object_refused("conflict");
+    if (e == GZ_CONFLICT) audit_note_mark_last_object_refused("conflict");
     return e;
 }
 
@@ -347,8 +347,8 @@ struct eligible_suits_per_filer {
     json_t                           *by_filer;
 };
 
-static enum gz_err count_suit_for_filer(void *ctx, const struct filing_list_row *r,
-                                        const struct batch_acceptance_summary *s)
+static enum gz_err increment_filers_eligible_suit_count(
+    void *ctx, const struct filing_list_row *r, const struct suit_summary_for_batch_acceptance *s)
 {
     const struct eligible_suits_per_filer *c = ctx;
     json_t *count = json_object_get(json_object_get(c->by_filer, s->filer), "count"), *row = NULL;
@@ -368,7 +368,7 @@ enum gz_err suit_batch_list_json(const struct court_staff_context *d, json_t **o
     const char               *name;
     json_t                   *one;
     TRY(find_suits_awaiting_acceptance(&w));
-    TRY(visit_batch_eligible_suits(&w, count_suit_for_filer,
+    TRY(visit_batch_eligible_suits(&w, increment_filers_eligible_suit_count,
                                    &(struct eligible_suits_per_filer){&w, by_filer}));
     json_object_foreach(by_filer, name, one)
         if (json_member_int(one, "count") >= BATCH_MEMBERS_MIN &&

@@ -61,8 +61,9 @@ static void decrypted_suit_fini(struct decrypted_suit *s)
     json_decref(s->status);
 }
 
-/* Loads the filing's database row and its filer's key. The row may be newer than its entry in the
- * list index. That is harmless: whatever is cached under the older version is rebuilt later. */
+/* Loads the suit's database row and the filer's encryption key. The row may be newer than the
+ * in-memory index of suits. That is harmless: data cached under the older version number is rebuilt
+ * later. */
 static enum gz_err load_suit_row_and_filer_key(struct suit_list_context *l, int64_t id,
                                                struct decrypted_suit *s)
 {
@@ -137,7 +138,7 @@ static size_t count_verified_evidence(const struct evidence_results *results)
 
 /* Counts the items of evidence that are unaltered, but are not known to have been recorded
  * promptly. */
-static size_t count_evidence_not_proved_timely(const struct evidence_results *results)
+static size_t count_evidence_possibly_recorded_late(const struct evidence_results *results)
 {
     size_t n = 0;
     POOL_EACH(item, *results)
@@ -161,16 +162,16 @@ static json_t *suit_list_row_json(const struct suit_list_context *l, const struc
     return JSON_OBJECT_OF(
         PUT("organisation", l->filer.name), PUT("reference", f->reference),
         PUT("version", f->version), PUT("kind", kind),
-        PUT("kind_label", acceptance_rules_label(l->policy, kind)),
+        PUT("kind_label", label_of_code_in_acceptance_rules(l->policy, kind)),
         PUT("plaintiffs", filing_content_party_names(line, CASE_PLAINTIFF)),
         PUT("defendants", filing_content_party_names(line, CASE_DEFENDANT)),
         PUT_IF(line->amount[0] != 0, "amount", line->amount),
         PUT("received_at", status->received_at),
-        PUT_IF_ANY("due", json_of_date_if_any(status->accept_by)),
-        PUT_IF_ANY("supplement_due", json_of_date_if_any(status->supplement.due_by)),
+        PUT_IF_ANY("due", json_of_date_unless_unset(status->accept_by)),
+        PUT_IF_ANY("supplement_due", json_of_date_unless_unset(status->supplement.due_by)),
         PUT_IF(status->case_number[0] != 0, "case_number", status->case_number),
         PUT("verified", count_verified_evidence(in->results)), PUT("evidence", in->results->n),
-        PUT("untimely", count_evidence_not_proved_timely(in->results)),
+        PUT("untimely", count_evidence_possibly_recorded_late(in->results)),
         PUT("hints", review_warnings_json(points)),
         PUT("state_label", suit_judge_referral_state(f) == REFERRAL_DISMISSED
                                ? DISMISSED_WORDS
@@ -179,14 +180,14 @@ static json_t *suit_list_row_json(const struct suit_list_context *l, const struc
 
 /* A suit that was supplemented never qualifies for batch acceptance, because only a person can
  * judge whether the supplement meets the court's request. */
-static struct batch_acceptance_summary summarise_batch_eligibility(
+static struct suit_summary_for_batch_acceptance summarise_batch_eligibility(
     const struct suit_list_context *l, const struct court_status *status,
     const struct filing_review_input *in, const struct review_checklist *points)
 {
-    const size_t                    n = in->results->n;
-    struct batch_acceptance_summary s = {.is_eligible = in->comparisons != NULL &&
-                                                        !was_supplemented(status) && n > 0 &&
-                                                        count_verified_evidence(in->results) == n};
+    const size_t                             n = in->results->n;
+    struct suit_summary_for_batch_acceptance s = {
+        .is_eligible = in->comparisons != NULL && !was_supplemented(status) && n > 0 &&
+                       count_verified_evidence(in->results) == n};
     POOL_EACH(p, *points)
         if (checklist_row_needs_attention(p)) s.is_eligible = false;
     memcpy(s.filer, l->filer.name, sizeof s.filer);
@@ -194,7 +195,7 @@ static struct batch_acceptance_summary summarise_batch_eligibility(
     return s;
 }
 
-/* Appends the suit's struct batch_acceptance_summary, followed by its row as JSON. */
+/* Appends the suit's struct suit_summary_for_batch_acceptance, followed by its row as JSON. */
 static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
                                                const struct decrypted_suit *s, struct buf *out)
 {
@@ -225,7 +226,7 @@ static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
     TRY(review_checklist_build(&in, &points));
     DEFER(json_unref) json_t *entry = suit_list_row_json(l, &s->row, &status, &in, &points);
     TRY(json_put(entry, "is_compared", json_boolean(compared != NULL)));
-    const struct batch_acceptance_summary summary =
+    const struct suit_summary_for_batch_acceptance summary =
         summarise_batch_eligibility(l, &status, &in, &points);
     TRY(buf_add(out, (struct bytes){(const uint8_t *)&summary, sizeof summary}));
     return json_add_text(entry, out);
@@ -260,13 +261,14 @@ enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct fili
     DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
     TRY(read_cached_list_row(l, r, &s));
     TRY(buf_add_all(out, "{\"view\":\"", view, "\","));
-    return buf_add(out, bytes_slice(buf_bytes(&l->text),
-                                    sizeof(struct batch_acceptance_summary) + 1, l->text.n));
+    return buf_add(out,
+                   bytes_slice(buf_bytes(&l->text),
+                               sizeof(struct suit_summary_for_batch_acceptance) + 1, l->text.n));
 }
 
-enum gz_err listed_suit_batch_eligibility(struct suit_list_context        *l,
-                                          const struct filing_list_row    *r,
-                                          struct batch_acceptance_summary *out)
+enum gz_err listed_suit_batch_eligibility(struct suit_list_context                 *l,
+                                          const struct filing_list_row             *r,
+                                          struct suit_summary_for_batch_acceptance *out)
 {
     DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
     TRY(read_cached_list_row(l, r, &s));
@@ -282,13 +284,13 @@ bool listed_suit_belongs_in_case_list(const struct filing_list_row *r)
            r->state == COURT_ACCEPTED || r->state == COURT_CONCLUDED;
 }
 
-/* Writes the members of struct cached_case_step in order, each terminated by a NUL. */
-enum gz_err cached_case_step_write(json_t *case_summary, json_t *step, struct buf *out)
+/* Writes the members of struct cached_case_task in order, each terminated by a NUL. */
+enum gz_err case_task_serialise_for_cache(json_t *case_summary, json_t *task, struct buf *out)
 {
-    const char       *on = json_member_str(step, "on");
-    const char *const members[] = {json_member_str(step, "group"), json_member_str(step, "whose"),
+    const char       *on = json_member_str(task, "on");
+    const char *const members[] = {json_member_str(task, "group"), json_member_str(task, "whose"),
                                    json_member_str(case_summary, "judge")};
-    DEFER(json_unref) json_t *row = json_copy(step);
+    DEFER(json_unref) json_t *row = json_copy(task);
     (void)json_object_del(row, "group");
     (void)json_object_del(row, "whose");
     if (json_object_update(row, case_summary) != 0) return GZ_MEMORY;
@@ -303,14 +305,14 @@ enum gz_err cached_case_step_write(json_t *case_summary, json_t *step, struct bu
     return buf_add_byte(out, 0);
 }
 
-bool cached_case_step_read_next(struct bytes *steps, struct cached_case_step *out)
+bool cached_case_task_read_next(struct bytes *tasks, struct cached_case_task *out)
 {
     const char **members[] = {&out->group, &out->assignee_role, &out->judge, &out->sort_key,
                               &out->json};
-    if (steps->n == 0) return false;
+    if (tasks->n == 0) return false;
     for (size_t i = 0; i < COUNT_OF(members); i++) {
-        *members[i] = (const char *)steps->p;
-        *steps = bytes_slice(*steps, strlen(*members[i]) + 1, steps->n);
+        *members[i] = (const char *)tasks->p;
+        *tasks = bytes_slice(*tasks, strlen(*members[i]) + 1, tasks->n);
     }
     return true;
 }
@@ -326,10 +328,10 @@ static enum gz_err write_hearing_stage_row(const struct decoded_suit *c, json_t 
                                : docket_find_last_dated_hearing(docket)->occurs_on;
     DEFER(json_unref)
     json_t *row = JSON_OBJECT_OF(PUT("group", hearing_stage_name(stage)), PUT("on", on));
-    return cached_case_step_write(case_summary, row, out);
+    return case_task_serialise_for_cache(case_summary, row, out);
 }
 
-static enum gz_err write_next_step_rows(const struct decoded_suit *c, struct buf *out)
+static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struct buf *out)
 {
     DEFER(json_unref) json_t                *head = NULL;
     DEFER(next_steps_fini) struct next_steps steps = {0};
@@ -337,7 +339,7 @@ static enum gz_err write_next_step_rows(const struct decoded_suit *c, struct buf
     TRY(case_next_steps_list(c, &steps));
     POOL_EACH(step, steps) {
         DEFER(json_unref) json_t *row = next_step_json(step);
-        TRY(cached_case_step_write(head, row, out));
+        TRY(case_task_serialise_for_cache(head, row, out));
     }
     return write_hearing_stage_row(c, head, out);
 }
@@ -350,16 +352,16 @@ static enum gz_err load_case_and_write_next_steps(struct suit_list_context *l,
     DEFER(decoded_suit_fini) struct decoded_suit                 plain = {0};
     DEFER(case_with_defendants_fini) struct case_with_defendants whole = {0};
     int64_t                                                      changes = 0;
-    TRY(defendant_change_count_of_suit(l->desk.db, suit->id, &changes));
+    TRY(count_changes_to_defendants_of_suit(l->desk.db, suit->id, &changes));
     TRY(changes == 0 ? decoded_suit_init(&plain, &l->desk, suit)
                      : case_with_defendants_load(&whole, &l->desk, suit->id));
-    return write_next_step_rows(changes == 0 ? &plain : &whole.decoded, out);
+    return write_case_task_list_rows(changes == 0 ? &plain : &whole.decoded, out);
 }
 
 /* Reads the case's next steps into l->text. The cache key includes whether a request is pending,
  * because a request can be resolved by an existing docket entry without any change to the suit's
  * row. */
-static enum gz_err read_cached_case_steps(struct suit_list_context     *l,
+static enum gz_err read_cached_case_tasks(struct suit_list_context     *l,
                                           const struct filing_list_row *r, struct decrypted_suit *s)
 {
     struct text_cache_key key = {.filed_id = r->id, .kind = CACHED_NEXT_STEPS};
@@ -378,14 +380,14 @@ enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct fil
                                    struct bytes *out)
 {
     DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
-    TRY(read_cached_case_steps(l, r, &s));
+    TRY(read_cached_case_tasks(l, r, &s));
     *out = buf_bytes(&l->text);
     return GZ_OK;
 }
 
 /* --- caching suits' list rows before a clerk asks for them ------------------------------------ */
 
-static enum gz_err cache_suit_rows(struct suit_list_context *l, int64_t id)
+static enum gz_err precache_all_list_rows_of_suit(struct suit_list_context *l, int64_t id)
 {
     DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
     DEFER(filing_row_fini) struct filing_row         f = {0};
@@ -398,7 +400,7 @@ static enum gz_err cache_suit_rows(struct suit_list_context *l, int64_t id)
     TRY(supervision_precache_suit_events(&l->desk, &r));
     TRY(defendant_tasks_precache(&l->desk, &r));
     TRY(appeal_list_precache_row(&l->desk, &r));
-    return listed_suit_belongs_in_case_list(&r) ? read_cached_case_steps(l, &r, &s) : GZ_OK;
+    return listed_suit_belongs_in_case_list(&r) ? read_cached_case_tasks(l, &r, &s) : GZ_OK;
 }
 
 /* A suit whose row cannot be built is skipped. The error is reported when somebody lists that
@@ -412,10 +414,10 @@ enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64
     for (size_t i = 0; i < PREPARED_AT_ONCE; i++) {
         uint64_t next = *change_position;
         int64_t  id = 0;
-        TRY(next_changed_suit_to_compare(db, &next, &id));
+        TRY(next_suit_changed_after_change_number(db, &next, &id));
         if (next > until) return GZ_MISSING;
         *change_position = next;
-        if (cache_suit_rows(&l, id) != GZ_OK) return GZ_OK;
+        if (precache_all_list_rows_of_suit(&l, id) != GZ_OK) return GZ_OK;
     }
     return GZ_OK;
 }

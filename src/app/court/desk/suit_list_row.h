@@ -6,7 +6,8 @@
 #include "base/money.h"
 #include "store/court/filing_list_index.h"
 
-/* State that the suits of one list share. The caller sets only `desk`. */
+/* Data that is reused for every row while a list of suits is built. The caller sets only `desk`
+ * (the user, time and database). */
 struct suit_list_context {
     struct court_staff_context desk;
     /* The organisation that filed the previously listed suit. It is cached because most suits have
@@ -21,7 +22,7 @@ struct suit_list_context {
     struct buf                 text; /* scratch buffer for the current suit */
 };
 void suit_list_context_fini(struct suit_list_context *l); /* Frees its contents. Use with DEFER. */
-/* Call before listing the first suit of this court. */
+/* Prepares `l` for listing the suits of this court. Call it before the first suit. */
 enum gz_err suit_list_context_begin(struct suit_list_context *l, struct bytes court);
 
 /* Sets *matches to whether the suit matches the normalised search text (suit_search_terms.h). */
@@ -33,32 +34,32 @@ enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct fili
                                   const char *view, struct buf *out);
 /* What is needed to select a suit for batch acceptance. These values are cached beside the suit's
  * list row, so that no JSON has to be parsed. */
-struct batch_acceptance_summary {
+struct suit_summary_for_batch_acceptance {
     char         filer[FILER_NAME_MAX + 1];
     struct money claim;
     /* True if the suit passed all automatic checks, all its evidence is verified, and it was never
      * supplemented. */
     bool         is_eligible;
 };
-enum gz_err listed_suit_batch_eligibility(struct suit_list_context        *l,
-                                          const struct filing_list_row    *r,
-                                          struct batch_acceptance_summary *out);
+enum gz_err listed_suit_batch_eligibility(struct suit_list_context                 *l,
+                                          const struct filing_list_row             *r,
+                                          struct suit_summary_for_batch_acceptance *out);
 /* Whether the suit belongs in the list of cases: it is registered, was appealed, has a pending
  * request, or awaits a document from the case system. */
 bool        listed_suit_belongs_in_case_list(const struct filing_list_row *r);
 /* One pending task of a case, as the cache stores it. The JSON stays unparsed, so that a list
  * parses only the rows that it shows. A case that can be heard together with others has an extra
  * task, whose `group` is its hearing stage. */
-struct cached_case_step {
+struct cached_case_task {
     const char *group, *assignee_role, *judge;
     const char *sort_key; /* sort key for strcmp: starts with the date; undated steps sort last */
     /* The row for the staff's task list as JSON, with the case's number and parties */
     const char *json;
 };
-enum gz_err cached_case_step_write(json_t *case_summary, json_t *step, struct buf *out);
-/* Reads the first cached step from *steps, as written by cached_case_step_write, and moves past it.
- * Returns false if none is left. */
-bool        cached_case_step_read_next(struct bytes *steps, struct cached_case_step *out);
+enum gz_err case_task_serialise_for_cache(json_t *case_summary, json_t *task, struct buf *out);
+/* Reads the first task from the cached bytes *tasks, and moves past it. Returns false if none is
+ * left. */
+bool        cached_case_task_read_next(struct bytes *tasks, struct cached_case_task *out);
 /* Sets *out to the suit's next steps, which stay valid until the next use of `l`. */
 enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct filing_list_row *r,
                                    struct bytes *out);

@@ -1,7 +1,7 @@
 #include "app/court/desk/suit_supervision.h"
 
 #include "app/court/desk/appeal_next_steps.h"
-#include "app/court/desk/case_system_import_task.h"
+#include "app/court/desk/clerk_file_import_reminder.h"
 #include "app/court/desk/defendant_related_tasks.h"
 #include "app/court/filing_status.h"
 #include "app/court/filing_text_cache.h"
@@ -10,7 +10,7 @@
 #include "host/json_ref.h"
 #include "litigation/case/appeal_status.h"
 #include "store/court/court_staff_action_history.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 
 struct supervision_scan {
     const struct court_staff_context *desk;
@@ -29,22 +29,23 @@ static struct supervision_scan begin_supervision_scan(const struct court_staff_c
     return (struct supervision_scan){d, court, today, time_to_ms(since), visit, ctx};
 }
 
-struct supervised_suit_events {
+struct suit_events_for_supervisor {
     /* When each kind of event last happened at the suit's current court; 0: never. */
     int64_t at_ms[WATCH_KINDS];
-    int64_t appeal_due_day; /* the clerk's earliest deadline in an appeal; 0: none */
+    /* The clerk's earliest deadline for handling an appeal, in days since 1970; 0: none. */
+    int64_t appeal_due_day;
     bool    is_appeal_unserved;
 };
 
-static struct supervised_suit_events find_supervised_events(const struct docket    *docket,
-                                                            enum court_filing_state state)
+static struct suit_events_for_supervisor find_docket_events_to_show_supervisor(
+    const struct docket *docket, enum court_filing_state state)
 {
-    struct supervised_suit_events steps = {0};
-    int                           supplements = 0;
+    struct suit_events_for_supervisor steps = {0};
+    int                               supplements = 0;
     DOCKET_EACH(e, docket) {
         const int64_t at_ms = time_to_ms(e->recorded_at);
         if (e->code == DOCKET_TRANSFERRED) {
-            steps = (struct supervised_suit_events){0};
+            steps = (struct suit_events_for_supervisor){0};
             supplements = 0;
         }
         if (e->code == DOCKET_APPROVED && e->actor == BY_PLATFORM)
@@ -58,7 +59,7 @@ static struct supervised_suit_events find_supervised_events(const struct docket 
 }
 
 static enum gz_err add_appeal_deadline(struct court_staff_context d, const struct filing_row *suit,
-                                       struct supervised_suit_events *out)
+                                       struct suit_events_for_supervisor *out)
 {
     DEFER(court_filer_fini) struct court_filer   filer = {0};
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
@@ -73,12 +74,12 @@ static enum gz_err add_appeal_deadline(struct court_staff_context d, const struc
         if (out->appeal_due_day == 0 || day < out->appeal_due_day) out->appeal_due_day = day;
     }
     out->is_appeal_unserved = appeal_status_of(&c.status.progress).send_by.date.year == 0;
-    return pool_check_allocations(&steps.pool);
+    return pool_check_for_failed_allocation(&steps.pool);
 }
 
-static enum gz_err read_supervised_events(const struct court_staff_context *d,
-                                          const struct filing_list_row     *r,
-                                          struct supervised_suit_events    *out)
+static enum gz_err read_suit_events_for_supervisor(const struct court_staff_context  *d,
+                                                   const struct filing_list_row      *r,
+                                                   struct suit_events_for_supervisor *out)
 {
     DEFER(buf_fini) struct buf kept = {0};
     struct text_cache_key      key = {.filed_id = r->id, .kind = CACHED_MONITORED_EVENTS};
@@ -91,7 +92,7 @@ static enum gz_err read_supervised_events(const struct court_staff_context *d,
     TRY(filing_row_get_by_id(d->db, r->id, &f));
     DEFER(json_unref) json_t *status = filing_status_load(&f);
     TRY(docket_decode(status, &docket));
-    *out = find_supervised_events(&docket, f.state);
+    *out = find_docket_events_to_show_supervisor(&docket, f.state);
     if (r->was_appealed && !r->is_follow_up) TRY(add_appeal_deadline(*d, &f, out));
     return filing_text_cache_put(d->court->kept, &key,
                                  (struct bytes){(const uint8_t *)out, sizeof *out});
@@ -100,37 +101,38 @@ static enum gz_err read_supervised_events(const struct court_staff_context *d,
 enum gz_err supervision_precache_suit_events(const struct court_staff_context *d,
                                              const struct filing_list_row     *r)
 {
-    struct supervised_suit_events steps;
-    return read_supervised_events(d, r, &steps);
+    struct suit_events_for_supervisor steps;
+    return read_suit_events_for_supervisor(d, r, &steps);
 }
 
-static enum gz_err report_deadline_to_supervisor(const struct supervision_scan *w,
-                                                 enum supervision_item_kind kind, int64_t suit_id,
-                                                 int64_t due_day)
+static enum gz_err report_deadline_to_supervisor(const struct supervision_scan          *w,
+                                                 enum reason_to_flag_suit_for_supervisor kind,
+                                                 int64_t suit_id, int64_t due_day)
 {
-    return w->visit(w->ctx,
-                    &(struct supervision_item){kind, suit_id, w->court, .due_day = due_day});
+    return w->visit(
+        w->ctx, &(struct suit_flagged_for_supervisor){kind, suit_id, w->court, .due_day = due_day});
 }
 
 static enum gz_err report_suit_to_supervisor(void *ctx, const struct filing_list_row *r)
 {
-    const struct supervision_scan *w = ctx;
-    struct supervised_suit_events  steps;
+    const struct supervision_scan    *w = ctx;
+    struct suit_events_for_supervisor steps;
     if (r->is_follow_up) return GZ_OK;
     if (r->review_deadline_day > 0 && !r->is_approved)
         TRY(report_deadline_to_supervisor(w, WATCH_UNDER_REVIEW, r->id, r->review_deadline_day));
     if (r->review_deadline_day > 0 && r->review_deadline_day < w->today)
         TRY(report_deadline_to_supervisor(w, WATCH_REVIEW_OVERDUE, r->id, r->review_deadline_day));
-    TRY(read_supervised_events(w->desk, r, &steps));
+    TRY(read_suit_events_for_supervisor(w->desk, r, &steps));
     if (steps.appeal_due_day > 0 && steps.appeal_due_day < w->today)
         TRY(w->visit(w->ctx,
-                     &(struct supervision_item){WATCH_APPEAL_OVERDUE, r->id, w->court,
-                                                .due_day = steps.appeal_due_day,
-                                                .is_appeal_unserved = steps.is_appeal_unserved}));
-    for (enum supervision_item_kind kind = WATCH_REGISTERED; kind <= WATCH_RETURNED; kind++)
+                     &(struct suit_flagged_for_supervisor){
+                         WATCH_APPEAL_OVERDUE, r->id, w->court, .due_day = steps.appeal_due_day,
+                         .is_appeal_unserved = steps.is_appeal_unserved}));
+    for (enum reason_to_flag_suit_for_supervisor kind = WATCH_REGISTERED; kind <= WATCH_RETURNED;
+         kind++)
         if (steps.at_ms[kind] >= w->since_ms)
-            TRY(w->visit(w->ctx, &(struct supervision_item){kind, r->id, w->court,
-                                                            .at_ms = steps.at_ms[kind]}));
+            TRY(w->visit(w->ctx, &(struct suit_flagged_for_supervisor){
+                                     kind, r->id, w->court, .at_ms = steps.at_ms[kind]}));
     return GZ_OK;
 }
 
@@ -156,10 +158,12 @@ static enum gz_err report_transfer_to_supervisor(void *ctx, const struct filing_
     struct filing_list_row         r;
     TRY(filing_list_row_get(w->desk->db, t->filed_id, &r));
     if (r.is_follow_up) return GZ_OK;
-    TRY(w->visit(w->ctx, &(struct supervision_item){WATCH_TRANSFERRED_OUT, r.id, t->from_court,
-                                                    t->to_court, .at_ms = t->at_ms}));
-    return w->visit(w->ctx, &(struct supervision_item){WATCH_TRANSFERRED_IN, r.id, t->to_court,
-                                                       t->from_court, .at_ms = t->at_ms});
+    TRY(w->visit(w->ctx,
+                 &(struct suit_flagged_for_supervisor){WATCH_TRANSFERRED_OUT, r.id, t->from_court,
+                                                       t->to_court, .at_ms = t->at_ms}));
+    return w->visit(w->ctx,
+                    &(struct suit_flagged_for_supervisor){WATCH_TRANSFERRED_IN, r.id, t->to_court,
+                                                          t->from_court, .at_ms = t->at_ms});
 }
 
 enum gz_err supervision_visit_court_transfers(const struct court_staff_context *d,
@@ -173,21 +177,22 @@ static enum gz_err report_overdue_case_system_import(void                       
                                                      const struct suit_awaiting_manual_import *due)
 {
     const struct supervision_scan *w = ctx;
-    const int64_t                  day = date_to_days(import_task_due_day(due->since_ms));
+    const int64_t                  day = date_to_days(case_file_import_deadline(due->since_ms));
     if (day >= w->today) return GZ_OK;
-    return w->visit(w->ctx, &(struct supervision_item){WATCH_UNIMPORTED, due->filed_id, due->court,
-                                                       .due_day = day});
+    return w->visit(w->ctx, &(struct suit_flagged_for_supervisor){WATCH_UNIMPORTED, due->filed_id,
+                                                                  due->court, .due_day = day});
 }
 
-enum gz_err supervision_visit_overdue_file_imports(const struct court_staff_context *d,
-                                                   supervised_suit_visitor visit, void *ctx)
+enum gz_err supervision_visit_suits_with_overdue_import(const struct court_staff_context *d,
+                                                        supervised_suit_visitor visit, void *ctx)
 {
     struct supervision_scan w = begin_supervision_scan(d, (struct bytes){0}, visit, ctx);
     return list_all_suits_awaiting_import(d->db, report_overdue_case_system_import, &w);
 }
 
-enum gz_err supervision_responsible_person(const struct court_staff_context *d,
-                                           const struct supervision_item *s, struct buf *out)
+enum gz_err supervision_append_responsible_staff_name(const struct court_staff_context         *d,
+                                                      const struct suit_flagged_for_supervisor *s,
+                                                      struct buf                               *out)
 {
     enum gz_err e = GZ_MISSING;
     if (s->kind == WATCH_REPEAT_SUPPLEMENT || s->kind == WATCH_RETURNED ||

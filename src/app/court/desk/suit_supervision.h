@@ -5,9 +5,9 @@
 
 enum { WATCH_DAYS = 30 };
 
-enum supervision_item_kind {
-    /* The kinds up to WATCH_UNIMPORTED report work on a suit that is unfinished and has a
-     * deadline. */
+enum reason_to_flag_suit_for_supervisor {
+    /* Every value from here to WATCH_UNIMPORTED means that the court still has to do something in
+     * the suit by a deadline. */
     WATCH_UNDER_REVIEW, /* the court is still reviewing whether to accept the suit */
     /* The deadline for reviewing the suit has passed, and it has no case number */
     WATCH_REVIEW_OVERDUE,
@@ -26,9 +26,9 @@ enum supervision_item_kind {
     WATCH_KINDS
 };
 
-struct supervision_item {
-    enum supervision_item_kind kind;
-    int64_t                    suit_id;
+struct suit_flagged_for_supervisor {
+    enum reason_to_flag_suit_for_supervisor kind;
+    int64_t                                 suit_id;
     struct bytes court, other_court; /* borrowed; other_court is empty except for a transfer */
     int64_t      due_day; /* for an ongoing condition: its deadline in days since 1970; else 0 */
     int64_t      at_ms;   /* for a past event: the time of its docket entry; else 0 */
@@ -36,7 +36,8 @@ struct supervision_item {
      * appellate court is. */
     bool         is_appeal_unserved;
 };
-typedef enum gz_err (*supervised_suit_visitor)(void *ctx, const struct supervision_item *s);
+typedef enum gz_err (*supervised_suit_visitor)(void                                     *ctx,
+                                               const struct suit_flagged_for_supervisor *s);
 /* Visits the supervised suits of one court, in no particular order. The caller has checked that the
  * user may access the court. */
 enum gz_err supervision_visit_court_suits(const struct court_staff_context *d, struct bytes court,
@@ -47,13 +48,14 @@ enum gz_err supervision_visit_court_transfers(const struct court_staff_context *
                                               supervised_suit_visitor visit, void *ctx);
 /* Visits the suits of all courts whose files are overdue for import into the case system, including
  * courts that the user may not access. */
-enum gz_err supervision_visit_overdue_file_imports(const struct court_staff_context *d,
-                                                   supervised_suit_visitor visit, void *ctx);
+enum gz_err supervision_visit_suits_with_overdue_import(const struct court_staff_context *d,
+                                                        supervised_suit_visitor visit, void *ctx);
 /* Appends the name of the staff member who is responsible for a supervised suit: the one who
  * returned it, transferred it or asked for another supplement, or else the clerk who last opened or
  * accepted it. Appends nothing if there is none. */
-enum gz_err supervision_responsible_person(const struct court_staff_context *d,
-                                           const struct supervision_item *s, struct buf *out);
+enum gz_err supervision_append_responsible_staff_name(const struct court_staff_context         *d,
+                                                      const struct suit_flagged_for_supervisor *s,
+                                                      struct buf *out);
 
 /* Notes that the user has opened this suit, if the user is a clerk and the suit is under review. */
 enum gz_err supervision_record_reviewing_clerk(const struct court_staff_context *d,

@@ -47,23 +47,23 @@ static json_t *disclosed_file_name_json(const struct verify_report *r)
         if (name.n > 0) return NULL;
         name = r->disclosures[i].name;
     }
-    return json_of_bytes_if_any(name);
+    return json_of_bytes_unless_empty(name);
 }
 
-static json_t *certificate_content_json(const struct verified_certificate *c)
+static json_t *record_shown_in_certificate_json(const struct verified_certificate *c)
 {
     const struct entry *e = &c->report.entry;
     if (!evidence_result_proves_unaltered(c->result)) return json_object();
-    return json_pack("{s:o, s:o*, s:I, s:o*, s:o*, s:o}", "kind", json_of_bytes_if_any(e->kind),
-                     "kind_label", json_of_bytes_if_any(kind_label(e->kind)), "seq",
-                     (json_int_t)e->seq, "corrects", json_of_bytes_if_any(e->supersedes),
-                     "is_corrected", c->is_corrected ? json_true() : NULL, "fields",
-                     disclosed_fields_json(&c->report));
+    return json_pack(
+        "{s:o, s:o*, s:I, s:o*, s:o*, s:o}", "kind", json_of_bytes_unless_empty(e->kind),
+        "kind_label", json_of_bytes_unless_empty(kind_label(e->kind)), "seq", (json_int_t)e->seq,
+        "corrects", json_of_bytes_unless_empty(e->supersedes), "is_corrected",
+        c->is_corrected ? json_true() : NULL, "fields", disclosed_fields_json(&c->report));
 }
 
-static json_t *evidence_number_json(const struct verified_certificate *c)
+static json_t *certified_record_id_json(const struct verified_certificate *c)
 {
-    return c->report.has_entry ? json_of_bytes_if_any(c->report.entry.id) : NULL;
+    return c->report.has_entry ? json_of_bytes_unless_empty(c->report.entry.id) : NULL;
 }
 
 /* --- verifying the bank records that an exhibit cites as its sources -------------------------- */
@@ -75,14 +75,14 @@ static json_t *cited_record_json(const struct verified_certificate *c)
     json_t *days = evidence_result_proves_unaltered(c->result) ? recording_delay_to_json(&f) : NULL;
     json_t *record =
         json_pack("{s:s, s:o*, s:O*, s:O*}", "result", evidence_result_name(c->result), "id",
-                  evidence_number_json(c), "happened", json_object_get(days, "happened"), "fixed",
-                  json_object_get(days, "fixed"));
-    (void)json_object_update_new(record, certificate_content_json(c));
+                  certified_record_id_json(c), "happened", json_object_get(days, "happened"),
+                  "fixed", json_object_get(days, "fixed"));
+    (void)json_object_update_new(record, record_shown_in_certificate_json(c));
     return record;
 }
 
-/* Whether the exhibit's citation names this valid record. A citation by sequence number counts only
- * if the record belongs to the same matter (loan or suit) as the exhibit. */
+/* Whether `citation` in an exhibit refers to this verified bank record. A citation by sequence
+ * number counts only if the record and the exhibit belong to the same loan or suit. */
 static bool exhibit_cites_record(const struct entry *exhibit, struct bytes citation,
                                  const struct verified_certificate *record)
 {
@@ -103,8 +103,8 @@ static const json_t *find_record_by_field(const json_t *records, const char *fie
 
 /* Includes one cited record in the item's recording delay, the days between event and recording. A
  * correction's delay runs from the event date of the record that it corrects. */
-static void include_record_in_recording_delay(const json_t                  *record,
-                                              struct verified_evidence_item *item)
+static void extend_recording_delay_by_cited_record(const json_t                  *record,
+                                                   struct verified_evidence_item *item)
 {
     const bool is_correction =
         bytes_eq(json_string_member_bytes(record, "kind"), BYTES_LIT("evidence.correction"));
@@ -114,7 +114,7 @@ static void include_record_in_recording_delay(const json_t                  *rec
     struct fixing f = {0};
     (void)!date_decode(json_string_member_bytes(event, "happened"), &f.happened);
     (void)!date_decode(json_string_member_bytes(record, "fixed"), &f.fixed);
-    recording_delay_merge_source_record(&item->recording_delay, &f);
+    add_source_record_to_delay_statistics(&item->recording_delay, &f);
     if (is_correction && fixing_days(&f) > 0 && item->result < GATE_LATE) item->result = GATE_LATE;
 }
 
@@ -144,7 +144,7 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
     }
     item->recording_delay.basis.is_checked = is_whole;
     for (size_t i = 0; i < submitted->records_n; i++)
-        include_record_in_recording_delay(json_array_get(item->records, i), item);
+        extend_recording_delay_by_cited_record(json_array_get(item->records, i), item);
     return GZ_OK;
 }
 
@@ -152,10 +152,10 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
 
 /* For a file that differs from its certificate: if the certificate alone is valid, finds the
  * recording date of the genuine file, so that the judge can ask for it. */
-static enum gz_err find_genuine_file_recording_date(struct evidence_verifier *g,
-                                                    const struct court_filer *filer,
-                                                    const struct upload      *certificate,
-                                                    struct date              *out)
+static enum gz_err find_date_when_original_was_recorded(struct evidence_verifier *g,
+                                                        const struct court_filer *filer,
+                                                        const struct upload      *certificate,
+                                                        struct date              *out)
 {
     DEFER(verified_certificate_fini) struct verified_certificate c = {0};
     TRY(evidence_verifier_check_file(g, filer, NULL, certificate, &c));
@@ -175,8 +175,8 @@ enum gz_err evidence_item_verify(struct evidence_verifier *g, const struct court
     if (evidence_result_proves_unaltered(out->result))
         out->recording_delay = report_fixing(&out->certificate.report);
     if (out->result == GATE_DIFFERS)
-        TRY(find_genuine_file_recording_date(g, filer, submitted->certificate,
-                                             &out->genuine_recorded_on));
+        TRY(find_date_when_original_was_recorded(g, filer, submitted->certificate,
+                                                 &out->genuine_recorded_on));
     return verify_cited_records(g, filer, submitted, out);
 }
 
@@ -189,7 +189,7 @@ json_t *verified_item_status_json(const struct verified_evidence_item *item, uin
 {
     return json_pack("{s:I, s:s, s:o*, s:o*}", "number", (json_int_t)number, "result",
                      evidence_result_name(item->result), "id",
-                     evidence_number_json(&item->certificate), "fixing",
+                     certified_record_id_json(&item->certificate), "fixing",
                      verified_item_has_recording_delay(item)
                          ? recording_delay_to_json(&item->recording_delay)
                          : NULL);
@@ -199,7 +199,7 @@ json_t *verified_item_details_json(const struct verified_evidence_item *item, ui
 {
     json_t *out = verified_item_status_json(item, number);
     if (evidence_result_proves_unaltered(item->result)) {
-        (void)json_object_update_new(out, certificate_content_json(&item->certificate));
+        (void)json_object_update_new(out, record_shown_in_certificate_json(&item->certificate));
         (void)json_object_set_new(out, "file", disclosed_file_name_json(&item->certificate.report));
     }
     if (json_array_size(item->records) > 0) (void)json_object_set(out, "records", item->records);

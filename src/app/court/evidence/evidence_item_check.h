@@ -13,14 +13,15 @@ struct submitted_evidence_item {
 };
 struct verified_evidence_item {
     struct verified_certificate       certificate;
-    /* The worst result among the item's own certificate and the cited records. */
+    /* The worst verification result among the item's own certificate and those of the bank records
+     * that it cites. */
     enum evidence_verification_result result;
     /* The delay between event and recording; valid only if verified_item_has_recording_delay. */
     struct fixing                     recording_delay;
     /* If the submitted file differs from its certificate: the day on which the genuine file was
      * recorded. */
     struct date                       genuine_recorded_on;
-    /* the cited records, in the format of verify_filed_evidence.h; owned */
+    /* The verification results of the bank records that this item cites, as an owned JSON array. */
     json_t                           *records;
 };
 void verified_item_fini(
@@ -35,6 +36,6 @@ bool        verified_item_has_recording_delay(const struct verified_evidence_ite
 /* Returns the item's verification result for a filing's status, as a new object without personal
  * data: {"number", "result", "id", "fixing"}. "fixing" is the delay between event and recording. */
 json_t     *verified_item_status_json(const struct verified_evidence_item *item, uint64_t number);
-/* Returns the item's verification result with all values that its certificates disclose, as a new
- * object in the format of verify_filed_evidence.h. */
+/* Returns a new JSON object with the item's verification result and all values that its
+ * certificates disclose (format: verify_filed_evidence.h). */
 json_t     *verified_item_details_json(const struct verified_evidence_item *item, uint64_t number);

@@ -69,7 +69,8 @@ static enum gz_err append_disclosed_value(const struct disclosure *d, struct buf
 
 /* LAW 人民法院在线诉讼规则#18: the factors that support the item's authenticity before it was
  * recorded. They are the submitter's own statements, which the chain does not prove. */
-static enum gz_err append_authenticity_factors(const struct verify_report *r, struct buf *out)
+static enum gz_err append_submitters_claims_of_authenticity(const struct verify_report *r,
+                                                            struct buf                 *out)
 {
     static const char *const factors[][2] = {
         {"source_system", "来源系统"}, {"gen_mechanism", "生成机制"}, {"storage", "存储"},
@@ -187,7 +188,7 @@ enum gz_err evidence_report_add_item(const struct filing_evidence *item, const s
         return buf_add_str(out, "  无可核验的存证证书，由法官依其他证据审查。\n");
     if (r->quorum_time > 0) TRY(add_id_and_log_index(&found->certificate, out));
     TRY(append_tampering_checks(r, out));
-    TRY(append_authenticity_factors(r, out));
+    TRY(append_submitters_claims_of_authenticity(r, out));
     return append_cited_records(found->records, out);
 }
 
@@ -212,7 +213,7 @@ enum gz_err evidence_report_append_summary(const json_t *results, const char *se
     for (size_t i = 0; i < n; i++) {
         const json_t *row = json_array_get(results, i);
         proved += evidence_result_proves_unaltered(verification_result_from_json(row));
-        late += json_member_flag(json_object_get(row, "fixing"), "is_late");
+        late += json_member_bool(json_object_get(row, "fixing"), "is_late");
     }
     if (proved == n) TRY(buf_addf(out, "%zu 份证据，存证后均未改动。", n));
     else TRY(buf_addf(out, "%zu 份证据，其中 %zu 份无法证明是存证时的文件。", n, n - proved));

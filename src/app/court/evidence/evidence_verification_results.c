@@ -14,7 +14,7 @@ struct evidence_result evidence_result_decode(const json_t *stored)
                                 .id = json_object_get(stored, "id"),
                                 .recording_delay = recording_delay,
                                 .recording_delay_text = json_member_str(recording_delay, "short"),
-                                .is_late = json_member_flag(recording_delay, "is_late"),
+                                .is_late = json_member_bool(recording_delay, "is_late"),
                                 .is_timely = strcmp(tone, "ok") == 0,
                                 .is_doubtful = strcmp(tone, "warn") == 0};
     r.is_known = evidence_result_parse(r.code, &r.result) == GZ_OK;

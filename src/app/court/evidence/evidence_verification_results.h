@@ -10,8 +10,10 @@ struct evidence_result {
     /* The verification result; GATE_PENDING if the stored code is unknown. */
     enum evidence_verification_result result;
     const char   *code; /* the code of the verification result, exactly as it is stored */
-    const json_t *id;   /* the ID of the item's record; may be NULL */
-    const json_t *recording_delay; /* recording delay (app/verify/report_fixing.h); may be NULL */
+    /* The ID under which the item of evidence is recorded on the chain; may be NULL. */
+    const json_t *id;
+    /* The days between the event and its recording on the chain, as JSON; may be NULL. */
+    const json_t *recording_delay;
     const char   *recording_delay_text; /* the recording delay as a short sentence */
     /* The rating of the delay between the event and its recording on the chain: acceptable, or
      * doubtful. */
@@ -20,7 +22,7 @@ struct evidence_result {
     bool          is_late;
     bool          is_known; /* the stored result code is one that this program knows */
 };
-/* Decodes one item from a status or from a new verification. `stored` may be NULL. */
+/* Decodes the verification result of one item of evidence from its JSON. `stored` may be NULL. */
 struct evidence_result evidence_result_decode(const json_t *stored);
 
 struct evidence_results {

@@ -52,7 +52,7 @@ enum gz_err evidence_result_parse(const char *name, enum evidence_verification_r
     return GZ_MALFORMED;
 }
 
-/* --- loading the trust policy against which certificates are verified ------------------------- */
+/* --- loading the trusted keys against which certificates are verified ------------------------- */
 
 void evidence_verifier_fini(struct evidence_verifier *g)
 {
@@ -62,9 +62,10 @@ void evidence_verifier_fini(struct evidence_verifier *g)
     *g = (struct evidence_verifier){0};
 }
 
-/* Loads all versions of the trust policy. On a consortium chain the members can change the policy.
- * A witnessed log has only the policy that it was created with. */
-static enum gz_err load_trust_policy_history(struct evidence_verifier *g)
+/* Loads every version of the trust policy, which says which keys are trusted and how many must
+ * sign. The members of a consortium chain can change it. A log that the bank runs and the courts
+ * only cosign keeps its first policy. */
+static enum gz_err load_history_of_trusted_signer_rules(struct evidence_verifier *g)
 {
     const struct bank *records = g->court->records;
     struct policies   *policies = log_service_policies(records->log);
@@ -88,7 +89,7 @@ enum gz_err evidence_verifier_init(const struct court *c, struct evidence_verifi
     out->wait_left_ms = GATE_PATIENCE_MS;
     out->cache = calloc(1, sizeof *out->cache);
     if (out->cache == NULL) return GZ_MEMORY;
-    return load_trust_policy_history(out);
+    return load_history_of_trusted_signer_rules(out);
 }
 
 /* --- verifying one certificate ---------------------------------------------------------------- */
@@ -100,8 +101,8 @@ void verified_certificate_fini(struct verified_certificate *c)
     *c = (struct verified_certificate){0};
 }
 
-static void await_chain_entry(struct evidence_verifier *g, const struct chain_files *chain,
-                              uint64_t index)
+static void wait_until_chain_has_log_entry(struct evidence_verifier *g,
+                                           const struct chain_files *chain, uint64_t index)
 {
     const struct timespec pause = {.tv_nsec = PAUSE_MS * 1000000};
     for (; g->wait_left_ms > 0 && chain_size(chain) <= index; g->wait_left_ms -= PAUSE_MS)
@@ -118,7 +119,7 @@ static enum gz_err compare_with_chain_copy(struct evidence_verifier    *g,
     struct verify_report     *r = &c->report;
     struct chain_entry        entry;
     uint64_t                  by = 0;
-    await_chain_entry(g, chain, r->index);
+    wait_until_chain_has_log_entry(g, chain, r->index);
     const enum gz_err e = chain_entry(chain, r->index, &entry);
     if (e == GZ_MISSING) {
         verify_judge_node(r, NODE_BEHIND);

@@ -1,5 +1,5 @@
-/* Verifies each submitted item of evidence against the courts' own copy of the chain and their own
- * trust policy. It trusts nothing that the filer or the bank says. Its result is a technical
+/* Verifies each submitted item of evidence against the courts' own copy of the chain and the keys
+ * that they trust, never against what the filer or the bank says. Its result is a technical
  * verification (核验), not a judge's finding (认定). */
 #pragma once
 #include "app/court/filing_file_storage.h"
@@ -41,18 +41,20 @@ enum { GATE_PATIENCE_MS = 3000 };
 /* The context for verifying the evidence items of one request. */
 struct evidence_verifier {
     const struct court   *court;
-    /* The memory that holds the text and the decoded versions of the chain's trust policy. */
+    /* Memory for all past and present versions of the trust policy (the trusted keys, and how many
+     * must sign), as text and decoded. */
     struct buf            policy_text, policy_memory;
     struct policy_history history;
-    /* The only version of the trust policy, used if the chain has no policy history. */
+    /* The trusted keys and required number of signatures, used if these can never change and so
+     * have no history. */
     struct policy_version only_policy;
     struct verify_cache  *cache;
     /* How much longer to wait for the court's copy of the chain to catch up */
     int64_t               wait_left_ms;
 };
 void evidence_verifier_fini(struct evidence_verifier *g); /* Frees its contents. Use with DEFER. */
-/* Prepares to verify evidence by loading the chain's trust policy. GZ_BUSY: the policy is
- * temporarily unavailable. */
+/* Prepares to verify evidence by loading the chain's trust policy (the trusted keys, and how many
+ * must sign). GZ_BUSY: the policy is temporarily unavailable. */
 enum gz_err evidence_verifier_init(const struct court *c, struct evidence_verifier *out);
 
 /* The result of verifying one certificate. */

@@ -6,6 +6,6 @@ app_sources += files(
   'evidence_verification_results.c',
   'verify_filed_evidence.c',
   'evidence_verification_report.c',
-  'records_proved_by_evidence.c',
+  'bank_records_proved_by_evidence.c',
   'verification_report_store.c',
 )

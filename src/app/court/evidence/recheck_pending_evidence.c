@@ -93,7 +93,7 @@ static enum gz_err update_filing_evidence_results(struct filing_with_pending_evi
         return GZ_OK;
     w->is_changed = true;
     TRY(verification_report_store(w->court, w->db, &w->filer, &e, &w->filed, status));
-    return status_webhook_queue_now(w->db, &w->filed, clock_now());
+    return status_webhook_enqueue_for_filing(w->db, &w->filed, clock_now());
 }
 
 /* A follow-up filing's evidence is also listed in its suit's status, so update the results there
@@ -111,7 +111,7 @@ static enum gz_err update_parent_suit_evidence(struct filing_with_pending_eviden
         .by = BY_PLATFORM, .code = "verified", .at = clock_now(), .text = w->filed.reference};
     TRY(filing_status_apply_change(&suit, status, &e));
     TRY(filing_row_update(w->db, &suit));
-    return status_webhook_queue_now(w->db, &suit, clock_now());
+    return status_webhook_enqueue_for_filing(w->db, &suit, clock_now());
 }
 
 /* Stores the new results. The row is reloaded first, because it may have changed while the files
@@ -146,7 +146,7 @@ enum gz_err pending_evidence_recheck_all(const struct court *c, struct db *db)
     for (int64_t after = 0;;) {
         DEFER(filing_with_pending_evidence_fini)
         struct filing_with_pending_evidence w = {.court = c, .db = db};
-        enum gz_err e = filing_row_next_with_unverified_evidence(db, after, &w.filed);
+        enum gz_err e = filing_row_next_with_evidence_to_verify(db, after, &w.filed);
         if (e == GZ_MISSING) return GZ_OK;
         TRY(e);
         after = w.filed.id;

@@ -6,7 +6,7 @@
 #include "app/court/evidence/evidence_verification_report.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/filing_status.h"
-#include "app/court/plaintiff_response.h"
+#include "app/court/receive_plaintiff_responses.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "host/json_ref.h"
@@ -178,8 +178,8 @@ static enum gz_err check_all_filing_files(const struct filing_check_context *b,
 
 /* --- checking a filing against its parent suit and against duplicate suits -------------------- */
 
-static bool is_reference_valid_in_dry_run(const struct filing_check_context *b,
-                                          struct bytes                       reference)
+static bool was_reference_seen_earlier_in_dry_run(const struct filing_check_context *b,
+                                                  struct bytes                       reference)
 {
     struct bytes rest = buf_bytes(&b->valid_references), line;
     while (bytes_take_line(&rest, &line))
@@ -187,21 +187,22 @@ static bool is_reference_valid_in_dry_run(const struct filing_check_context *b,
     return false;
 }
 
-static enum gz_err add_referenced_suit_error(struct checked_filing *f, const char *code,
-                                             const char *detail)
+static enum gz_err add_error_about_parent_suit(struct checked_filing *f, const char *code,
+                                               const char *detail)
 {
     const struct json_location at = {.name = BYTES_LIT("about")};
     return filing_errors_add(&f->defects, &at, code, detail, BLOCKS_RECEIPT);
 }
 
 /* A supplement is allowed only while the court is asking for one. */
-static enum gz_err check_supplement_requested(enum court_filing_state s, struct checked_filing *f)
+static enum gz_err check_court_asked_for_supplement(enum court_filing_state s,
+                                                    struct checked_filing  *f)
 {
     if (s == COURT_SUPPLEMENT_DUE) return GZ_OK;
     if (s == COURT_RECEIVED)
-        return add_referenced_suit_error(f, "not_asked", "所指案件并未要求补正");
-    return add_referenced_suit_error(f, "too_late",
-                                     "所指案件的当前状态不允许此操作：请先查询案件状态");
+        return add_error_about_parent_suit(f, "not_asked", "所指案件并未要求补正");
+    return add_error_about_parent_suit(f, "too_late",
+                                       "所指案件的当前状态不允许此操作：请先查询案件状态");
 }
 
 /* New evidence must use new numbers. Evidence on file may already have been argued about, so it is
@@ -233,11 +234,11 @@ static enum gz_err check_suit_allows_filing_kind(struct checked_filing *f)
     (void)snprintf(kind, sizeof kind, "%.*s", (int)f->filing.kind.n,
                    f->filing.kind.n == 0 ? "" : (const char *)f->filing.kind.p);
     if (f->related_suit.id != 0) TRY(filing_status_decode_case_progress(status, NULL, &progress));
-    if (strcmp(kind, "supplement") == 0) return check_supplement_requested(progress.state, f);
+    if (strcmp(kind, "supplement") == 0) return check_court_asked_for_supplement(progress.state, f);
     if (strcmp(kind, "evidence") == 0) TRY(check_evidence_numbers_unused(status, f));
     TRY(plaintiff_responses_check_forwarded(&f->filing, status, &f->defects));
-    const char *obstacle = court_case_why_filing_is_barred(&progress, kind);
-    return obstacle == NULL ? GZ_OK : add_referenced_suit_error(f, "too_late", obstacle);
+    const char *obstacle = court_case_explain_why_filing_is_barred(&progress, kind);
+    return obstacle == NULL ? GZ_OK : add_error_about_parent_suit(f, "too_late", obstacle);
 }
 
 static enum gz_err check_referenced_suit(const struct filing_check_context *b,
@@ -247,17 +248,17 @@ static enum gz_err check_referenced_suit(const struct filing_check_context *b,
     if (about.n == 0) return GZ_OK;
     const enum gz_err e = filing_row_get_by_reference(b->db, b->filer->id, about, &f->related_suit);
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    if ((e == GZ_MISSING && !is_reference_valid_in_dry_run(b, about)) ||
+    if ((e == GZ_MISSING && !was_reference_seen_earlier_in_dry_run(b, about)) ||
         f->related_suit.parent_filing_id != 0)
-        return add_referenced_suit_error(f, "about_unknown", "未收到该编号的起诉：请核对");
+        return add_error_about_parent_suit(f, "about_unknown", "未收到该编号的起诉：请核对");
     return check_suit_allows_filing_kind(f);
 }
 
 /* A lower-case x in the text is hashed as X, because an identity number's check digit may be
  * written either way. */
-struct duplicate_suit_hash duplicate_suit_hash(const struct court           *c,
-                                               enum duplicate_suit_hash_role role,
-                                               struct bytes                  text)
+struct duplicate_suit_hash hash_for_detecting_duplicate_suits(const struct court           *c,
+                                                              enum duplicate_suit_hash_role role,
+                                                              struct bytes                  text)
 {
     struct duplicate_suit_hash mark = {.role = role};
     uint8_t                    folded[MARK_TEXT_MAX] = {(uint8_t)('0' + role)};
@@ -268,12 +269,13 @@ struct duplicate_suit_hash duplicate_suit_hash(const struct court           *c,
     return mark;
 }
 
-static void add_duplicate_suit_hash(const struct filing_check_context *b,
-                                    enum duplicate_suit_hash_role role, struct bytes text,
-                                    struct checked_filing *f)
+static void add_hash_for_detecting_duplicate_suits(const struct filing_check_context *b,
+                                                   enum duplicate_suit_hash_role      role,
+                                                   struct bytes text, struct checked_filing *f)
 {
     assert(f->identity_hashes_n < COUNT_OF(f->identity_hashes));
-    f->identity_hashes[f->identity_hashes_n++] = duplicate_suit_hash(b->court, role, text);
+    f->identity_hashes[f->identity_hashes_n++] =
+        hash_for_detecting_duplicate_suits(b->court, role, text);
 }
 
 static void compute_duplicate_suit_hashes(const struct filing_check_context *b,
@@ -284,13 +286,14 @@ static void compute_duplicate_suit_hashes(const struct filing_check_context *b,
         const struct filing_party *p = &f->filing.parties[i];
         if (p->id_number.n == 0) continue;
         if (p->role == ROLE_PLAINTIFF)
-            add_duplicate_suit_hash(b, HASH_ROLE_PLAINTIFF, p->id_number, f);
+            add_hash_for_detecting_duplicate_suits(b, HASH_ROLE_PLAINTIFF, p->id_number, f);
         if (p->role == ROLE_DEFENDANT)
-            add_duplicate_suit_hash(b, HASH_ROLE_DEFENDANT, p->id_number, f);
+            add_hash_for_detecting_duplicate_suits(b, HASH_ROLE_DEFENDANT, p->id_number, f);
     }
     for (size_t i = 0; i < f->filing.subjects_n; i++)
         if (f->filing.subjects[i].text.n > 0)
-            add_duplicate_suit_hash(b, HASH_ROLE_DISPUTE_SUBJECT, f->filing.subjects[i].text, f);
+            add_hash_for_detecting_duplicate_suits(b, HASH_ROLE_DISPUTE_SUBJECT,
+                                                   f->filing.subjects[i].text, f);
 }
 
 /* Rejects a duplicate suit (LAW 最高人民法院关于适用民事诉讼法的解释#247). The check is broader
@@ -309,8 +312,8 @@ static enum gz_err check_for_duplicate_suit(const struct filing_check_context *b
         "就同一标的对同一被告已有起诉：确有理由再次起诉的，请填写 earlier_suit", BLOCKS_RECEIPT);
 }
 
-enum gz_err filing_recheck_parent_and_duplicates(const struct filing_check_context *b,
-                                                 struct checked_filing             *f)
+enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context *b,
+                                                      struct checked_filing             *f)
 {
     filing_row_fini(&f->related_suit);
     f->related_suit = (struct filing_row){0};
@@ -328,5 +331,5 @@ enum gz_err filing_validate_submission(const struct filing_check_context *b,
     TRY(plaintiff_responses_validate(&f->filing, &f->defects));
     TRY(check_all_filing_files(b, policy, f));
     compute_duplicate_suit_hashes(b, f);
-    return filing_recheck_parent_and_duplicates(b, f);
+    return filing_recheck_parent_suit_and_duplicates(b, f);
 }

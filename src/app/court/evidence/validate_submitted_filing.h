@@ -54,10 +54,10 @@ enum gz_err filing_validate_submission(const struct filing_check_context *b,
                                        struct checked_filing             *f);
 /* Repeats the checks whose outcome other requests may have changed: on the suit that the filing
  * refers to, and on duplicate suits. Adds any errors, and reloads f->related_suit. */
-enum gz_err filing_recheck_parent_and_duplicates(const struct filing_check_context *b,
-                                                 struct checked_filing             *f);
+enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context *b,
+                                                      struct checked_filing             *f);
 /* Returns the keyed hash by which duplicate suits are found. `text` is a party's identity number or
- * one of the filing's subjects, within the length limits of a filing. */
-struct duplicate_suit_hash duplicate_suit_hash(const struct court           *c,
-                                               enum duplicate_suit_hash_role role,
-                                               struct bytes                  text);
+ * a subject of the dispute, and must be within the length limits of a filing. */
+struct duplicate_suit_hash hash_for_detecting_duplicate_suits(const struct court           *c,
+                                                              enum duplicate_suit_hash_role role,
+                                                              struct bytes                  text);

@@ -50,8 +50,8 @@ static enum gz_err verify_filed_evidence_item(struct filed_evidence_reader     *
     return json_append(list, verified_item_details_json(&item, number));
 }
 
-/* A filing must open even if one of its files is lost or the trust policy is unavailable. Such an
- * item is reported as pending. */
+/* An item of evidence is reported as pending if its file is lost or the trusted keys cannot be
+ * loaded, so that staff can still open the filing. */
 enum gz_err filed_evidence_verify(const struct court_staff_context *d, const struct filing_row *f,
                                   const struct filing_content *filing, json_t **out)
 {

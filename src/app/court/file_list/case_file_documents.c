@@ -8,7 +8,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/party/documents_open_to_defendant.h"
 #include "app/court/party/defendant_document_sharing.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -37,8 +37,8 @@ void case_file_documents_fini(struct case_file_documents *p)
     pool_fini(&p->pool);
 }
 
-bool case_file_document_is_restricted(const struct case_with_defendants *c,
-                                      const struct case_file_document   *p)
+bool case_file_document_is_hidden_from_defendants(const struct case_with_defendants *c,
+                                                  const struct case_file_document   *p)
 {
     return p->is_restricted ||
            (p->evidence != NULL && evidence_is_hidden_from_defendant(c, NULL, p->evidence));
@@ -56,7 +56,7 @@ enum gz_err case_file_find_upload_by_sm3(const struct case_with_defendants *c, c
 
 /* Returns a document's sort key within its filing. The complaint comes first, then other documents,
  * then the evidence by number, and last what the platform generates. */
-static int64_t document_rank_in_filing(const struct case_file_document *p)
+static int64_t sort_key_of_document_in_filing(const struct case_file_document *p)
 {
     if (p->kind != CASE_DOCUMENT_STORED) return INT64_MAX;
     if (p->evidence != NULL) return p->evidence->number;
@@ -68,14 +68,14 @@ static bool is_document_listed_before(const struct case_file_document *a,
 {
     if (a->received_ms != b->received_ms) return a->received_ms < b->received_ms;
     if (a->filing_id != b->filing_id) return a->filing_id < b->filing_id;
-    return document_rank_in_filing(a) < document_rank_in_filing(b);
+    return sort_key_of_document_in_filing(a) < sort_key_of_document_in_filing(b);
 }
 
 static void insert_document_in_order(struct case_file_documents      *papers,
                                      const struct case_file_document *p)
 {
     POOL_APPEND(&papers->pool, *papers, p);
-    if (pool_check_allocations(&papers->pool) != GZ_OK) return;
+    if (pool_check_for_failed_allocation(&papers->pool) != GZ_OK) return;
     size_t at = papers->n - 1;
     for (; at > 0 && is_document_listed_before(p, &papers->all[at - 1]); at--)
         papers->all[at] = papers->all[at - 1];
@@ -108,7 +108,7 @@ static bool is_document_replaced_by(const struct case_file_document *old,
 }
 
 /* The filing whose documents are being added to the case file. */
-struct filing_document_source {
+struct filing_being_added_to_case_file {
     const struct filing_row *row;
     struct case_file_document
          shared_fields; /* the field values that all documents of this filing share */
@@ -118,9 +118,9 @@ struct filing_document_source {
 
 /* Adds a filing's document. A supplement's document takes the position of the first document that
  * it replaces, and any others that it replaces are removed. */
-static void add_or_replace_filed_document(struct case_file_documents          *papers,
-                                          const struct filing_document_source *from,
-                                          const struct case_file_document     *p)
+static void add_or_replace_filed_document(struct case_file_documents                   *papers,
+                                          const struct filing_being_added_to_case_file *from,
+                                          const struct case_file_document              *p)
 {
     bool   has_place = false;
     size_t n = 0, in_slot = 0;
@@ -139,8 +139,8 @@ static void add_or_replace_filed_document(struct case_file_documents          *p
     if (!has_place) insert_document_in_order(papers, p);
 }
 
-static enum gz_err add_filing_documents_and_evidence(struct document_list_builder        *x,
-                                                     const struct filing_document_source *from)
+static enum gz_err add_filing_documents_and_evidence(
+    struct document_list_builder *x, const struct filing_being_added_to_case_file *from)
 {
     DEFER(filing_content_fini) struct filing_content filing = {0};
     TRY(filing_content_read(&x->party_case->desk, from->row, &filing));
@@ -153,7 +153,7 @@ static enum gz_err add_filing_documents_and_evidence(struct document_list_builde
         p.title = document->name;
         p.sm3 = document->sm3;
         p.is_restricted |= document_type_is_hidden_from_defendants(p.document_type) ||
-                           plaintiff_response_is_restricted(x->party_case, p.sm3);
+                           plaintiff_response_concerns_hidden_document(x->party_case, p.sm3);
         add_or_replace_filed_document(x->out, from, &p);
     }
     POOL_EACH(item, filing.evidence) {
@@ -174,8 +174,8 @@ static enum gz_err add_filing_documents_and_evidence(struct document_list_builde
 
 /* Describes a receipt or verification report that the platform generates. For a later filing, the
  * title includes the filing's kind, as in 收件回执（补充证据）.pdf. */
-static struct case_file_document describe_generated_document(
-    struct document_list_builder *x, const struct filing_document_source *from,
+static struct case_file_document describe_receipt_or_verification_report(
+    struct document_list_builder *x, const struct filing_being_added_to_case_file *from,
     enum case_file_document_kind kind)
 {
     const struct decoded_suit *c = &x->party_case->decoded;
@@ -192,7 +192,7 @@ static struct case_file_document describe_generated_document(
     if (x->rules == NULL)
         x->rules = json_parse(court_rules_in_force_on(c->desk->court->rules, c->today)->text);
     (void)snprintf(title, sizeof title, "%s（%s）", p.title,
-                   acceptance_rules_label(x->rules, from->row->kind));
+                   label_of_code_in_acceptance_rules(x->rules, from->row->kind));
     p.title = pool_copy_string(&x->out->pool, bytes_str(title));
     return p;
 }
@@ -222,8 +222,8 @@ static void describe_defendant_document(struct document_list_builder *x, const j
     (void)snprintf(p->unique_key, sizeof p->unique_key, "party %d paper %lld", key.party_number,
                    (long long)key.document_number);
     p->submitter = key.party_number;
-    p->is_restricted =
-        defendant_paper == NULL || defendant_document_is_restricted(x->party_case, defendant_paper);
+    p->is_restricted = defendant_paper == NULL ||
+                       document_is_hidden_from_co_defendants(x->party_case, defendant_paper);
     if (defendant_paper == NULL) return;
     DEFER(json_unref) json_t *label = submitted_document_labelled_title(defendant_paper);
     DEFER(json_unref)
@@ -266,9 +266,9 @@ static void add_docket_document_once(struct case_file_documents      *papers,
 
 /* Adds the documents in a filing's docket, except verification reports. Only the newest report
  * joins the case file, so *report is updated whenever a newer one is found. */
-static enum gz_err add_docket_documents(struct document_list_builder        *x,
-                                        const struct filing_document_source *from,
-                                        struct case_file_document           *report)
+static enum gz_err add_docket_documents(struct document_list_builder                 *x,
+                                        const struct filing_being_added_to_case_file *from,
+                                        struct case_file_document                    *report)
 {
     DEFER(docket_fini) struct docket docket = {0};
     json_t                          *status = filing_status_load(from->row);
@@ -301,26 +301,27 @@ static enum gz_err add_docket_documents(struct document_list_builder        *x,
 
 /* --- assembling the case's list of documents -------------------------------------------------- */
 
-static void add_receipt_and_report(struct document_list_builder        *x,
-                                   const struct filing_document_source *from,
-                                   const struct case_file_document     *newest_report)
+static void add_receipt_and_report(struct document_list_builder                 *x,
+                                   const struct filing_being_added_to_case_file *from,
+                                   const struct case_file_document              *newest_report)
 {
     const struct case_file_document receipt =
-        describe_generated_document(x, from, CASE_DOCUMENT_RECEIPT);
+        describe_receipt_or_verification_report(x, from, CASE_DOCUMENT_RECEIPT);
     insert_document_in_order(x->out, &receipt);
     if (newest_report->sm3 == NULL) return;
-    struct case_file_document report = describe_generated_document(x, from, CASE_DOCUMENT_REPORT);
+    struct case_file_document report =
+        describe_receipt_or_verification_report(x, from, CASE_DOCUMENT_REPORT);
     (void)snprintf(report.unique_key, sizeof report.unique_key, "%sreport %s", from->key_prefix,
                    newest_report->sm3);
     insert_document_in_order(x->out, &report);
 }
 
-static struct filing_document_source make_filing_document_source(
+static struct filing_being_added_to_case_file describe_filing_for_case_file(
     const struct document_list_builder *x, const struct filing_row *f)
 {
     const bool is_registered = f->parent_filing_id == 0 || (strcmp(f->kind, "supplement") == 0 &&
                                                             f->received_ms <= x->registered_ms);
-    struct filing_document_source from = {
+    struct filing_being_added_to_case_file from = {
         .row = f,
         .shared_fields = {.filing_id = is_registered ? x->party_case->suit.id : f->id,
                           .submitter = x->plaintiff_position,
@@ -332,9 +333,9 @@ static struct filing_document_source make_filing_document_source(
 
 static enum gz_err add_filing_to_document_list(void *ctx, const struct filing_row *f)
 {
-    struct document_list_builder       *x = ctx;
-    const struct filing_document_source from = make_filing_document_source(x, f);
-    struct case_file_document           report = {0};
+    struct document_list_builder                *x = ctx;
+    const struct filing_being_added_to_case_file from = describe_filing_for_case_file(x, f);
+    struct case_file_document                    report = {0};
     TRY(add_filing_documents_and_evidence(x, &from));
     if (from.shared_fields.received_ms == 0) return add_docket_documents(x, &from, &x->report);
     TRY(add_docket_documents(x, &from, &report));
@@ -376,8 +377,8 @@ enum gz_err case_file_documents_read(const struct case_with_defendants *c,
     out->stored = json_array();
     TRY(add_filing_to_document_list(&x, &c->suit));
     TRY(filing_row_list_follow_ups(c->desk.db, c->suit.id, add_filing_to_document_list, &x));
-    const struct filing_document_source suit = make_filing_document_source(&x, &c->suit);
+    const struct filing_being_added_to_case_file suit = describe_filing_for_case_file(&x, &c->suit);
     add_receipt_and_report(&x, &suit, &x.report);
     add_certificates_zip_entry(&x);
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }

@@ -2,7 +2,7 @@
  * dockets alone, so code that adds a document to a case need not update the case's file list. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 
 enum case_file_document_kind {
     CASE_DOCUMENT_STORED,
@@ -28,7 +28,7 @@ struct case_file_document {
     /* The submitter's position among the parties, from 1; 0: the court. */
     int     submitter;
     /* Whether the document is withheld from the defendants. For an item of evidence this flag is
-     * not enough: call case_file_document_is_restricted. */
+     * not enough: call case_file_document_is_hidden_from_defendants. */
     bool    is_restricted;
     bool    is_struck;
     /* When the document arrived, in milliseconds; 0 if it was already part of the suit when the
@@ -52,8 +52,8 @@ enum gz_err case_file_documents_read(const struct case_with_defendants *c,
                                      struct case_file_documents        *out);
 /* Whether the document must be withheld from defendants. For an item of evidence, this reads its
  * certificates. */
-bool        case_file_document_is_restricted(const struct case_with_defendants *c,
-                                             const struct case_file_document   *p);
+bool        case_file_document_is_hidden_from_defendants(const struct case_with_defendants *c,
+                                                         const struct case_file_document   *p);
 /* Finds the suit's uploaded file by its SM3 hash in hex. GZ_MISSING: the file was lost in a restore
  * from backup. */
 enum gz_err case_file_find_upload_by_sm3(const struct case_with_defendants *c, const char *sm3,

@@ -33,8 +33,8 @@ bool case_file_item_awaits_transfer(const struct case_file_item_row *r)
 
 /* --- encrypting an item's name and note ------------------------------------------------------- */
 
-static struct bytes item_associated_data(const struct case_file_item_row *r,
-                                         char                             buffer[BINDING_SIZE])
+static struct bytes aead_associated_data_of_file_item(const struct case_file_item_row *r,
+                                                      char buffer[BINDING_SIZE])
 {
     (void)snprintf(buffer, BINDING_SIZE, "file item %lld %d", (long long)r->filed_id, r->number);
     return bytes_str(buffer);
@@ -46,8 +46,8 @@ static enum gz_err encrypt_item_text(const struct court_filer        *filer,
 {
     char buffer[BINDING_SIZE];
     if (text[0] == 0) return buf_reserve(out, 0);
-    return vault_seal(&filer->encryption_key, item_associated_data(r, buffer), bytes_str(text),
-                      out);
+    return vault_seal(&filer->encryption_key, aead_associated_data_of_file_item(r, buffer),
+                      bytes_str(text), out);
 }
 
 static enum gz_err decrypt_file_list_item(const struct court_filer        *filer,
@@ -58,7 +58,8 @@ static enum gz_err decrypt_file_list_item(const struct court_filer        *filer
     char                             buffer[BINDING_SIZE];
     if (r->state < FILE_WAITING || r->state > FILE_IMPORTED) return GZ_CORRUPT;
     *out = (struct case_file_item){.row = *r};
-    TRY(vault_unseal(&filer->encryption_key, item_associated_data(r, buffer), name, &text));
+    TRY(vault_unseal(&filer->encryption_key, aead_associated_data_of_file_item(r, buffer), name,
+                     &text));
     audit_copy_text(buf_bytes(&text), out->name, sizeof out->name);
     if (note.n == 0) return GZ_OK;
     text.n = 0;
@@ -81,7 +82,7 @@ static enum gz_err decrypt_and_append_file_item(void *ctx, const struct case_fil
     struct case_file_item                item;
     TRY(decrypt_file_list_item(x->filer, r, name, note, &item));
     POOL_APPEND(&x->out->pool, *x->out, &item);
-    return pool_check_allocations(&x->out->pool);
+    return pool_check_for_failed_allocation(&x->out->pool);
 }
 
 void case_file_items_fini(struct case_file_items *items)

@@ -4,7 +4,7 @@
 #include "app/court/file_list/safe_file_name.h"
 #include "app/court/filer_encryption_key.h"
 #include "litigation/memory_pool.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 
 /* Document types that exist only in a case's file list. Every other item keeps the type of the
  * document that it was made from, such as "notice", "ruling" or "judgment". */

@@ -23,15 +23,16 @@ struct new_file_list_item {
 };
 
 struct file_list_update_context {
-    struct case_with_defendants     party_case;
-    /* Read before the case, so that a concurrent change of the case is noticed */
-    struct case_file_list_freshness list;
-    struct case_file_documents      papers;
-    struct case_file_items          items;
-    struct staged_files             staged;
-    struct new_file_list_item      *all;
-    size_t                          n;
-    struct memory_pool              pool;
+    struct case_with_defendants         party_case;
+    /* Whether the file list is up to date. It is read before the case is loaded, so that a
+     * concurrent change of the case is noticed. */
+    struct case_file_list_change_counts list;
+    struct case_file_documents          papers;
+    struct case_file_items              items;
+    struct staged_files                 staged;
+    struct new_file_list_item          *all;
+    size_t                              n;
+    struct memory_pool                  pool;
 };
 
 static void file_list_update_context_fini(struct file_list_update_context *u)
@@ -119,14 +120,14 @@ static enum gz_err prepare_file_list_item(struct file_list_update_context *u,
     const struct court                *court = c->desk.court;
     struct new_file_list_item          one = {0};
     struct case_file_item_row         *r = &one.item.row;
-    *r = (struct case_file_item_row){.filed_id = c->suit.id,
-                                     .number = (int)(u->items.n + u->n) + 1,
-                                     .submitter_position = p->submitter,
-                                     .evidence_number =
-                                         p->evidence == NULL ? 0 : p->evidence->number,
-                                     .is_restricted = case_file_document_is_restricted(c, p),
-                                     .state = court->sends_files ? FILE_WAITING : FILE_MANUAL,
-                                     .added_ms = time_to_ms(c->desk.now)};
+    *r = (struct case_file_item_row){
+        .filed_id = c->suit.id,
+        .number = (int)(u->items.n + u->n) + 1,
+        .submitter_position = p->submitter,
+        .evidence_number = p->evidence == NULL ? 0 : p->evidence->number,
+        .is_restricted = case_file_document_is_hidden_from_defendants(c, p),
+        .state = court->sends_files ? FILE_WAITING : FILE_MANUAL,
+        .added_ms = time_to_ms(c->desk.now)};
     const bool        is_stored = p->kind == CASE_DOCUMENT_STORED;
     const enum gz_err found = is_stored ? case_file_find_upload_by_sm3(c, p->sm3, &r->file) : GZ_OK;
     if (found != GZ_OK) return found == GZ_MISSING ? GZ_OK : found;
@@ -136,7 +137,7 @@ static enum gz_err prepare_file_list_item(struct file_list_update_context *u,
     safe_numbered_file_name(r->number, bytes_str(p->title), is_stored ? r->file.media_type : type,
                             one.item.name);
     POOL_APPEND(&u->pool, *u, &one);
-    TRY(pool_check_allocations(&u->pool));
+    TRY(pool_check_for_failed_allocation(&u->pool));
     if (is_stored) return GZ_OK;
     struct new_file_list_item *added = &u->all[u->n - 1];
     TRY(generate_case_file_document(u, p, &added->content));
@@ -199,26 +200,26 @@ static enum gz_err store_file_list_item(const struct case_with_defendants *c,
  * new items is not synced to disk; if a crash undoes it, it is simply repeated. */
 static enum gz_err store_file_list_update(struct file_list_update_context *u)
 {
-    struct db                      *db = u->party_case.desk.db;
-    struct case_file_list_freshness now;
+    struct db                          *db = u->party_case.desk.db;
+    struct case_file_list_change_counts now;
     TRY(u->n == 0 ? db_begin_early(db) : db_begin(db));
     DEFER(db_rollback) struct db *open = db;
-    TRY(case_file_list_get_freshness(db, u->party_case.suit.id, &now));
+    TRY(case_file_list_get_change_counts(db, u->party_case.suit.id, &now));
     if (now.listed_change_count != u->list.listed_change_count) return GZ_OK;
     TRY(update_struck_and_restricted_flags(u));
     POOL_EACH(one, *u) TRY(store_file_list_item(&u->party_case, one));
-    TRY(case_file_list_row_mark_current(db, u->party_case.suit.id, u->list.change_count));
+    TRY(case_file_list_mark_up_to_date(db, u->party_case.suit.id, u->list.change_count));
     return staged_files_commit(&u->staged, db);
 }
 
 static enum gz_err read_or_create_file_list(struct db *db, int64_t suit_id,
-                                            struct case_file_list_freshness *out)
+                                            struct case_file_list_change_counts *out)
 {
-    const enum gz_err e = case_file_list_get_freshness(db, suit_id, out);
+    const enum gz_err e = case_file_list_get_change_counts(db, suit_id, out);
     if (e != GZ_MISSING) return e;
     DB_BEGIN(db);
-    TRY(case_file_list_row_create(db, suit_id));
-    TRY(case_file_list_get_freshness(db, suit_id, out));
+    TRY(case_file_list_create_for_suit(db, suit_id));
+    TRY(case_file_list_get_change_counts(db, suit_id, out));
     return db_commit(db);
 }
 
@@ -239,7 +240,7 @@ enum gz_err case_file_list_update_next_outdated(const struct court *c, struct db
 {
     const int64_t now_ms = time_to_ms(clock_now());
     int64_t       suit_id = 0;
-    TRY(case_file_list_row_next_outdated(db, now_ms, &suit_id));
+    TRY(case_file_list_find_suit_needing_update(db, now_ms, &suit_id));
     const enum gz_err e = case_file_list_update(c, db, suit_id);
     if (e == GZ_OK || outage_explains(e)) return e;
     log_line(LOG_ERROR, "court", "a file list was not updated filing=%lld: %s; tried again",

@@ -10,7 +10,7 @@
 struct streaming_zip_file {
     const char      *path;
     uint64_t         size;
-    /* The file's bytes; NULL: they are read from the encrypted blob in the vault. */
+    /* The file's bytes, or NULL if they must be read from an encrypted file on disk. */
     const uint8_t   *content;
     char             blob[UPLOAD_BLOB_SIZE + 1];
     struct vault_key key;
@@ -56,7 +56,7 @@ enum gz_err streaming_zip_add_upload(struct streaming_zip *a, struct bytes path,
     memcpy(f.blob, file->vault_file_name, sizeof f.blob);
     POOL_APPEND(&a->pool, *a, &f);
     explicit_bzero(&f.key, sizeof f.key);
-    return pool_check_allocations(&a->pool);
+    return pool_check_for_failed_allocation(&a->pool);
 }
 
 enum gz_err streaming_zip_add_bytes(struct streaming_zip *a, struct bytes path,
@@ -66,7 +66,7 @@ enum gz_err streaming_zip_add_bytes(struct streaming_zip *a, struct bytes path,
                                          .content =
                                              (const uint8_t *)pool_copy_string(&a->pool, content)};
     POOL_APPEND(&a->pool, *a, &f);
-    return pool_check_allocations(&a->pool);
+    return pool_check_for_failed_allocation(&a->pool);
 }
 
 enum gz_err streaming_zip_size(const struct streaming_zip *a, uint64_t *out)

@@ -14,13 +14,13 @@ enum supplement_check_result { SUPPLEMENT_MISSING, SUPPLEMENT_UNCHECKED, SUPPLEM
 
 /* The interim result of checking whether a supplement fixes one of the defects that the court
  * named. */
-struct supplement_defect_check {
+struct result_of_checking_defect_is_fixed {
     enum supplement_check_result result;
     char                         note[NOTE_SIZE];
     json_t                      *files;
 };
 
-static void set_result_unless_worse(struct supplement_defect_check *check,
+static void set_result_unless_worse(struct result_of_checking_defect_is_fixed *check,
                                     enum supplement_check_result result, const char *note)
 {
     if (result < check->result) return;
@@ -35,9 +35,9 @@ static bool is_new_file(const struct supplement_comparison_input *in, const char
 
 /* --- checking the supplement's documents ------------------------------------------------------ */
 
-static void record_supplied_file_in_check(const struct supplement_comparison_input *in,
-                                          struct filed_document file, bool is_new,
-                                          struct supplement_defect_check *check)
+static void mark_defect_fixed_if_file_is_new(const struct supplement_comparison_input *in,
+                                             struct filed_document file, bool is_new,
+                                             struct result_of_checking_defect_is_fixed *check)
 {
     const struct bytes at = bytes_str(json_member_str(in->earlier_files, file.sm3));
     struct date        day;
@@ -54,19 +54,21 @@ static void record_supplied_file_in_check(const struct supplement_comparison_inp
     set_result_unless_worse(check, SUPPLEMENT_MISSING, note);
 }
 
-static void check_supplied_documents(const struct supplement_comparison_input *in,
-                                     const char *document_type, struct supplement_defect_check *f)
+static void check_supplied_documents(const struct supplement_comparison_input  *in,
+                                     const char                                *document_type,
+                                     struct result_of_checking_defect_is_fixed *f)
 {
     POOL_EACH(paper, in->supplement->documents)
         if (strcmp(paper->document_type, document_type) == 0)
-            record_supplied_file_in_check(in, *paper, is_new_file(in, paper->sm3), f);
+            mark_defect_fixed_if_file_is_new(in, *paper, is_new_file(in, paper->sm3), f);
 }
 
 /* Checks whether the supplement replaces an item of evidence; a replacement has the old item's
  * number. If the court objected to a failed verification, a new certificate also counts, and so
  * does a file that was submitted before under another number. */
-static void check_replaced_evidence(const struct supplement_comparison_input *in,
-                                    bool failed_verification, struct supplement_defect_check *check)
+static void check_replaced_evidence(const struct supplement_comparison_input  *in,
+                                    bool                                       failed_verification,
+                                    struct result_of_checking_defect_is_fixed *check)
 {
     POOL_EACH(item, in->supplement->evidence) {
         const struct filed_evidence_item *old =
@@ -79,15 +81,15 @@ static void check_replaced_evidence(const struct supplement_comparison_input *in
             set_result_unless_worse(check, SUPPLEMENT_UNCHECKED,
                                     "所提交证据使用了新序号，是否为要求补正的证据，需人工审查");
         else
-            record_supplied_file_in_check(
+            mark_defect_fixed_if_file_is_new(
                 in, file, old != NULL && (failed_verification ? is_other : is_new), check);
     }
 }
 
 /* When the court has asked for evidence that passes verification, the request is not met while any
  * item still fails, or has been resubmitted without its certificate. */
-static void check_evidence_now_verifies(const struct supplement_comparison_input *in,
-                                        struct supplement_defect_check           *f)
+static void check_evidence_now_verifies(const struct supplement_comparison_input  *in,
+                                        struct result_of_checking_defect_is_fixed *f)
 {
     POOL_EACH(found, *in->results) {
         const enum evidence_verification_result g = found->result;
@@ -129,8 +131,8 @@ static const char *changed_defendant_field_label(const json_t *old, const json_t
 
 /* Looks for changed details of a defendant. Defendants are matched by number or name, because the
  * list may be in a different order. */
-static void check_defendant_changes(const struct supplement_comparison_input *in,
-                                    struct supplement_defect_check           *f)
+static void check_defendant_changes(const struct supplement_comparison_input  *in,
+                                    struct result_of_checking_defect_is_fixed *f)
 {
     const json_t *earlier = in->suit_before->participants_json;
     char          note[NOTE_SIZE];
@@ -192,8 +194,8 @@ static bool has_service_address(const struct filing_content *filing, struct byte
     return false;
 }
 
-static void check_service_address_change(const struct supplement_comparison_input *in,
-                                         struct supplement_defect_check           *f)
+static void check_service_address_change(const struct supplement_comparison_input  *in,
+                                         struct result_of_checking_defect_is_fixed *f)
 {
     struct service_address_iterator all = make_service_address_iterator(in->supplement);
     char                            note[NOTE_SIZE];
@@ -207,8 +209,9 @@ static void check_service_address_change(const struct supplement_comparison_inpu
     }
 }
 
-static void check_complaint_field_changed(const struct supplement_comparison_input *in,
-                                          const char *name, struct supplement_defect_check *f)
+static void check_complaint_field_changed(const struct supplement_comparison_input  *in,
+                                          const char                                *name,
+                                          struct result_of_checking_defect_is_fixed *f)
 {
     const json_t *element =
         find_json_row_by_field(json_object_get(in->acceptance_rules, "elements"), "name", name);
@@ -224,8 +227,8 @@ static void check_complaint_field_changed(const struct supplement_comparison_inp
 
 /* Checks a supplement against the court's request to clarify the claims. Changed amounts or a new
  * calculation table also meet that request. */
-static void check_claims_changed(const struct supplement_comparison_input *in,
-                                 struct supplement_defect_check           *f)
+static void check_claims_changed(const struct supplement_comparison_input  *in,
+                                 struct result_of_checking_defect_is_fixed *f)
 {
     static const char *const elements[] = {
         "principal",   "interest",          "term_interest",  "penalty_interest", "penalty_rate",
@@ -243,8 +246,9 @@ static void check_claims_changed(const struct supplement_comparison_input *in,
 /* Checks whether the supplement fixes the defect with this reason code. A court may define new
  * reasons at any time, and one that names neither a document nor a field is reported as
  * unchecked. */
-static void check_supplement_fixes_defect(const struct supplement_comparison_input *in,
-                                          const char *code, struct supplement_defect_check *f)
+static void check_supplement_fixes_defect(const struct supplement_comparison_input  *in,
+                                          const char                                *code,
+                                          struct result_of_checking_defect_is_fixed *f)
 {
     static const char elements[] = "/elements/";
     const json_t     *reason =
@@ -266,21 +270,23 @@ static void check_supplement_fixes_defect(const struct supplement_comparison_inp
     if (is_for_verifying) check_evidence_now_verifies(in, f);
 }
 
-static enum gz_err add_defect_check_to_json(const struct supplement_comparison_input *in,
-                                            const char *code, json_t *items, size_t *received_count)
+static enum gz_err report_whether_defect_was_fixed(const struct supplement_comparison_input *in,
+                                                   const char *code, json_t *items,
+                                                   size_t *received_count)
 {
-    static const char *const       results[][2] = {[SUPPLEMENT_MISSING] = {"missing", "未提交"},
-                                                   [SUPPLEMENT_UNCHECKED] = {"unchecked", "无法核对"},
-                                                   [SUPPLEMENT_RECEIVED] = {"came", "已提交"}};
-    DEFER(json_unref) json_t      *files = json_array();
-    struct supplement_defect_check f = {.files = files};
+    static const char *const  results[][2] = {[SUPPLEMENT_MISSING] = {"missing", "未提交"},
+                                              [SUPPLEMENT_UNCHECKED] = {"unchecked", "无法核对"},
+                                              [SUPPLEMENT_RECEIVED] = {"came", "已提交"}};
+    DEFER(json_unref) json_t *files = json_array();
+    struct result_of_checking_defect_is_fixed f = {.files = files};
     check_supplement_fixes_defect(in, code, &f);
     *received_count += f.result == SUPPLEMENT_RECEIVED;
     const json_t *reply =
         find_json_row_by_field(json_object_get(in->supplement->stored, "replies"), "code", code);
 
     json_t *item = JSON_OBJECT_OF(
-        PUT("code", code), PUT("what", acceptance_rules_label(in->acceptance_rules, code)),
+        PUT("code", code),
+        PUT("what", label_of_code_in_acceptance_rules(in->acceptance_rules, code)),
         PUT("result", results[f.result][0]), PUT("says", results[f.result][1]), PUT("note", f.note),
         PUT("files", json_incref(files)), PUT_IF_ANY("reply", json_member_as_const(reply, "text")));
     return json_append(items, item);
@@ -306,7 +312,7 @@ enum gz_err supplement_compare_with_request(const struct supplement_comparison_i
     size_t came = 0;
     JSON_EACH(code, in->reason_codes)
         if (json_is_string(code))
-            TRY(add_defect_check_to_json(in, json_string_value(code), items, &came));
+            TRY(report_whether_defect_was_fixed(in, json_string_value(code), items, &came));
     if (json_array_size(items) > 0)
         (void)snprintf(summary, sizeof summary, "要求 %zu 项，已提交 %zu 项",
                        json_array_size(items), came);

@@ -222,9 +222,9 @@ enum gz_err suit_update_party_id_hashes(const struct court_staff_context *d,
         if (party->is_dropped || n == COUNT_OF(marks) ||
             (!is_plaintiff && party->role != CASE_DEFENDANT))
             continue;
-        marks[n++] =
-            duplicate_suit_hash(d->court, is_plaintiff ? HASH_ROLE_PLAINTIFF : HASH_ROLE_DEFENDANT,
-                                bytes_str(party->id_number));
+        marks[n++] = hash_for_detecting_duplicate_suits(
+            d->court, is_plaintiff ? HASH_ROLE_PLAINTIFF : HASH_ROLE_DEFENDANT,
+            bytes_str(party->id_number));
     }
     TRY(duplicate_suit_hashes_replace(d->db, f->id, HASH_ROLE_PLAINTIFF, marks, n));
     return duplicate_suit_hashes_replace(d->db, f->id, HASH_ROLE_DEFENDANT, marks, n);
@@ -250,7 +250,7 @@ enum gz_err case_corrections_store_and_apply(const struct court_staff_context *d
     TRY(validate_clerk_corrections(d, filing_json, changes, checked, why));
     TRY(apply_corrections_to_filing(checked, filing_json));
     TRY(suit_update_party_id_hashes(d, f, filing_json));
-    TRY(case_system_sync_schedule(d->db, f->id, time_to_ms(d->now)));
+    TRY(case_system_schedule_suit_update(d->db, f->id, time_to_ms(d->now)));
     return store_clerk_corrections(d, f, checked);
 }
 

@@ -1,7 +1,7 @@
 #include "app/court/filing/confirmed_operative_part.h"
 
 #include "app/court/filing_file_storage.h"
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
@@ -27,8 +27,8 @@ enum gz_err case_docket_file_read(const struct decoded_suit *c, const char *sm3,
     return court_file_read(d->court, &filer, &file, max, out);
 }
 
-/* An unreadable file counts as absent rather than as an error. After a restore from backup, the
- * file that holds the operative part is only a copy that the filer has uploaded. */
+/* A missing or oversized file is treated as "no operative part", not as an error. After a restore
+ * from backup, the court has that file only if the filer has uploaded his copy of it. */
 enum gz_err case_operative_part_read(const struct decoded_suit *c, const struct docket_entry *e,
                                      struct case_operative_part *out)
 {
@@ -37,7 +37,7 @@ enum gz_err case_operative_part_read(const struct decoded_suit *c, const struct 
         case_docket_file_read(c, docket_entry_file_hash(e), OPERATIVE_FILE_MAX, &text);
     if (result != GZ_OK) return result == GZ_MISSING || result == GZ_LIMIT ? GZ_OK : result;
     out->stored = json_parse(buf_bytes(&text));
-    result = operative_part_from_json(out->stored, &out->pool, &out->part);
+    result = judgment_orders_from_json(out->stored, &out->pool, &out->part);
     if (result != GZ_OK) case_operative_part_fini(out);
     return result == GZ_MEMORY ? result : GZ_OK;
 }
@@ -46,7 +46,7 @@ const char *case_operative_part_why_not_confirmable(const struct decoded_suit *c
 {
     const struct court_case_progress *progress = &c->status.progress;
     if (progress->state > COURT_CONCLUDED) return "本案已撤诉或退回，没有可确认的判项";
-    return docket_find_current_decision(&progress->docket).newest_entry == NULL
+    return docket_find_standing_court_decision(&progress->docket).newest_entry == NULL
                ? "本案尚无判决书或调解书：请先登记裁判，再确认判项"
                : NULL;
 }
@@ -56,11 +56,12 @@ const char *case_operative_part_why_not_confirmable(const struct decoded_suit *c
  * retrial has begun. */
 bool case_operative_part_is_due(const struct decoded_suit *c)
 {
-    const struct docket                 *docket = &c->status.progress.docket;
-    const struct docket_decision_entries decision = docket_find_current_decision(docket);
+    const struct docket                          *docket = &c->status.progress.docket;
+    const struct docket_entries_of_court_decision decision =
+        docket_find_standing_court_decision(docket);
     if (!c->status.asks_to_confirm_orders || case_operative_part_why_not_confirmable(c) != NULL ||
         decision.judgment_orders_entry != NULL ||
-        settlement_find_standing_refusal(&c->status.progress) != NULL)
+        settlement_find_refusal_still_in_effect(&c->status.progress) != NULL)
         return false;
     const bool is_second = decision.newest_entry->code == DOCKET_APPEAL_DECISION;
     DOCKET_EACH(e, docket)

@@ -60,7 +60,7 @@ static bool is_courtroom_within_max_length(const json_t *value)
     return is_json_string_within_length(value, CASE_ROOM_MAX);
 }
 
-static bool is_court_within_max_length(const json_t *value)
+static bool is_court_code_within_max_length(const json_t *value)
 {
     return is_json_string_within_length(value, CASE_COURT_MAX);
 }
@@ -118,7 +118,7 @@ static bool is_valid_docket_field(const char *name, const json_t *value)
                    {"late", is_json_boolean_value, false},
                    {"first_due", is_date_text, false},
                    {"way", is_short_json_string, false},
-                   {"court", is_court_within_max_length, false},
+                   {"court", is_court_code_within_max_length, false},
                    {"paper_of", is_docket_entry_reference, false}};
     if (strcmp(name, "text") == 0 || strcmp(name, "reason") == 0)
         return is_json_string_within_length(value, TEXT_MAX);
@@ -153,7 +153,7 @@ static bool is_valid_supplement_reason(const json_t *value)
  * unanswered request has its details in the status itself, not in its docket entry. */
 static bool is_valid_supplement_request(const json_t *asked)
 {
-    const size_t members = json_member_flag(asked, "takes_replies") ? 3 : 2;
+    const size_t members = json_member_bool(asked, "takes_replies") ? 3 : 2;
     return is_date_text(json_object_get(asked, "due_by")) && json_object_size(asked) == members &&
            is_json_array_of(json_object_get(asked, "reasons"), is_valid_supplement_reason);
 }
@@ -187,25 +187,27 @@ static bool docket_entries_differ_in_detail(const json_t *a, const json_t *b)
     return false;
 }
 
-/* A docket step that a restore from backup has lost, as the filer's copy of the status has it. All
- * pointers are borrowed. */
-struct lost_docket_step {
-    json_t             *stored; /* the step's docket entry as JSON */
+/* A docket entry that the court lost in a restore from backup, taken from the filer's copy of the
+ * docket. All pointers are borrowed. */
+struct docket_entry_lost_in_restore {
+    json_t             *stored; /* The docket entry as JSON. */
     struct docket_entry entry;
     const json_t       *files;
-    bool    changes_state; /* re-entering the step also changes the filing's state or court */
+    /* Re-entering this docket entry also changes the filing's state or court. */
+    bool                changes_state;
     /* From the filer's copy of the status: the court's request for a supplement, and the court that
      * the suit was transferred to. Each may be NULL. */
-    json_t *supplement, *court;
+    json_t             *supplement, *court;
 };
 
-static struct lost_docket_step lost_step_from_docket_entry(json_t *stored)
+static struct docket_entry_lost_in_restore decode_lost_docket_entry_json(json_t *stored)
 {
-    return (struct lost_docket_step){stored, docket_entry_decode(stored),
-                                     .files = json_object_get(stored, "files")};
+    return (struct docket_entry_lost_in_restore){stored, docket_entry_decode(stored),
+                                                 .files = json_object_get(stored, "files")};
 }
 
-static bool docket_has_step(const struct court_status *status, const struct lost_docket_step *step)
+static bool docket_already_contains_entry(const struct court_status                 *status,
+                                          const struct docket_entry_lost_in_restore *step)
 {
     const struct docket       *docket = &status->progress.docket;
     const struct docket_entry *lost_entry = &step->entry;
@@ -244,9 +246,9 @@ static bool needs_reentry_after_restore(const struct docket_entry *e)
 }
 
 /* Returns the index of the last docket entry in which somebody other than court staff changed the
- * filing's state, or 0. A restore from backup recovers such a change automatically. So entries
- * before that index must not change the state again when staff re-enter them. */
-static size_t count_superseded_steps(const json_t *docket)
+ * filing's state, or 0. That change is recovered automatically after a restore from backup. So when
+ * staff re-enter an older entry, it must not change the state again. */
+static size_t index_of_last_non_staff_state_change(const json_t *docket)
 {
     enum court_filing_state state;
     for (size_t i = json_array_size(docket); i-- > 0;) {
@@ -264,8 +266,8 @@ static enum gz_err read_stored_status(const struct filing_row *f, struct court_s
     return out->stored == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
-static enum gz_err queue_lost_step(struct db *db, const struct filing_row *f,
-                                   const struct lost_docket_step *step)
+static enum gz_err queue_lost_docket_entry_for_review(
+    struct db *db, const struct filing_row *f, const struct docket_entry_lost_in_restore *step)
 {
     DEFER(lost_docket_entry_fini) struct lost_docket_entry t = {.filed_id = f->id};
     DEFER(json_unref)
@@ -282,9 +284,9 @@ static enum gz_err queue_lost_step(struct db *db, const struct filing_row *f,
 
 /* Links the documents of a lost docket step to the filing. *all_uploaded is false if the filer has
  * not uploaded one of them again; the step cannot be re-entered until he has. */
-static enum gz_err link_lost_step_files_to_filing(struct db *db, const struct filing_row *f,
-                                                  const struct lost_docket_step *step,
-                                                  bool                          *all_uploaded)
+static enum gz_err link_files_of_lost_entry_to_filing(
+    struct db *db, const struct filing_row *f, const struct docket_entry_lost_in_restore *step,
+    bool *all_uploaded)
 {
     *all_uploaded = true;
     JSON_EACH(paper, step->files) {
@@ -299,28 +301,31 @@ static enum gz_err link_lost_step_files_to_filing(struct db *db, const struct fi
     return GZ_OK;
 }
 
-enum gz_err lost_docket_steps_queue_for_review(struct db *db, const struct filing_row *f,
-                                               const struct filer_status_copy *filer_copy)
+enum gz_err lost_docket_entries_queue_for_review(
+    struct db *db, const struct filing_row *f,
+    const struct filing_status_uploaded_by_filer *filer_copy)
 {
     DEFER(court_status_fini) struct court_status own = {0};
     const json_t *docket = json_object_get(filer_copy->status_json, "docket");
     const char   *state = json_member_str(filer_copy->status_json, "state");
     json_t       *asked = json_object_get(filer_copy->status_json, "supplement");
-    const size_t  overtaken_n = count_superseded_steps(docket);
+    const size_t  overtaken_n = index_of_last_non_staff_state_change(docket);
     uint64_t      records = 0;
     TRY(read_stored_status(f, &own));
     for (size_t i = 0; i < json_array_size(docket) && i < DOCKET_MAX; i++) {
-        struct lost_docket_step    step = lost_step_from_docket_entry(json_array_get(docket, i));
+        struct docket_entry_lost_in_restore step =
+            decode_lost_docket_entry_json(json_array_get(docket, i));
         const struct docket_entry *e = &step.entry;
         const bool                 is_current = strcmp(e->code_name, state) == 0;
         bool                       has_all;
-        if (!is_valid_docket_entry(step.stored, e->code_name) || docket_has_step(&own, &step))
+        if (!is_valid_docket_entry(step.stored, e->code_name) ||
+            docket_already_contains_entry(&own, &step))
             continue;
         if (is_current && e->code == DOCKET_SUPPLEMENT_DUE && !is_valid_supplement_request(asked))
             continue;
-        TRY(link_lost_step_files_to_filing(db, f, &step, &has_all));
-        /* Each lost verification report was also a record on the chain, like the filing's receipt.
-         * So it counts among the records that are recovered after the restore. */
+        TRY(link_files_of_lost_entry_to_filing(db, f, &step, &has_all));
+        /* Counts the lost verification reports. Each was also recorded on the chain, so it is one
+         * more chain record to recover after the restore from backup. */
         records += e->actor == BY_PLATFORM && e->code == DOCKET_VERIFIED &&
                    json_array_size(step.files) > 0;
         if (!needs_reentry_after_restore(e)) continue;
@@ -328,16 +333,17 @@ enum gz_err lost_docket_steps_queue_for_review(struct db *db, const struct filin
         if (is_current) step.supplement = asked;
         if (e->code == DOCKET_TRANSFERRED)
             step.court = json_object_get(filer_copy->status_json, "court");
-        TRY(queue_lost_step(db, f, &step));
+        TRY(queue_lost_docket_entry_for_review(db, f, &step));
     }
-    TRY(recovered_record_count_add(db, records));
+    TRY(add_to_count_of_recovered_records(db, records));
     return upload_link_to_filing(db, filer_copy->upload_id, f->id);
 }
 
 /* --- deciding who may re-enter a docket entry that was lost in a restore ---------------------- */
 
-/* Only a judge may re-enter a lost step that is a ruling or judgment, or that a judge made. */
-enum act lost_docket_step_required_permission(const struct docket_entry *entry)
+/* Only a judge may re-enter a lost docket entry that is a ruling or judgment, or that a judge
+ * made. */
+enum act permission_to_reenter_docket_entry(const struct docket_entry *entry)
 {
     const uint64_t rulings =
         DOCKET_BIT(REFUSED) | DOCKET_BIT(WITHDRAWN) | DOCKET_BIT(DEEMED_WITHDRAWN) |
@@ -348,15 +354,15 @@ enum act lost_docket_step_required_permission(const struct docket_entry *entry)
                                                                              : ACT_DESK_DECIDE;
 }
 
-/* An iterator over one filing's docket steps that were lost in a restore and await re-entry. It
- * starts as {0}. */
-struct lost_step_cursor {
-    struct court_status     status; /* the filing's current status */
-    int64_t                 id;
-    json_t                 *row; /* owns the JSON that `step` points into */
-    struct lost_docket_step step;
+/* An iterator over one filing's docket entries that were lost in a restore from backup and await
+ * re-entry. It starts as {0}. */
+struct lost_docket_entry_iterator {
+    struct court_status                 status; /* the filing's current status */
+    int64_t                             id;
+    json_t                             *row; /* owns the JSON that `step` points into */
+    struct docket_entry_lost_in_restore step;
 };
-static void lost_step_cursor_fini(struct lost_step_cursor *c)
+static void lost_docket_entry_iterator_fini(struct lost_docket_entry_iterator *c)
 {
     court_status_fini(&c->status);
     json_decref(c->row);
@@ -365,8 +371,8 @@ static void lost_step_cursor_fini(struct lost_step_cursor *c)
 /* Advances the cursor to the next docket entry that was lost in a restore from backup. Skips
  * entries that need no re-entry any more, such as the approval of a suit that now has its case
  * number. GZ_MISSING: none is left. */
-static enum gz_err next_lost_step(struct db *db, const struct filing_row *f,
-                                  struct lost_step_cursor *c)
+static enum gz_err read_next_lost_docket_entry(struct db *db, const struct filing_row *f,
+                                               struct lost_docket_entry_iterator *c)
 {
     if (c->status.stored == NULL) TRY(read_stored_status(f, &c->status));
     do {
@@ -376,23 +382,24 @@ static enum gz_err next_lost_step(struct db *db, const struct filing_row *f,
         json_decref(c->row);
         c->row = json_parse(buf_bytes(&t.reported_json));
         if (c->row == NULL) return GZ_CORRUPT;
-        c->step = lost_step_from_docket_entry(json_object_get(c->row, "entry"));
-        c->step.changes_state = json_member_flag(c->row, "moves");
+        c->step = decode_lost_docket_entry_json(json_object_get(c->row, "entry"));
+        c->step.changes_state = json_member_bool(c->row, "moves");
         c->step.supplement = json_object_get(c->row, "supplement");
         c->step.court = json_object_get(c->row, "court");
-    } while (docket_has_step(&c->status, &c->step) ||
+    } while (docket_already_contains_entry(&c->status, &c->step) ||
              (c->step.entry.code == DOCKET_APPROVED && c->status.case_number[0] != 0));
     return GZ_OK;
 }
 
-enum gz_err lost_docket_steps_list(struct db *db, const struct filing_row *f, json_t **out)
+enum gz_err lost_docket_entries_of_filing_json(struct db *db, const struct filing_row *f,
+                                               json_t **out)
 {
-    DEFER(lost_step_cursor_fini) struct lost_step_cursor c = {0};
-    DEFER(json_unref) json_t                            *list = json_array();
-    enum gz_err                                          e;
-    while ((e = next_lost_step(db, f, &c)) == GZ_OK) {
+    DEFER(lost_docket_entry_iterator_fini) struct lost_docket_entry_iterator c = {0};
+    DEFER(json_unref) json_t                                                *list = json_array();
+    enum gz_err                                                              e;
+    while ((e = read_next_lost_docket_entry(db, f, &c)) == GZ_OK) {
         const enum role whose =
-            permission_first_allowed_role(lost_docket_step_required_permission(&c.step.entry));
+            permission_first_allowed_role(permission_to_reenter_docket_entry(&c.step.entry));
         json_t *row = json_pack("{s:I, s:s, s:O}", "id", (json_int_t)c.id, "role", role_name(whose),
                                 "entry", c.step.stored);
         TRY(json_append(list, row));
@@ -402,62 +409,62 @@ enum gz_err lost_docket_steps_list(struct db *db, const struct filing_row *f, js
     return GZ_OK;
 }
 
-enum gz_err filing_has_lost_docket_steps(struct db *db, const struct filing_row *f, bool *out)
+enum gz_err filing_has_lost_docket_entries(struct db *db, const struct filing_row *f, bool *out)
 {
-    DEFER(lost_step_cursor_fini) struct lost_step_cursor c = {0};
-    const enum gz_err                                    e = next_lost_step(db, f, &c);
+    DEFER(lost_docket_entry_iterator_fini) struct lost_docket_entry_iterator c = {0};
+    const enum gz_err e = read_next_lost_docket_entry(db, f, &c);
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-struct lost_step_filing_collector {
+struct filings_with_lost_entries_list {
     struct db *db;
     json_t    *statuses;
 };
 
-static enum gz_err add_filing_if_it_has_lost_steps(void *ctx, const struct filing_row *f)
+static enum gz_err list_filing_if_docket_entries_lost(void *ctx, const struct filing_row *f)
 {
-    const struct lost_step_filing_collector *l = ctx;
-    bool                                     waits = false;
-    TRY(filing_has_lost_docket_steps(l->db, f, &waits));
+    const struct filings_with_lost_entries_list *l = ctx;
+    bool                                         waits = false;
+    TRY(filing_has_lost_docket_entries(l->db, f, &waits));
     if (!waits) return GZ_OK;
     return json_append(l->statuses, filing_status_load(f));
 }
 
-enum gz_err lost_docket_steps_list_filings(const struct court_staff_context *d, json_t **out)
+enum gz_err filings_with_lost_docket_entries_json(const struct court_staff_context *d, json_t **out)
 {
-    DEFER(json_unref) json_t         *statuses = json_array();
-    struct lost_step_filing_collector l = {d->db, statuses};
+    DEFER(json_unref) json_t             *statuses = json_array();
+    struct filings_with_lost_entries_list l = {d->db, statuses};
     TRY(list_filings_with_lost_docket_entry(d->db, permission_requester_unit(&d->permit),
-                                            add_filing_if_it_has_lost_steps, &l));
+                                            list_filing_if_docket_entries_lost, &l));
     *out = json_incref(statuses);
     return GZ_OK;
 }
 
-/* --- re-entering or rejecting a lost docket step ---------------------------------------------- */
+/* --- re-entering or rejecting a lost docket entry --------------------------------------------- */
 
 /* The context while a clerk or judge re-enters or rejects a docket step that was lost in a
  * restore. */
-struct lost_step_decision_context {
+struct lost_docket_entry_review {
     struct court_staff_context        *desk;
     const struct staff_action_request *request;
     struct filing_row                 *filing;
-    struct lost_step_cursor            cursor;
+    struct lost_docket_entry_iterator  cursor;
     struct buf                        *why;
 };
-static void lost_step_decision_context_fini(struct lost_step_decision_context *d)
+static void lost_docket_entry_review_fini(struct lost_docket_entry_review *d)
 {
-    lost_step_cursor_fini(&d->cursor);
+    lost_docket_entry_iterator_fini(&d->cursor);
 }
 
-static enum gz_err find_lost_step(struct lost_step_decision_context *d)
+static enum gz_err find_lost_docket_entry_to_review(struct lost_docket_entry_review *d)
 {
     for (;;) {
-        const enum gz_err e = next_lost_step(d->desk->db, d->filing, &d->cursor);
+        const enum gz_err e = read_next_lost_docket_entry(d->desk->db, d->filing, &d->cursor);
         if (e == GZ_MISSING) return refuse(d->why, e, "该申请无待当前用户补登的此节点");
         TRY(e);
         const bool may_decide_step = account_role_allows(
-            &d->desk->user, lost_docket_step_required_permission(&d->cursor.step.entry));
+            &d->desk->user, permission_to_reenter_docket_entry(&d->cursor.step.entry));
         if (d->request->entry_id == 0 && may_decide_step) return GZ_OK;
         if (d->request->entry_id != d->cursor.id) continue;
         return may_decide_step ? GZ_OK : refuse(d->why, GZ_DENIED, PERMISSION_REFUSAL);
@@ -466,7 +473,7 @@ static enum gz_err find_lost_step(struct lost_step_decision_context *d)
 
 /* Queues the approved suit for transfer to the court's case system again. That system recognises
  * the suit by its original receipt, and returns the case number. */
-static enum gz_err requeue_for_case_system(const struct lost_step_decision_context *d)
+static enum gz_err requeue_suit_for_case_management_system(const struct lost_docket_entry_review *d)
 {
     struct case_system_queued_suit link;
     if (d->cursor.status.case_number[0] != 0) return GZ_OK;
@@ -480,7 +487,7 @@ static enum gz_err requeue_for_case_system(const struct lost_step_decision_conte
     return case_system_queue_put_suit(d->desk->db, &link);
 }
 
-static enum gz_err replay_lost_court_transfer(const struct lost_step_decision_context *d)
+static enum gz_err redo_transfer_lost_in_restore(const struct lost_docket_entry_review *d)
 {
     const struct court_filing_rules *p =
         court_rules_in_force_on(d->desk->court->rules, date_in_beijing(d->desk->now));
@@ -493,15 +500,15 @@ static enum gz_err replay_lost_court_transfer(const struct lost_step_decision_co
     return filing_transfer_to_court(d->desk->db, d->filing, row.code, d->desk->now);
 }
 
-static enum gz_err replay_lost_state_change(const struct lost_step_decision_context *d,
-                                            enum court_step_actor                    by)
+static enum gz_err redo_state_change_lost_in_restore(const struct lost_docket_entry_review *d,
+                                                     enum court_step_actor                  by)
 {
-    const struct lost_docket_step *step = &d->cursor.step;
-    json_t                        *asked = step->supplement;
-    enum court_filing_state        to;
+    const struct docket_entry_lost_in_restore *step = &d->cursor.step;
+    json_t                                    *asked = step->supplement;
+    enum court_filing_state                    to;
     if (!step->changes_state) return GZ_OK;
-    if (step->entry.code == DOCKET_TRANSFERRED) return replay_lost_court_transfer(d);
-    if (step->entry.code == DOCKET_APPROVED) return requeue_for_case_system(d);
+    if (step->entry.code == DOCKET_TRANSFERRED) return redo_transfer_lost_in_restore(d);
+    if (step->entry.code == DOCKET_APPROVED) return requeue_suit_for_case_management_system(d);
     if (court_filing_state_from_name(step->entry.code_name, &to) != GZ_OK || to == d->filing->state)
         return GZ_OK;
     /* Only a judge may re-enter a ruling. The filer's copy of the entry is unsigned, so what it
@@ -520,20 +527,20 @@ static enum gz_err replay_lost_state_change(const struct lost_step_decision_cont
                : GZ_MEMORY;
 }
 
-/* Whether the lost docket step has the acceptance notice attached. The step's code does not show
+/* Whether the lost docket entry has the acceptance notice attached. The entry's code does not show
  * that, because a ruling on a request also has the code `notice`. */
-static bool has_acceptance_notice(const struct lost_docket_step *step)
+static bool has_acceptance_notice(const struct docket_entry_lost_in_restore *step)
 {
     JSON_EACH(paper, step->files)
         if (json_member_is(paper, "slot", "notice")) return true;
     return false;
 }
 
-static enum gz_err reenter_lost_docket_step(const struct lost_step_decision_context *d)
+static enum gz_err put_lost_entry_back_in_docket(const struct lost_docket_entry_review *d)
 {
     const enum court_step_actor by =
-        lost_docket_step_required_permission(&d->cursor.step.entry) == ACT_DESK_RULE ? BY_JUDGE
-                                                                                     : BY_CLERK;
+        permission_to_reenter_docket_entry(&d->cursor.step.entry) == ACT_DESK_RULE ? BY_JUDGE
+                                                                                   : BY_CLERK;
     struct db                      *db = d->desk->db;
     bool                            has_all;
     const struct docket_entry_draft e = {.by = by,
@@ -541,18 +548,18 @@ static enum gz_err reenter_lost_docket_step(const struct lost_step_decision_cont
                                          .at = d->desk->now,
                                          .when = docket_entry_event_time(d->cursor.step.stored),
                                          .extra_fields = d->cursor.step.stored};
-    TRY(link_lost_step_files_to_filing(db, d->filing, &d->cursor.step, &has_all));
+    TRY(link_files_of_lost_entry_to_filing(db, d->filing, &d->cursor.step, &has_all));
     if (has_acceptance_notice(&d->cursor.step)) TRY(acceptance_notice_clear_due(db, d->filing->id));
     if (!has_all)
         return refuse(d->why, GZ_CONFLICT,
                       "该节点的文书尚未传回：请申请人重新上传，或否认该节点后重新办理");
-    TRY(replay_lost_state_change(d, by));
+    TRY(redo_state_change_lost_in_restore(d, by));
     TRY(filing_status_apply_change(d->filing, d->cursor.status.stored, &e));
     TRY(filing_row_update(db, d->filing));
-    return status_webhook_queue_now(db, d->filing, d->desk->now);
+    return status_webhook_enqueue_for_filing(db, d->filing, d->desk->now);
 }
 
-static enum gz_err audit_lost_step_decision(const struct lost_step_decision_context *d)
+static enum gz_err audit_review_of_lost_docket_entry(const struct lost_docket_entry_review *d)
 {
     char detail[FILING_REFERENCE_MAX + FILING_CODE_MAX + 16];
     (void)snprintf(detail, sizeof detail, "%s %s %s", d->filing->reference, d->request->action,
@@ -563,20 +570,20 @@ static enum gz_err audit_lost_step_decision(const struct lost_step_decision_cont
                                                   .detail = bytes_str(detail)});
 }
 
-enum gz_err lost_docket_step_reenter_or_reject(struct court_staff_context        *desk,
-                                               const struct staff_action_request *request,
-                                               struct filing_row *out, struct buf *why)
+enum gz_err lost_docket_entry_reenter_or_reject(struct court_staff_context        *desk,
+                                                const struct staff_action_request *request,
+                                                struct filing_row *out, struct buf *why)
 {
-    DEFER(lost_step_decision_context_fini)
-    struct lost_step_decision_context d = {
+    DEFER(lost_docket_entry_review_fini)
+    struct lost_docket_entry_review d = {
         .desk = desk, .request = request, .filing = out, .why = why};
     const bool is_true = strcmp(request->action, "enter") == 0;
     DB_BEGIN(desk->db);
     TRY(staff_find_accessible_filing(desk, request->reference, out, why));
-    TRY(find_lost_step(&d));
-    if (is_true) TRY(reenter_lost_docket_step(&d));
+    TRY(find_lost_docket_entry_to_review(&d));
+    if (is_true) TRY(put_lost_entry_back_in_docket(&d));
     TRY(lost_docket_entry_set_state(desk->db, d.cursor.id,
                                     is_true ? LOST_ENTRY_REENTERED : LOST_ENTRY_REJECTED));
-    TRY(audit_lost_step_decision(&d));
+    TRY(audit_review_of_lost_docket_entry(&d));
     return db_commit(desk->db);
 }

@@ -1,4 +1,5 @@
-/* The readable filing receipt (收件回执): a PDF/A with the court's signed note attached. */
+/* The filing receipt (收件回执) for people to read: a PDF/A with the digitally signed receipt
+ * attached. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 

@@ -37,15 +37,16 @@ static enum gz_err add_checklist_row(const struct checklist_builder *r,
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         if (*texts[i] != NULL) *texts[i] = pool_copy_string(&r->out->pool, bytes_str(*texts[i]));
     POOL_APPEND(&r->out->pool, *r->out, &p);
-    return pool_check_allocations(&r->out->pool);
+    return pool_check_for_failed_allocation(&r->out->pool);
 }
 
-static bool is_field_in_comparisons(const struct checklist_builder *r, const char *json_pointer)
+static bool was_field_compared_with_evidence(const struct checklist_builder *r,
+                                             const char                     *json_pointer)
 {
     return find_json_row_by_field(r->in->comparisons, "at", json_pointer) != NULL;
 }
 
-const char *acceptance_rules_label(const json_t *policy, const char *code)
+const char *label_of_code_in_acceptance_rules(const json_t *policy, const char *code)
 {
     const char *label = json_string_value(json_object_get(json_object_get(policy, "labels"), code));
     return label == NULL ? code : label;
@@ -57,7 +58,7 @@ const char *checklist_row_severity_name(enum checklist_row_severity severity)
     return names[severity];
 }
 
-static enum checklist_row_severity severity_of_comparison(const json_t *check)
+static enum checklist_row_severity severity_of_comparison_with_evidence(const json_t *check)
 {
     enum checklist_row_severity tone = POINT_BAD;
     while (tone != POINT_UNCHECKED &&
@@ -71,9 +72,9 @@ bool checklist_row_needs_attention(const struct checklist_row *point)
     return point->severity >= POINT_WARN;
 }
 
-bool comparison_check_needs_attention(const json_t *check)
+bool complaint_vs_evidence_check_has_warning(const json_t *check)
 {
-    return severity_of_comparison(check) >= POINT_WARN;
+    return severity_of_comparison_with_evidence(check) >= POINT_WARN;
 }
 
 /* --- checking the parties --------------------------------------------------------------------- */
@@ -189,12 +190,13 @@ static enum gz_err sum_complaint_field_amounts(const struct checklist_builder *r
     return GZ_OK;
 }
 
-struct sum_check {
+struct rule_that_amounts_must_add_up {
     const char *label, *json_pointer, *match_message, *part_fields[3];
 };
 
-static enum gz_err add_sum_check_row(const struct checklist_builder *r,
-                                     const struct sum_check *check, const char *total_text)
+static enum gz_err add_row_checking_that_amounts_add_up(
+    const struct checklist_builder *r, const struct rule_that_amounts_must_add_up *check,
+    const char *total_text)
 {
     struct money         total = {0}, parts = {0};
     bool                 has_parts = false;
@@ -226,12 +228,12 @@ static enum gz_err add_sum_check_row(const struct checklist_builder *r,
 
 static enum gz_err add_claim_amount_rows(const struct checklist_builder *r)
 {
-    static const struct sum_check interest = {
+    static const struct rule_that_amounts_must_add_up interest = {
         "利息合计",
         "/elements/interest",
         "等于期内利息、罚息、复利之和",
         {"term_interest", "penalty_interest", "compound_interest"}};
-    static const struct sum_check amount = {
+    static const struct rule_that_amounts_must_add_up amount = {
         "标的总额", "/amount", "等于本金、利息、费用之和", {"principal", "interest", "costs"}};
     const json_t *elements = r->in->filing->elements;
     struct money  principal = {0};
@@ -239,14 +241,14 @@ static enum gz_err add_claim_amount_rows(const struct checklist_builder *r)
     char          text[MONEY_TEXT_SIZE];
     TRY(sum_complaint_field_amounts(r, "principal", &principal, &has_principal));
     if (has_principal &&
-        !(r->lists_automatic_checks && is_field_in_comparisons(r, "/elements/principal")))
+        !(r->lists_automatic_checks && was_field_compared_with_evidence(r, "/elements/principal")))
         TRY(add_checklist_row(r, &(struct checklist_row){.group = "请求",
                                                          .label = "本金",
                                                          .value = money_encode(principal, text),
                                                          .json_pointer = "/elements/principal",
                                                          .left_to_check = "未与证据核对"}));
-    TRY(add_sum_check_row(r, &interest, json_member_str(elements, "interest")));
-    TRY(add_sum_check_row(r, &amount, r->in->filing->amount));
+    TRY(add_row_checking_that_amounts_add_up(r, &interest, json_member_str(elements, "interest")));
+    TRY(add_row_checking_that_amounts_add_up(r, &amount, r->in->filing->amount));
     const char *security = json_member_str(elements, "security_claim");
     if (security[0] == 0) return GZ_OK;
     return add_checklist_row(
@@ -259,7 +261,7 @@ static enum gz_err add_claim_amount_rows(const struct checklist_builder *r)
 
 /* --- checking jurisdiction and required documents --------------------------------------------- */
 
-static enum gz_err add_existing_case_warning(const struct checklist_builder *r)
+static enum gz_err warn_if_court_already_has_similar_case(const struct checklist_builder *r)
 {
     DEFER(buf_fini) struct buf message = {0};
     if (json_array_size(r->in->similar_cases) == 0) return GZ_OK;
@@ -291,7 +293,7 @@ static enum gz_err add_jurisdiction_rows(const struct checklist_builder *r)
      * the filer stated. */
     const json_t *other = find_json_row_by_field(r->in->comparisons, "at", "/subject");
     if (earlier[0] == 0 && other != NULL &&
-        (r->lists_automatic_checks || comparison_check_needs_attention(other)))
+        (r->lists_automatic_checks || complaint_vs_evidence_check_has_warning(other)))
         return GZ_OK;
     p = (struct checklist_row){.group = "管辖",
                                .label = "重复起诉",
@@ -330,7 +332,7 @@ static enum gz_err add_required_document_rows(const struct checklist_builder *r)
         TRY(add_checklist_row(
             r,
             &(struct checklist_row){.group = "材料",
-                                    .label = acceptance_rules_label(policy, name),
+                                    .label = label_of_code_in_acceptance_rules(policy, name),
                                     .value = "未提交",
                                     .severity = POINT_WARN,
                                     .message = "受理规则要求提交该材料",
@@ -390,15 +392,15 @@ static enum gz_err add_doubtful_evidence_rows(const struct checklist_builder *r)
 
 /* --- warnings from comparing the filing with its evidence and other suits --------------------- */
 
-static enum gz_err add_comparison_warnings(const struct checklist_builder *r)
+static enum gz_err add_warnings_on_mismatches_with_evidence(const struct checklist_builder *r)
 {
     JSON_EACH(c, r->in->comparisons) {
-        if (!comparison_check_needs_attention(c)) continue;
+        if (!complaint_vs_evidence_check_has_warning(c)) continue;
         TRY(add_checklist_row(
             r, &(struct checklist_row){.group = "核对",
                                        .label = json_member_str(c, "what"),
                                        .value = json_member_str(c, "filed"),
-                                       .severity = severity_of_comparison(c),
+                                       .severity = severity_of_comparison_with_evidence(c),
                                        .message = json_member_str(c, "says"),
                                        .json_pointer = json_member_str(c, "at"),
                                        .reason = json_string_value(json_object_get(c, "reason"))}));
@@ -434,7 +436,7 @@ static enum gz_err add_filing_field_rows(const struct checklist_builder *r)
     TRY(add_rows_for_parties_in_role(r, CASE_THIRD_PARTY, "第三人"));
     TRY(add_claim_amount_rows(r));
     TRY(add_jurisdiction_rows(r));
-    TRY(add_existing_case_warning(r));
+    TRY(warn_if_court_already_has_similar_case(r));
     TRY(add_required_document_rows(r));
     return add_doubtful_evidence_rows(r);
 }
@@ -444,7 +446,7 @@ enum gz_err review_checklist_build(const struct filing_review_input *in,
 {
     const struct checklist_builder r = {.in = in, .out = out};
     TRY(add_filing_field_rows(&r));
-    TRY(add_comparison_warnings(&r));
+    TRY(add_warnings_on_mismatches_with_evidence(&r));
     return add_unmet_supplement_request_rows(&r);
 }
 
@@ -453,7 +455,8 @@ enum gz_err automatic_check_results_build(const struct filing_review_input *in,
 {
     const struct checklist_builder r = {.in = in, .out = out, .lists_automatic_checks = true};
     JSON_EACH(c, in->comparisons) {
-        struct checklist_row p = {.compared = c, .severity = severity_of_comparison(c)};
+        struct checklist_row p = {.compared = c,
+                                  .severity = severity_of_comparison_with_evidence(c)};
         for (enum checklist_row_result result = 0; result < COUNT_OF(result_names); result++)
             if (json_member_is(c, "result", result_names[result])) p.result = result;
         TRY(add_checklist_row(&r, &p));

@@ -33,7 +33,8 @@ struct checklist_row {
     const char *left_to_check; /* what the clerk must still check, if `message` does not state it */
     const json_t *compared;    /* the JSON result of the comparison that this row shows, or NULL */
     enum checklist_row_severity severity;
-    /* POINT_NOT_COMPARED if only the value's presence or format was checked */
+    /* Whether the value matches its source. POINT_NOT_COMPARED: only its presence or format was
+     * checked. */
     enum checklist_row_result   result;
 };
 struct review_checklist {
@@ -57,12 +58,12 @@ json_t     *review_checklist_json(const struct review_checklist *points);
 json_t     *automatic_check_results_json(const struct review_checklist *checks);
 
 const char *checklist_row_severity_name(enum checklist_row_severity severity);
-/* Whether a checklist row needs the clerk's attention. comparison_check_needs_attention answers the
- * same for one JSON result from suit_evidence_comparison.h. */
+/* Whether a checklist row needs the clerk's attention. complaint_vs_evidence_check_has_warning
+ * answers the same for one JSON result from suit_evidence_comparison.h. */
 bool        checklist_row_needs_attention(const struct checklist_row *point);
-bool        comparison_check_needs_attention(const json_t *check);
+bool        complaint_vs_evidence_check_has_warning(const json_t *check);
 /* Returns the code's Chinese label in the acceptance rules, or else the code itself. */
-const char *acceptance_rules_label(const json_t *policy, const char *code);
+const char *label_of_code_in_acceptance_rules(const json_t *policy, const char *code);
 /* Writes a party's Chinese label: its role, followed by its ordinal number if several parties have
  * that role, as in 被告一 (first defendant). */
 void        format_party_role_label(const char *role, size_t ordinal, size_t count, char *out,

@@ -5,7 +5,7 @@
 #include "app/court/filing/clerk_case_corrections.h"
 #include "app/court/filing/check_supplement_against_request.h"
 #include "app/court/filing_status.h"
-#include "app/court/plaintiff_response.h"
+#include "app/court/receive_plaintiff_responses.h"
 #include "app/docket_decoding.h"
 #include "app/case_participant_roster.h"
 #include "base/beijing.h"
@@ -54,7 +54,7 @@ static int merge_filing_field(json_t *filing_json, const char *member, json_t *v
 
 static bool is_plaintiff_response(const struct filing_row *later)
 {
-    return plaintiff_response_kind_of(bytes_str(later->kind)) != RESPONSE_KINDS;
+    return plaintiff_response_kind_from_code(bytes_str(later->kind)) != RESPONSE_KINDS;
 }
 
 bool filing_changes_suit(const struct filing_row *later)
@@ -92,7 +92,7 @@ static enum gz_err merge_later_filing(void *ctx, const struct filing_row *f)
     const json_t *amended = json_object_get(later, "participants");
     if (amended == NULL || strcmp(f->kind, "amendment") != 0) return GZ_OK;
     json_t *suit_parties =
-        docket_roster_amend(json_object_get(j->filing_json, "participants"), amended);
+        case_participants_apply_amendment(json_object_get(j->filing_json, "participants"), amended);
     return json_put(j->filing_json, "participants", suit_parties);
 }
 
@@ -206,7 +206,7 @@ static enum gz_err mask_parties_of_filing(void *ctx, const struct filing_row *f)
     if (named == NULL) return GZ_OK;
     if (f->parent_filing_id != 0 &&
         json_object_set_new(filing_json, "participants",
-                            docket_roster_amend(m->suit_parties, named)) != 0)
+                            case_participants_apply_amendment(m->suit_parties, named)) != 0)
         return GZ_MEMORY;
     return mask_party_personal_data(filing_json, m->text);
 }
@@ -224,13 +224,13 @@ enum gz_err merged_filing_mask_parties(const struct court_staff_context *d,
 
 /* --- comparing a suit's newest supplement with what the court asked for ----------------------- */
 
-struct supplement_history {
+struct suit_before_and_newest_supplement {
     const struct court_staff_context *desk;
     json_t                           *suit_before, *earlier_files;
     json_t *last_supplement; /* the latest supplement, not yet merged into the suit's JSON */
     int64_t last_received_ms;
 };
-static void supplement_history_fini(struct supplement_history *a)
+static void suit_before_and_newest_supplement_fini(struct suit_before_and_newest_supplement *a)
 {
     json_decref(a->suit_before);
     json_decref(a->earlier_files);
@@ -252,11 +252,11 @@ static enum gz_err record_file_receipt_times(json_t *received_at_by_hash, const 
     return failed != 0 ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err add_supplement_to_history(void *ctx, const struct filing_row *f)
+static enum gz_err advance_to_next_supplement(void *ctx, const struct filing_row *f)
 {
-    struct supplement_history *a = ctx;
-    const char                *member;
-    json_t                    *value;
+    struct suit_before_and_newest_supplement *a = ctx;
+    const char                               *member;
+    json_t                                   *value;
     if (strcmp(f->kind, "supplement") != 0) return GZ_OK;
     TRY(record_file_receipt_times(a->earlier_files, a->last_supplement, a->last_received_ms));
     json_object_foreach(a->last_supplement, member, value)
@@ -272,9 +272,10 @@ enum gz_err compare_newest_supplement_with_request(const struct court_staff_cont
                                                    const struct court_status        *status,
                                                    const json_t *policy, json_t **out)
 {
-    DEFER(supplement_history_fini) struct supplement_history a = {.desk = d};
-    const struct docket                                     *docket = &status->progress.docket;
-    const struct docket_entry                               *asked =
+    DEFER(suit_before_and_newest_supplement_fini)
+    struct suit_before_and_newest_supplement a = {.desk = d};
+    const struct docket                     *docket = &status->progress.docket;
+    const struct docket_entry               *asked =
         docket_find_last_entry(docket, DOCKET_BIT(SUPPLEMENT_DUE), 0);
     const struct docket_entry *received = docket_find_last_entry(docket, DOCKET_BIT(RECEIVED), 0);
     const json_t              *came = docket_entry_stored_json(status->stored, received);
@@ -283,7 +284,7 @@ enum gz_err compare_newest_supplement_with_request(const struct court_staff_cont
     a.earlier_files = json_object();
     TRY(staff_decrypt_filing_json(d, f, &a.suit_before));
     TRY(record_file_receipt_times(a.earlier_files, a.suit_before, f->received_ms));
-    TRY(filing_row_list_follow_ups(d->db, f->id, add_supplement_to_history, &a));
+    TRY(filing_row_list_follow_ups(d->db, f->id, advance_to_next_supplement, &a));
     if (a.last_supplement == NULL) return GZ_OK;
     DEFER(filing_content_fini) struct filing_content     before = {0}, answer = {0};
     DEFER(evidence_results_fini) struct evidence_results results = {0};

@@ -40,7 +40,7 @@ static enum gz_err store_filing_and_queue_webhook(struct db *db, struct filing_r
                                                   struct time at)
 {
     TRY(filing_row_update(db, f));
-    return status_webhook_queue_now(db, f, at);
+    return status_webhook_enqueue_for_filing(db, f, at);
 }
 
 /* Adds a docket entry for the request's new state, and stores the request. The entry's details come
@@ -92,8 +92,9 @@ static enum gz_err add_ruling_notice_to_suit_docket(struct request_ruling_contex
     return filing_status_apply_change(&r->suit, r->status, &e);
 }
 
-/* Strikes a refused request from the suit's docket. A refused appeal must not keep the judgment
- * from becoming final, and a refused enforcement request must not end the filer's deadline. */
+/* Strikes a refused request from the suit's docket. Otherwise a refused appeal would keep the
+ * judgment from becoming final, and a refused enforcement request would count as meeting the
+ * filer's deadline. */
 static enum gz_err strike_request_from_docket(struct request_ruling_context *r)
 {
     DEFER(docket_fini) struct docket d = {0};
@@ -101,7 +102,7 @@ static enum gz_err strike_request_from_docket(struct request_ruling_context *r)
     DOCKET_EACH(entry, &d) {
         if (entry->actor != BY_FILER || strcmp(entry->text, r->request->reference) != 0) continue;
         DEFER(json_unref)
-        json_t *more = docket_cancellation_fields(docket_entry_stored_json(r->status, entry));
+        json_t *more = docket_fields_to_cancel_entry(docket_entry_stored_json(r->status, entry));
         const struct docket_entry_draft e = {.by = r->ruling->by,
                                              .code = "struck",
                                              .at = r->ruling->at,
@@ -125,7 +126,7 @@ static enum gz_err add_enforcement_docket_entry(struct request_ruling_context *r
     return filing_status_apply_change(&r->suit, r->status, &e);
 }
 
-static enum gz_err apply_ruling_effects_to_suit(struct request_ruling_context *r)
+static enum gz_err update_suit_after_ruling_on_request(struct request_ruling_context *r)
 {
     const char *kind = r->request->kind;
     if (r->request->state != COURT_ACCEPTED)
@@ -151,13 +152,13 @@ enum gz_err suit_request_apply_ruling(const struct court *c, struct db *db,
     r.status = filing_status_load(&r.suit);
     if (r.status == NULL) return GZ_CORRUPT;
     TRY(add_ruling_notice_to_suit_docket(&r));
-    TRY(apply_ruling_effects_to_suit(&r));
+    TRY(update_suit_after_ruling_on_request(&r));
     return store_filing_and_queue_webhook(db, &r.suit, ruling->at);
 }
 
 /* --- granting a plaintiff's pending request once the docket shows it carried out -------------- */
 
-struct fulfilled_request_search {
+struct pending_plaintiff_request_search {
     struct court_staff_context desk;
     /* The kind of request to find; the asset that it must name, or NULL for any */
     const char                *kind, *asset;
@@ -168,9 +169,9 @@ struct fulfilled_request_search {
 /* Whether the plaintiff asked to renew an asset freeze after the day of the freeze that is now
  * being entered. That entry is then a late report of the original freeze, and does not grant the
  * renewal. */
-static bool is_renewal_filed_after_freeze(const struct fulfilled_request_search *s,
-                                          const struct filing_row               *f,
-                                          const struct asset_to_freeze          *asset)
+static bool was_renewal_requested_after_asset_freeze(
+    const struct pending_plaintiff_request_search *s, const struct filing_row *f,
+    const struct asset_to_freeze *asset)
 {
     const struct date came = date_in_beijing((struct time){f->received_ms / 1000, 0});
     return asset->is_renewal && date_to_days(s->step_date) < date_to_days(came);
@@ -178,16 +179,16 @@ static bool is_renewal_filed_after_freeze(const struct fulfilled_request_search 
 
 /* Whether the docket entry came with an invalid asset number, which was discarded. Without that
  * number, an asset freeze would wrongly count as granting any pending request to freeze assets. */
-static bool has_discarded_asset_number(const json_t *step)
+static bool was_invalid_asset_number_discarded(const json_t *docket_entry)
 {
-    JSON_EACH(member, json_object_get(step, "set_aside"))
+    JSON_EACH(member, json_object_get(docket_entry, "set_aside"))
         if (json_is_string(member) && strcmp(json_string_value(member), "thing") == 0) return true;
     return false;
 }
 
-static enum gz_err find_fulfilled_request(void *ctx, const struct filing_row *f)
+static enum gz_err match_pending_request_by_kind_and_asset(void *ctx, const struct filing_row *f)
 {
-    struct fulfilled_request_search                 *s = ctx;
+    struct pending_plaintiff_request_search         *s = ctx;
     DEFER(filing_content_fini) struct filing_content line = {0};
     char                                             number[TEXT_U64_SIZE];
     if (s->found_id != 0 || f->state != COURT_RECEIVED || strcmp(f->kind, s->kind) != 0)
@@ -197,32 +198,33 @@ static enum gz_err find_fulfilled_request(void *ctx, const struct filing_row *f)
     TRY(filing_content_read(&s->desk, f, &line));
     POOL_EACH(asset, line.assets)
         if (strcmp(text_of_u64((uint64_t)asset->number, number), s->asset) == 0 &&
-            !is_renewal_filed_after_freeze(s, f, asset))
+            !was_renewal_requested_after_asset_freeze(s, f, asset))
             s->found_id = f->id;
     return GZ_OK;
 }
 
-enum gz_err suit_accept_requests_fulfilled_by_step(const struct court *c, struct db *db,
-                                                   const struct filing_row         *suit,
-                                                   const struct docket_entry_draft *docket_step)
+enum gz_err suit_mark_carried_out_requests_accepted(const struct court *c, struct db *db,
+                                                    const struct filing_row         *suit,
+                                                    const struct docket_entry_draft *docket_step)
 {
     static const char *const                 answers[][2] = {{"preserved", "preservation"},
                                                              {"appeal_accepted", "appeal"},
                                                              {"appeal_decision", "appeal"},
                                                              {"enforcement", "enforcement"}};
     DEFER(filing_row_fini) struct filing_row f = {0};
-    struct fulfilled_request_search          s = {.desk = {.court = c, .db = db}};
+    struct pending_plaintiff_request_search  s = {.desk = {.court = c, .db = db}};
     s.asset = json_string_value(json_object_get(docket_step->extra_fields, "thing"));
     for (size_t i = 0; i < COUNT_OF(answers); i++)
         if (strcmp(answers[i][0], docket_step->code) == 0) s.kind = answers[i][1];
     if (strcmp(docket_step->code, "decision") == 0 &&
         json_member_is(docket_step->extra_fields, "result", "mediation"))
         s.kind = "settlement";
-    if (s.kind == NULL || has_discarded_asset_number(docket_step->extra_fields)) return GZ_OK;
+    if (s.kind == NULL || was_invalid_asset_number_discarded(docket_step->extra_fields))
+        return GZ_OK;
     DEFER(json_unref) json_t *stored = docket_entry_json(docket_step);
     const struct docket_entry entry = docket_entry_decode(stored);
     s.step_date = docket_entry_event_date(&entry);
-    TRY(filing_row_list_follow_ups(db, suit->id, find_fulfilled_request, &s));
+    TRY(filing_row_list_follow_ups(db, suit->id, match_pending_request_by_kind_and_asset, &s));
     if (s.found_id == 0) return GZ_OK;
     TRY(filing_row_get_by_id(db, s.found_id, &f));
     f.state = COURT_ACCEPTED;
@@ -250,8 +252,8 @@ enum gz_err withdraw_older_settlement_requests(struct db *db, const struct filin
     return GZ_OK;
 }
 
-enum gz_err suit_requests_grant_withdrawals(struct db *db, const struct filing_row *suit,
-                                            const struct docket_entry_draft *ruling)
+enum gz_err suit_grant_pending_withdrawal_requests(struct db *db, const struct filing_row *suit,
+                                                   const struct docket_entry_draft *ruling)
 {
     for (;;) {
         DEFER(filing_row_fini) struct filing_row f = {0};
@@ -284,7 +286,7 @@ enum gz_err suit_requests_move_to_new_court(struct db *db, const struct filing_r
         memcpy(f.court, suit->court, sizeof f.court);
         TRY(filing_status_apply_change(&f, status, transfer));
         TRY(filing_row_update(db, &f));
-        TRY(status_webhook_queue_now(db, &f, transfer->at));
+        TRY(status_webhook_enqueue_for_filing(db, &f, transfer->at));
     }
     return GZ_OK;
 }

@@ -19,9 +19,9 @@ enum gz_err suit_request_apply_ruling(const struct court *c, struct db *db,
 /* Marks a plaintiff's pending request as accepted when a new docket entry shows that it was carried
  * out: its asset was frozen, its appeal was accepted, or enforcement has begun. Call inside a
  * transaction. */
-enum gz_err suit_accept_requests_fulfilled_by_step(const struct court *c, struct db *db,
-                                                   const struct filing_row         *suit,
-                                                   const struct docket_entry_draft *docket_step);
+enum gz_err suit_mark_carried_out_requests_accepted(const struct court *c, struct db *db,
+                                                    const struct filing_row         *suit,
+                                                    const struct docket_entry_draft *docket_step);
 /* Whether the filing requests a mediation statement (调解书). */
 bool        suit_request_is_settlement(const struct filing_row *request);
 /* If `request` asks for a mediation statement (调解书), withdraws any earlier such request that is
@@ -30,8 +30,8 @@ enum gz_err withdraw_older_settlement_requests(struct db *db, const struct filin
                                                struct time now);
 /* Grants the suit's pending withdrawal requests, after a judge has allowed the withdrawal. Call
  * inside a transaction. */
-enum gz_err suit_requests_grant_withdrawals(struct db *db, const struct filing_row *suit,
-                                            const struct docket_entry_draft *ruling);
+enum gz_err suit_grant_pending_withdrawal_requests(struct db *db, const struct filing_row *suit,
+                                                   const struct docket_entry_draft *ruling);
 /* Moves the pending requests of a transferred suit to its new court. Call inside a transaction. */
 enum gz_err suit_requests_move_to_new_court(struct db *db, const struct filing_row *suit,
                                             const struct docket_entry_draft *transfer);

@@ -12,7 +12,7 @@
 #include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/filing_status.h"
 #include "app/court/court_chain_records.h"
-#include "app/court/plaintiff_response.h"
+#include "app/court/receive_plaintiff_responses.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "host/host.h"
@@ -23,25 +23,25 @@
 #include "litigation/deadline/deadline_types.h"
 #include "store/court/status_webhook_queue.h"
 #include "store/court/follow_up_filing_queue.h"
-#include "store/court/status_recovery_upload.h"
+#include "store/court/filing_status_uploaded_after_restore.h"
 #include "store/court/records_recovered_after_restore.h"
 
 enum { LINE_RESULT = 32 };
 
 /* The state of one submitted filing (one line of JSON) while it is processed. */
 struct filing_intake_context {
-    struct filing_check_context *batch;
-    struct checked_filing        checked;
+    struct filing_check_context           *batch;
+    struct checked_filing                  checked;
     /* The filing's new database row, or the stored one with the same reference */
-    struct filing_row            row;
+    struct filing_row                      row;
     /* The filer's own copy of this filing's status, uploaded after the court restored a backup. Its
      * upload_id is 0 if there is none. */
-    struct filer_status_copy     filer_status_copy;
-    const char                  *result_code;
+    struct filing_status_uploaded_by_filer filer_status_copy;
+    const char                            *result_code;
 };
 static void filing_intake_context_fini(struct filing_intake_context *t)
 {
-    filer_status_copy_fini(&t->filer_status_copy);
+    filing_status_uploaded_by_filer_fini(&t->filer_status_copy);
     checked_filing_fini(&t->checked);
     filing_row_fini(&t->row);
 }
@@ -118,11 +118,11 @@ static enum gz_err find_filing_with_same_reference(struct filing_intake_context 
 
 /* --- handling filings that are resubmitted after a restore from backup ------------------------ */
 
-static enum gz_err find_uploaded_status_copy(struct filing_intake_context *t)
+static enum gz_err find_filers_copy_of_filing_status(struct filing_intake_context *t)
 {
-    const enum gz_err e =
-        filer_status_copy_find(t->batch->court, t->batch->db, t->batch->filer, &t->checked.filing,
-                               t->checked.json, &t->filer_status_copy);
+    const enum gz_err e = filing_status_find_uploaded_copy(t->batch->court, t->batch->db,
+                                                           t->batch->filer, &t->checked.filing,
+                                                           t->checked.json, &t->filer_status_copy);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -134,29 +134,29 @@ static bool has_receipt_from_before_restore(const struct filing_intake_context *
 /* Whether a validation error is still reported for a filing that is resubmitted after a restore
  * from backup. The court has already signed a receipt for that filing. So of the errors that
  * prevent a receipt, only a missing file or an unknown suit still counts. */
-static bool error_applies_to_resubmission(const struct filing_validation_error *d)
+static bool is_error_reported_even_after_restore(const struct filing_validation_error *d)
 {
     return !d->blocks_receipt || strcmp(d->code, "file_missing") == 0 ||
            strcmp(d->code, "about_unknown") == 0;
 }
 
-/* After a restore, queues for re-entry the docket steps that the filer's copy of the status has and
- * the court's docket lacks (docket_recovery_after_restore.h). */
-static enum gz_err queue_steps_lost_in_restore(struct filing_intake_context *t)
+/* After a restore from backup, queues for staff review the entries that the filer's copy of the
+ * docket has and the court's docket lacks. */
+static enum gz_err queue_docket_entries_lost_in_restore(struct filing_intake_context *t)
 {
     if (!has_receipt_from_before_restore(t)) return GZ_OK;
-    TRY(lost_docket_steps_queue_for_review(t->batch->db, &t->row, &t->filer_status_copy));
-    return status_recovery_upload_remove(t->batch->db, t->batch->filer->id,
-                                         t->checked.filing.reference);
+    TRY(lost_docket_entries_queue_for_review(t->batch->db, &t->row, &t->filer_status_copy));
+    return unlink_reuploaded_status_from_filing(t->batch->db, t->batch->filer->id,
+                                                t->checked.filing.reference);
 }
 
-static enum gz_err queue_lost_steps_of_resubmission(struct filing_intake_context *t)
+static enum gz_err commit_recovered_entries_if_resubmitted(struct filing_intake_context *t)
 {
     DEFER(db_rollback) struct db *open = NULL;
     if (!has_receipt_from_before_restore(t) || !hash_eq(t->row.sm3, t->checked.sm3)) return GZ_OK;
     TRY(db_begin_early(t->batch->db));
     open = t->batch->db;
-    TRY(queue_steps_lost_in_restore(t));
+    TRY(queue_docket_entries_lost_in_restore(t));
     open = NULL;
     return db_commit(t->batch->db);
 }
@@ -226,7 +226,7 @@ static void fill_new_filing_row(struct filing_intake_context *t, struct time now
     if (f->about.n == 0) to->review_deadline_day = review_deadline_of(now);
 }
 
-static enum gz_err link_uploads_and_store_suit_hashes(struct filing_intake_context *t)
+static enum gz_err link_uploads_and_index_for_duplicate_check(struct filing_intake_context *t)
 {
     struct db *db = t->batch->db;
     for (size_t i = 0; i < t->checked.uploads_n; i++)
@@ -240,7 +240,7 @@ static enum gz_err link_uploads_and_store_suit_hashes(struct filing_intake_conte
 
 /* Updates the suit's hashes by which duplicate suits are detected. If the supplement names parties
  * or subjects of the dispute, their hashes replace those of the suit. */
-static enum gz_err update_suit_hashes_from_supplement(const struct filing_intake_context *t)
+static enum gz_err rehash_suit_for_duplicate_detection(const struct filing_intake_context *t)
 {
     struct db   *db = t->batch->db;
     const size_t n = t->checked.identity_hashes_n;
@@ -294,7 +294,7 @@ static enum gz_err apply_filing_needing_no_ruling(struct filing_intake_context *
     const struct court_staff_context d = court_context_for_intake(t, now);
     const struct docket_entry_draft  cause = {.by = BY_PLATFORM, .at = now};
     if (!filing_changes_suit(&t->row)) return GZ_OK;
-    if (strcmp(t->row.kind, "supplement") == 0) TRY(update_suit_hashes_from_supplement(t));
+    if (strcmp(t->row.kind, "supplement") == 0) TRY(rehash_suit_for_duplicate_detection(t));
     if (strcmp(t->row.kind, "amendment") != 0)
         return suit_status_add_evidence_results(status, t->checked.evidence);
     return suit_amendment_apply(&d, &t->row, &cause, &t->checked.related_suit, status);
@@ -329,7 +329,7 @@ static enum gz_err update_parent_suit(struct filing_intake_context *t, struct ti
     if (is_withdrawn && t->row.state == COURT_ACCEPTED) withdraw_suit(suit, &e);
     TRY(filing_status_apply_change(suit, status, &e));
     TRY(filing_row_update(t->batch->db, suit));
-    return status_webhook_queue_now(t->batch->db, suit, now);
+    return status_webhook_enqueue_for_filing(t->batch->db, suit, now);
 }
 
 static enum gz_err store_new_filing(struct filing_intake_context *t, struct time now)
@@ -361,15 +361,15 @@ static enum gz_err store_new_filing(struct filing_intake_context *t, struct time
     TRY(vault_seal(&t->batch->filer->encryption_key, bytes_str(t->row.receipt_id), t->checked.json,
                    &sealed));
     TRY(filing_row_add(t->batch->db, &t->row, buf_bytes(&sealed)));
-    audit_note_add_filing(t->row.reference, t->row.id);
-    TRY(link_uploads_and_store_suit_hashes(t));
+    audit_note_add_accessed_filing(t->row.reference, t->row.id);
+    TRY(link_uploads_and_index_for_duplicate_check(t));
     if (t->row.parent_filing_id != 0)
         TRY(follow_up_queue_put(t->batch->db, &(struct queued_follow_up_filing){
                                                   t->row.id, .next_ms = time_to_ms(now)}));
     TRY(court_receipt_put_on_chain(c, t->batch->db, &t->row, t->row.receipt_id,
                                    court_attachment_of_receipt(buf_bytes(&receipt))));
     TRY(verification_report_store(c, t->batch->db, t->batch->filer, &evidence, &t->row, status));
-    return status_webhook_queue_now(t->batch->db, &t->row, now);
+    return status_webhook_enqueue_for_filing(t->batch->db, &t->row, now);
 }
 
 /* Stores the filing. Some checks are repeated inside the transaction, because a concurrent request
@@ -382,16 +382,16 @@ static enum gz_err receive_filing_in_transaction(struct filing_intake_context *t
     open = t->batch->db;
     TRY(find_filing_with_same_reference(t));
     if (t->result_code != NULL) return GZ_OK;
-    TRY(filing_recheck_parent_and_duplicates(t->batch, &t->checked));
+    TRY(filing_recheck_parent_suit_and_duplicates(t->batch, &t->checked));
     if (has_receipt_from_before_restore(t))
-        filing_errors_filter(&t->checked.defects, error_applies_to_resubmission);
+        filing_errors_filter(&t->checked.defects, is_error_reported_even_after_restore);
     if (t->checked.defects.blocking_receipt_n > 0) return GZ_OK;
     fill_new_filing_row(t, now);
     TRY(store_new_filing(t, now));
     TRY(update_parent_suit(t, now));
     TRY(withdraw_older_settlement_requests(t->batch->db, &t->row, now));
-    TRY(queue_steps_lost_in_restore(t));
-    if (has_receipt_from_before_restore(t)) TRY(recovered_record_count_add(t->batch->db, 1));
+    TRY(queue_docket_entries_lost_in_restore(t));
+    if (has_receipt_from_before_restore(t)) TRY(add_to_count_of_recovered_records(t->batch->db, 1));
     open = NULL;
     TRY(db_commit(t->batch->db));
     t->result_code = "received";
@@ -404,14 +404,14 @@ static enum gz_err validate_and_receive_filing(struct filing_intake_context *t, 
                                                enum filing_mode mode)
 {
     TRY(filing_parse_submitted_json(line, &t->checked));
-    if (filing_has_reference(t)) TRY(find_uploaded_status_copy(t));
+    if (filing_has_reference(t)) TRY(find_filers_copy_of_filing_status(t));
     if (filing_has_reference(t)) TRY(find_filing_with_same_reference(t));
     if (t->result_code != NULL)
-        return mode == FILING_SUBMIT ? queue_lost_steps_of_resubmission(t) : GZ_OK;
+        return mode == FILING_SUBMIT ? commit_recovered_entries_if_resubmitted(t) : GZ_OK;
     TRY(filing_validate_submission(t->batch, &t->checked));
     TRY(check_settlement_plan(t));
     if (has_receipt_from_before_restore(t))
-        filing_errors_filter(&t->checked.defects, error_applies_to_resubmission);
+        filing_errors_filter(&t->checked.defects, is_error_reported_even_after_restore);
     if (t->checked.defects.blocking_receipt_n == 0 && mode == FILING_SUBMIT)
         TRY(receive_filing_in_transaction(t));
     if (t->result_code != NULL) return GZ_OK;

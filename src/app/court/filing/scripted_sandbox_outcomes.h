@@ -1,7 +1,7 @@
-/* Scripted outcomes, so that a filer can test its program without a clerk or a case system. If the
- * acceptance rules set `sandbox`, a suit's `batch` may select a script: sandbox:accept,
- * sandbox:fee_unpaid, sandbox:conclude, or sandbox:life, which goes through the docket codes up to
- * the end of enforcement. */
+/* Simulates a court's decisions, so that a filer can test its program without court staff. If the
+ * acceptance rules set `sandbox`, a suit selects a script in its field `batch`: sandbox:accept,
+ * sandbox:fee_unpaid, sandbox:conclude, or sandbox:life (a whole case, up to the end of
+ * enforcement). */
 #pragma once
 #include "app/court/court_platform_context.h"
 

@@ -32,8 +32,8 @@ enum gz_err settlement_filing_find_newest(const struct decoded_suit *c,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err settlement_filing_load_newest(const struct decoded_suit *c,
-                                          struct settlement_filing  *out)
+enum gz_err settlement_filing_load_newest_with_content(const struct decoded_suit *c,
+                                                       struct settlement_filing  *out)
 {
     TRY(settlement_filing_find_newest(c, out));
     if (out->stage == SETTLEMENT_STAGE_NONE) return GZ_OK;
@@ -41,7 +41,7 @@ enum gz_err settlement_filing_load_newest(const struct decoded_suit *c,
     const json_t *stored = json_object_get(out->content.stored, REQUESTED_PLAN_MEMBER);
     out->has_plan = stored != NULL;
     out->plan = requested_settlement_plan_decode(stored, &out->content.pool);
-    return pool_check_allocations(&out->content.pool);
+    return pool_check_for_failed_allocation(&out->content.pool);
 }
 
 const struct filed_document *settlement_filing_request_document(const struct settlement_filing *s)
@@ -51,7 +51,7 @@ const struct filed_document *settlement_filing_request_document(const struct set
     return NULL;
 }
 
-const struct filed_evidence_item *settlement_filing_agreement_evidence(
+const struct filed_evidence_item *settlement_filing_find_agreement_exhibit(
     const struct settlement_filing *s)
 {
     return s->has_plan ? filing_content_evidence_item(&s->content, s->plan.agreement_exhibit_no)
@@ -97,7 +97,8 @@ int first_defendant_without_consent(const struct decoded_suit *c)
 enum gz_err settlement_filing_describe_judge_task(const struct decoded_suit *c, struct buf *out)
 {
     DEFER(settlement_filing_fini) struct settlement_filing s = {0};
-    const struct docket_entry *refusal = settlement_find_standing_refusal(&c->status.progress);
+    const struct docket_entry                             *refusal =
+        settlement_find_refusal_still_in_effect(&c->status.progress);
     TRY(settlement_filing_find_newest(c, &s));
     if (refusal != NULL)
         return buf_add_all(out, decoded_suit_party_name(c, refusal->party),

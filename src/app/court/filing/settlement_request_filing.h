@@ -29,13 +29,13 @@ void settlement_filing_fini(struct settlement_filing *s); /* Frees its contents.
  * nothing. */
 enum gz_err settlement_filing_find_newest(const struct decoded_suit *c,
                                           struct settlement_filing  *out);
-enum gz_err settlement_filing_load_newest(const struct decoded_suit *c,
-                                          struct settlement_filing  *out);
+enum gz_err settlement_filing_load_newest_with_content(const struct decoded_suit *c,
+                                                       struct settlement_filing  *out);
 
 /* These two functions return the document of the settlement request, and the settlement agreement
  * among its evidence. They return NULL if there is none. */
 const struct filed_document *settlement_filing_request_document(const struct settlement_filing *s);
-const struct filed_evidence_item *settlement_filing_agreement_evidence(
+const struct filed_evidence_item *settlement_filing_find_agreement_exhibit(
     const struct settlement_filing *s);
 
 /* Whether the settlement request includes a payment plan, and the judge has not declined to
@@ -51,7 +51,7 @@ enum plaintiff_consent {
     PLAINTIFF_IN_COURT,   /* the clerk has entered the consent that the plaintiff gave in court */
 };
 /* Determines how the plaintiff has consented to these terms. Load `s` with
- * settlement_filing_load_newest first, even if the case has no settlement request. */
+ * settlement_filing_load_newest_with_content first, even if the case has no settlement request. */
 enum plaintiff_consent settlement_filing_plaintiff_consent(const struct settlement_filing *s,
                                                            const struct decoded_suit      *c,
                                                            const struct judgment_orders   *terms);

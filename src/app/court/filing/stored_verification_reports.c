@@ -45,7 +45,7 @@ static json_int_t evidence_number_in_heading(struct bytes heading)
 
 /* Whether this is the heading of the report's section on what verification cannot prove. Stored
  * reports use two wordings for it. */
-static bool is_unproved_section_heading(struct bytes heading)
+static bool is_heading_of_limitations_section(struct bytes heading)
 {
     return bytes_eq(heading, BYTES_LIT("核验不能证明的事项")) ||
            bytes_eq(heading, BYTES_LIT("没有证明的"));
@@ -58,7 +58,7 @@ static enum gz_err split_report_into_sections(json_t *reports, struct bytes text
     struct bytes heading;
     while (bytes_take_line(&text, &heading)) {
         char             name[TEXT_U64_SIZE];
-        const bool       is_end = is_unproved_section_heading(heading);
+        const bool       is_end = is_heading_of_limitations_section(heading);
         const json_int_t number = evidence_number_in_heading(heading);
         if (number == 0 && !is_end) continue;
         const char *key = is_end ? "unproved" : text_of_u64((uint64_t)number, name);
@@ -89,7 +89,7 @@ static enum gz_err read_stored_verification_report(const struct stored_report_re
 
 /* Reads the reports that are attached to the filing's docket entries. Each verification adds
  * one. */
-static enum gz_err read_docket_reports(void *ctx, const struct filing_row *f)
+static enum gz_err read_reports_attached_to_docket(void *ctx, const struct filing_row *f)
 {
     const struct stored_report_reader *x = ctx;
     if (f->id != x->filing_id && !filing_changes_suit(f)) return GZ_OK;
@@ -110,6 +110,6 @@ enum gz_err stored_verification_reports_read(const struct court_staff_context   
     struct stored_report_reader                x = {d, &filer, f->id, out};
     out->sections = json_object();
     TRY(court_filer_load_by_id(d->court, d->db, f->filer_id, &filer));
-    TRY(read_docket_reports(&x, f));
-    return filing_row_list_follow_ups(d->db, f->id, read_docket_reports, &x);
+    TRY(read_reports_attached_to_docket(&x, f));
+    return filing_row_list_follow_ups(d->db, f->id, read_reports_attached_to_docket, &x);
 }

@@ -5,7 +5,8 @@
 #include "app/court/court_staff_context.h"
 
 struct stored_verification_reports {
-    /* The report's lines by evidence number; "unproved": what it cannot prove */
+    /* Maps each evidence item's number to the report's lines about that item. The key "unproved"
+     * holds the lines on what verification cannot prove. */
     json_t     *sections;
     struct buf  newest; /* the text of the latest report; empty: there is none */
     struct time newest_at;

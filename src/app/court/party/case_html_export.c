@@ -10,7 +10,7 @@
 #include "app/court/party/defendant_document_sharing.h"
 #include "app/verify/policy_history.h"
 #include "base/text.h"
-#include "document/self_checking_html_page.h"
+#include "document/self_checking_evidence_page.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 
@@ -63,12 +63,12 @@ static enum gz_err embed_attachment(struct case_html_builder          *f,
     while (n < title.n && n < FILE_TITLE_MAX) (void)text_next_rune(title, &n);
     TRY(buf_addf(&stem, "%lld %.*s%c", (long long)item->number, (int)n, item->title, 0));
     TRY(buf_addf(&name, "%s%s.%s%c", item->group, (const char *)stem.p, extension, 0));
-    const struct embedded_certificate_name place = {item->group, (const char *)stem.p};
+    const struct embedded_certificate_path place = {item->group, (const char *)stem.p};
     /* An exhibit may itself be a certificate. The HTML file then verifies it like any other
      * certificate. */
     if (item->is_certificate) return self_checking_page_add_certificate(&f->page, place, content);
     if (item->certificate.n == 0)
-        return self_checking_page_add_document(&f->page, (const char *)name.p, content);
+        return self_checking_page_embed_unverified_file(&f->page, (const char *)name.p, content);
     TRY(self_checking_page_add_certificate(&f->page, place, buf_bytes(&item->certificate)));
     return self_checking_page_add_original_file(&f->page, place, 1, (const char *)name.p, content);
 }
@@ -148,8 +148,8 @@ static enum gz_err add_documents_of_defendant(struct case_html_builder    *f,
         const struct submitted_document *p = &author->papers[i];
         if (defendant_document_is_readable_by(f->party_case, author, p, reader_of_case_html(f)))
             TRY(add_defendant_document(f, group, p));
-        withheld +=
-            document_is_listed_as_withheld(f->party_case, author, p, f->defendant->position);
+        withheld += may_co_defendant_know_of_withheld_document(f->party_case, author, p,
+                                                               f->defendant->position);
     }
     if (withheld == 0) return GZ_OK;
     return buf_addf(&f->omitted_files, "%s %d 份：法院未向您发送，请到法院查阅。\n", group,
@@ -173,10 +173,10 @@ static enum gz_err add_verification_report(struct case_html_builder *f)
     const json_t              *results = f->party_case->decoded.results.stored;
     if (json_array_size(results) == 0) return GZ_OK;
     TRY(verification_report_pdf(f->party_case, reader_of_case_html(f), &pdf));
-    TRY(self_checking_page_add_document(&f->page, "证据核验报告.pdf", buf_bytes(&pdf)));
+    TRY(self_checking_page_embed_unverified_file(&f->page, "证据核验报告.pdf", buf_bytes(&pdf)));
     TRY(buf_add_str(&text, "原告提交 "));
     TRY(evidence_report_append_summary(results, "", &text));
-    return self_checking_page_add_section(&f->page, "法院收件时的核验结果", buf_bytes(&text));
+    return self_checking_page_add_cover_section(&f->page, "法院收件时的核验结果", buf_bytes(&text));
 }
 
 static enum gz_err add_case_cover(struct case_html_builder *f)
@@ -191,7 +191,7 @@ static enum gz_err add_case_cover(struct case_html_builder *f)
     TRY(append_beijing_date_and_time(c->desk.now, &text));
     TRY(buf_add_str(&text, "。本文件含个人信息，未加密，请仅用于本案。"));
     if (page[0] != 0) TRY(buf_add_all(&text, "\n法院的核验页：", page));
-    return self_checking_page_add_section(&f->page, c->court_name, buf_bytes(&text));
+    return self_checking_page_add_cover_section(&f->page, c->court_name, buf_bytes(&text));
 }
 
 static enum gz_err add_chain_member_names(struct case_html_builder *f)
@@ -218,7 +218,8 @@ enum gz_err case_html_write(const struct case_with_defendants *c, const struct c
     POOL_EACH(item, c->decoded.filing.evidence) TRY(add_plaintiff_evidence(&f, item));
     if (d != NULL) TRY(add_all_defendant_documents(&f));
     if (f.omitted_files.n > 0)
-        TRY(self_checking_page_add_section(&f.page, "未收入的材料", buf_bytes(&f.omitted_files)));
+        TRY(self_checking_page_add_cover_section(&f.page, "未收入的材料",
+                                                 buf_bytes(&f.omitted_files)));
     TRY(policy_of_log_write(records->log, records->origin, records->policy_text, &policy));
     return self_checking_page_write_html(&f.page, blank_page, buf_bytes(&policy), out);
 }

@@ -1,5 +1,5 @@
 /* Packs a case into one HTML file that verifies its own contents
- * (document/self_checking_html_page.h).
+ * (document/self_checking_evidence_page.h).
  */
 #pragma once
 #include "app/court/party/case_with_defendants.h"

@@ -100,11 +100,11 @@ static enum gz_err load_defendant_document(void *ctx, const struct defendant_doc
                                 &p.stored));
     p.machine_state.sm3 = p.file.sm3;
     p.content = submitted_document_content_decode(json_object_get(p.stored, "content"));
-    p.is_hard_copy = json_member_flag(p.stored, "is_on_paper");
-    p.is_by_general_agent = json_member_flag(p.stored, "is_by_general_agent");
-    p.is_shared = json_member_flag(p.stored, "is_shared");
+    p.is_hard_copy = json_member_bool(p.stored, "is_on_paper");
+    p.is_by_general_agent = json_member_bool(p.stored, "is_by_general_agent");
+    p.is_shared = json_member_bool(p.stored, "is_shared");
     p.deposit_id = json_member_int(p.stored, "kept_id");
-    p.is_certificate = json_member_flag(p.stored, "is_certificate");
+    p.is_certificate = json_member_bool(p.stored, "is_certificate");
     p.submitted_by = json_member_str(p.stored, "by");
     p.receipt = json_member_str(p.stored, "receipt");
     p.reason = json_member_str(p.stored, "reason");
@@ -154,7 +154,8 @@ static void mark_late_answers(struct case_defendant *d)
 
 /* Recomputes whether the defendant's appeal that awaits the judge is late, because the deadline can
  * change after it has arrived. Also notes in the case that his appeal is waiting. */
-static void update_pending_appeal_lateness(struct case_with_defendants *c, struct case_defendant *d)
+static void recompute_whether_appeal_is_late(struct case_with_defendants *c,
+                                             struct case_defendant       *d)
 {
     const struct submitted_document *waiting = defendant_appeal_awaiting_judge(c, d);
     if (waiting == NULL) return;
@@ -171,10 +172,10 @@ static void update_pending_appeal_lateness(struct case_with_defendants *c, struc
 static void update_defendant_from_docket(const struct case_with_defendants *c,
                                          struct case_defendant             *d)
 {
-    const struct court_case_progress          *progress = &c->decoded.status.progress;
-    const struct defendant_participant_numbers places = {UINT64_C(1) << d->position,
-                                                         c->defendants_n};
-    struct date                                proof_by = {0};
+    const struct court_case_progress                 *progress = &c->decoded.status.progress;
+    const struct participant_numbers_of_one_defendant places = {UINT64_C(1) << d->position,
+                                                                c->defendants_n};
+    struct date                                       proof_by = {0};
     d->is_served =
         defendant_case_status_on(progress, places, c->decoded.today, &d->service_status) == GZ_OK;
     DOCKET_EACH(e, &progress->docket)
@@ -211,14 +212,15 @@ static enum gz_err load_defendant(struct case_with_defendants *c, struct case_de
         TRY(defendant_agent_list(c->desk.db, key, decrypt_and_add_agent, &l));
     }
     update_defendant_from_docket(c, d);
-    update_pending_appeal_lateness(c, d);
+    recompute_whether_appeal_is_late(c, d);
     for (size_t i = 0; i < d->papers_n; i++)
-        if (is_non_mainland_address_document(&d->papers[i]))
+        if (document_gives_address_outside_mainland(&d->papers[i]))
             c->decoded.outside_address_ms[d->position] = time_to_ms(d->papers[i].received_at);
     return GZ_OK;
 }
 
-void case_set_court_context(struct case_with_defendants *c, const struct court_staff_context *d)
+void case_set_user_time_and_database(struct case_with_defendants      *c,
+                                     const struct court_staff_context *d)
 {
     c->desk = *d;
     c->desk.filer = &c->filer;
@@ -231,7 +233,7 @@ enum gz_err case_with_defendants_load(struct case_with_defendants      *c,
     *c = (struct case_with_defendants){0};
     TRY(filing_row_get_by_id(d->db, suit_id, &c->suit));
     TRY(court_filer_load_by_id(d->court, d->db, c->suit.filer_id, &c->filer));
-    case_set_court_context(c, d);
+    case_set_user_time_and_database(c, d);
     TRY(decoded_suit_init(&c->decoded, &c->desk, &c->suit));
     struct filing_rules_court court = {.name = bytes_str(c->suit.court)};
     (void)filing_rules_find_court(court_rules_in_force_on(d->court->rules, c->decoded.today),
@@ -327,7 +329,7 @@ struct filed_suit_defendant_view case_data_for_defence_form(const struct case_wi
                                               c->decoded.status.case_number, party_position};
 }
 
-enum gz_err case_store_defendant_state_and_audit(const struct case_with_defendants *c,
+enum gz_err case_store_defendant_online_consents(const struct case_with_defendants *c,
                                                  const struct case_defendant *d, const char *action)
 {
     const struct account *who = &c->desk.user;
@@ -346,7 +348,7 @@ enum gz_err case_store_defendant_state_and_audit(const struct case_with_defendan
 enum gz_err case_page_header_json(const struct case_with_defendants *c, json_t **out)
 {
     int64_t changes = 0;
-    TRY(defendant_change_count_of_suit(c->desk.db, c->suit.id, &changes));
+    TRY(count_changes_to_defendants_of_suit(c->desk.db, c->suit.id, &changes));
     TRY(decoded_suit_summary_json(&c->decoded, out));
     json_t *counters = json_pack("{s:I, s:I}", "version", (json_int_t)c->suit.version, "changes",
                                  (json_int_t)changes);

@@ -1,11 +1,11 @@
 /* The defendants of a suit, with their documents and agents. The docket alone says when a defendant
  * was served and whether his case is closed; the party tables hold everything else. */
 #pragma once
-#include "app/court/answer/filed_suit_defendant_view.h"
+#include "app/court/answer/defendant_details_in_complaint.h"
 #include "app/court/filer_encryption_key.h"
 #include "app/court/filing/decoded_suit.h"
 #include "app/court/party/defendant_submitted_document.h"
-#include "compliance/party_sign_in_state_machine.h"
+#include "compliance/passwordless_sign_in_state_machine.h"
 
 enum { PARTY_AGENTS_MAX = 2 }; /* LAW 民事诉讼法#61: at most two agents per party */
 enum { PARTY_COURT_NAME_SIZE = 256, PARTY_ORDINAL_SIZE = 32 };
@@ -24,26 +24,26 @@ struct party_agent {
 };
 
 struct case_defendant {
-    int                          position; /* 1-based position among the participants */
-    const struct filed_party    *participant;
-    const char                  *name, *id_number;
+    int                                position; /* 1-based position among the participants */
+    const struct filed_party          *participant;
+    const char                        *name, *id_number;
     /* The defendant's numbered title, such as 被告二 (second defendant), or just 被告 if he is the
      * only one. */
-    char                         numbered_label[PARTY_ORDINAL_SIZE];
-    bool                         is_served;
+    char                               numbered_label[PARTY_ORDINAL_SIZE];
+    bool                               is_served;
     /* The defendant's deadlines after service; valid only if is_served */
-    struct defendant_case_status service_status;
+    struct defendant_case_status       service_status;
     /* The defendant's state machine (defendant_handle_event). It holds his procedural state, his
      * deadlines, and which steps of the proceedings he has agreed to conduct online. */
-    struct defendant             machine;
+    struct defendant_litigation_status machine;
     /* The defendant's documents, oldest first, except replaced and withdrawn ones */
-    struct submitted_document   *papers;
-    size_t                       papers_n;
-    uint64_t                     files_size; /* total size of all files ever submitted */
+    struct submitted_document         *papers;
+    size_t                             papers_n;
+    uint64_t                           files_size; /* total size of all files ever submitted */
     /* The number of the defendant's exhibits, including withdrawn ones */
-    int                          exhibits_n;
-    struct party_agent           agents[PARTY_AGENTS_MAX];
-    size_t                       agents_n;
+    int                                exhibits_n;
+    struct party_agent                 agents[PARTY_AGENTS_MAX];
+    size_t                             agents_n;
 };
 
 /* A loaded suit with all its defendants. The struct points into itself, so it must not be
@@ -68,7 +68,8 @@ enum gz_err case_with_defendants_load(struct case_with_defendants      *c,
 void        case_with_defendants_fini(
            struct case_with_defendants *c); /* Frees its contents. Use with DEFER. */
 /* Replaces the court context (user, time, database session) of an already loaded case. */
-void case_set_court_context(struct case_with_defendants *c, const struct court_staff_context *d);
+void case_set_user_time_and_database(struct case_with_defendants      *c,
+                                     const struct court_staff_context *d);
 
 /* Whether the suit is pending or may still be appealed. Until it ends, access codes work and agents
  * can be appointed. */
@@ -97,7 +98,7 @@ struct filed_suit_defendant_view case_data_for_defence_form(const struct case_wi
                                                             int party_position);
 /* Stores which steps of the proceedings the defendant conducts online, increments the case's change
  * counter, and writes the action to the audit trail. Call inside a transaction. */
-enum gz_err case_store_defendant_state_and_audit(const struct case_with_defendants *c,
+enum gz_err case_store_defendant_online_consents(const struct case_with_defendants *c,
                                                  const struct case_defendant       *d,
                                                  const char                        *action);
 

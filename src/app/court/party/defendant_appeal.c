@@ -74,13 +74,15 @@ const char *defendant_appeal_refusal_reason(const struct case_with_defendants *c
 
 /* --- entering appeals in the docket ----------------------------------------------------------- */
 
-static enum gz_err cancel_finality_entries(const struct decoded_suit *c, struct filing_row *suit,
-                                           enum court_step_actor by)
+static enum gz_err strike_entries_declaring_decision_final(const struct decoded_suit *c,
+                                                           struct filing_row         *suit,
+                                                           enum court_step_actor      by)
 {
     DOCKET_EACH(e, &c->status.progress.docket) {
         if (e->code != DOCKET_EFFECTIVE) continue;
         DEFER(json_unref)
-        json_t *members = docket_cancellation_fields(docket_entry_stored_json(c->status.stored, e));
+        json_t *members =
+            docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         const struct docket_entry_draft strike = {by, docket_code_name(DOCKET_STRUCK), c->desk->now,
                                                   .text = "当事人已上诉，裁判尚未生效",
                                                   .extra_fields = members};
@@ -106,8 +108,8 @@ enum gz_err defendant_appeal_add_to_docket(struct case_with_defendants *c, int p
         days_since_1970_or_zero(right.served_on))
         how.when = beijing_midnight(right.served_on);
     if (right.target != APPEAL_OF_JURISDICTION)
-        TRY(cancel_finality_entries(&c->decoded, &c->suit, how.by));
-    return forward_defendant_document_with_author(c, party_position, p, files, how);
+        TRY(strike_entries_declaring_decision_final(&c->decoded, &c->suit, how.by));
+    return forward_defendant_document_as_given_actor(c, party_position, p, files, how);
 }
 
 static enum gz_err add_appeal_to_docket_if_timely(const struct court_staff_context *d,
@@ -133,7 +135,7 @@ static enum gz_err find_undecided_late_appellants(const struct court_staff_conte
 {
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     int64_t                                                      changes = 0;
-    TRY(defendant_change_count_of_suit(d->db, suit_id, &changes));
+    TRY(count_changes_to_defendants_of_suit(d->db, suit_id, &changes));
     if (changes > 0) TRY(case_with_defendants_load(&c, d, suit_id));
     *party_bits = c.decoded.waiting_appeals;
     return GZ_OK;
@@ -155,7 +157,7 @@ static enum gz_err add_timely_appeals_to_docket(const struct court_staff_context
  * system does not know of an appeal that this platform has received until the higher court accepts
  * it. If a judge has confirmed finality despite an appeal, he has given a reason, and his entry
  * stands. */
-static bool is_finality_premature(const struct court_case_progress *c)
+static bool is_marked_final_despite_pending_appeal(const struct court_case_progress *c)
 {
     const struct docket_entry *effective =
         docket_find_last_entry(&c->docket, DOCKET_BIT(EFFECTIVE), 0);
@@ -176,13 +178,13 @@ static bool is_finality_premature(const struct court_case_progress *c)
     return false;
 }
 
-static enum gz_err cancel_premature_finality(const struct court_staff_context *d,
-                                             struct filing_row                *suit)
+static enum gz_err unmark_decision_as_final_if_appealed(const struct court_staff_context *d,
+                                                        struct filing_row                *suit)
 {
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     TRY(decoded_suit_init(&c, d, suit));
-    if (!is_finality_premature(&c.status.progress)) return GZ_OK;
-    TRY(cancel_finality_entries(&c, suit, BY_PLATFORM));
+    if (!is_marked_final_despite_pending_appeal(&c.status.progress)) return GZ_OK;
+    TRY(strike_entries_declaring_decision_final(&c, suit, BY_PLATFORM));
     return filing_row_update(d->db, suit);
 }
 
@@ -196,7 +198,7 @@ enum gz_err recheck_appeals_after_docket_entry(const struct court_staff_context 
     case DOCKET_JURISDICTION_RULED:
     case DOCKET_STRUCK: return add_timely_appeals_to_docket(d, suit);
     case DOCKET_APPEAL:
-    case DOCKET_EFFECTIVE: return cancel_premature_finality(d, suit);
+    case DOCKET_EFFECTIVE: return unmark_decision_as_final_if_appealed(d, suit);
     default: return GZ_OK;
     }
 }

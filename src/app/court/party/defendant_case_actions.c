@@ -6,12 +6,12 @@
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_appeal.h"
 #include "app/court/party/defendant_document_draft.h"
-#include "app/court/party/party_event_request_parser.h"
+#include "app/court/party/defendant_action_request_parser.h"
 #include "app/court/party/defendant_document_files.h"
 #include "app/court/party/defendant_document_forwarding.h"
 #include "app/court/party/settlement_reply_check.h"
 #include "app/court/party/defendant_document_sharing.h"
-#include "app/court/records/defendant_saved_certificate.h"
+#include "app/court/records/certificate_submitted_by_defendant.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -37,7 +37,7 @@ struct defendant_action_context {
     const struct court_staff_context      *desk;
     const struct defendant_action_request *request;
     struct buf                            *why;
-    struct parsed_party_event              parsed;
+    struct parsed_defendant_event          parsed;
     /* The case that the action concerns: either the one that the caller has already loaded, or the
      * copy that this struct loads into its member `owned_case`. */
     const struct case_with_defendants     *party_case;
@@ -50,7 +50,7 @@ struct defendant_action_context {
     const struct party_agent              *agent;
     struct court_filer                     parties;
     struct staged_files                    staged;
-    struct defendant_effects               effects;
+    struct defendant_event_side_effects    effects;
     struct prepared_defendant_document     new_document;
     struct forwarded_files                 forwarded;
     /* The PDF of the judge's ruling on a request, or empty */
@@ -62,7 +62,7 @@ struct defendant_action_context {
 
 static void defendant_action_context_fini(struct defendant_action_context *a)
 {
-    parsed_party_event_fini(&a->parsed);
+    parsed_defendant_event_fini(&a->parsed);
     case_with_defendants_fini(&a->owned_case);
     court_filer_fini(&a->parties);
     staged_files_fini(&a->staged);
@@ -87,7 +87,7 @@ static bool is_appeal_action(const struct defendant_action_context *a)
     return a->parsed.event.kind == PARTY_APPEAL;
 }
 
-static bool is_ruling_action(const struct defendant_action_context *a)
+static bool is_judges_decision_on_request_or_appeal(const struct defendant_action_context *a)
 {
     return a->parsed.event.kind == PARTY_DECIDE || a->parsed.event.kind == PARTY_ADMIT;
 }
@@ -151,16 +151,16 @@ static enum gz_err check_agent_powers(struct defendant_action_context *a)
 /* Checks the plaintiff's item of evidence that a new document refers to, the defendant's upload
  * limits and the date of receipt. Withdrawn documents count towards the limits, because the court
  * keeps them. */
-static enum gz_err check_document_reference_and_limits(struct defendant_action_context *a)
+static enum gz_err check_cited_exhibit_and_upload_limits(struct defendant_action_context *a)
 {
     const struct case_defendant *d = a->defendant;
     struct defendant_event      *e = &a->parsed.event;
     if (e->disputed_item != 0 &&
         filing_content_evidence_item(&a->party_case->decoded.filing, e->disputed_item) == NULL)
         return refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
-    /* The state machine requires the cited evidence number to be at most e->evidence_items_n. The
-     * item was just found, so its own number is a valid limit. The count of items would not be,
-     * because the numbering may have gaps. */
+    /* defendant_handle_event rejects an objection to an evidence number above e->evidence_items_n.
+     * The cited item is known to exist, so its own number serves as the limit. The count of items
+     * would be too low if the numbering has gaps. */
     e->evidence_items_n = e->disputed_item;
     if (!a->parsed.paper.is_hard_copy)
         return d->machine.last_document_no < PARTY_PAPERS_MAX &&
@@ -193,7 +193,7 @@ static enum gz_err check_appeal_is_allowed(struct defendant_action_context *a)
 {
     const struct court_case_progress *progress = &a->party_case->decoded.status.progress;
     const struct appeal_right         right = appeal_right_of(progress, a->request->party_position);
-    struct parsed_party_event        *t = &a->parsed;
+    struct parsed_defendant_event    *t = &a->parsed;
     if (right.obstacle != NULL) return refuse(a->why, GZ_CONFLICT, right.obstacle);
     if (t->paper.is_hard_copy &&
         days_since_1970_or_zero(t->event.day) <
@@ -240,15 +240,17 @@ static enum gz_err check_action_allowed_in_case(struct defendant_action_context 
 
 /* Checks that the action is allowed, and applies its event to the defendant's state in memory.
  * Nothing is stored. */
-static enum gz_err check_and_apply_party_event(struct defendant_action_context *a)
+static enum gz_err check_action_and_update_defendant_state(struct defendant_action_context *a)
 {
     TRY(check_agent_powers(a));
     TRY(check_action_allowed_in_case(a));
-    if (!a->is_repeat && a->parsed.content != NULL) TRY(check_document_reference_and_limits(a));
+    if (!a->is_repeat && a->parsed.content != NULL) TRY(check_cited_exhibit_and_upload_limits(a));
     const struct defendant_event         *e = &a->parsed.event;
     const enum online_litigation_consent *consent = &a->defendant->machine.online_consents[e->step],
                                          consent_before = *consent;
-    if (!a->is_repeat) TRY(party_event_apply(&a->defendant->machine, e, &a->effects, a->why));
+    if (!a->is_repeat)
+        TRY(defendant_apply_event_or_explain_refusal(&a->defendant->machine, e, &a->effects,
+                                                     a->why));
     if (e->kind == PARTY_AGREE || e->kind == PARTY_DECLINE)
         a->is_repeat = *consent == consent_before;
     if (a->parsed.content != NULL) a->number = a->defendant->machine.last_document_no;
@@ -257,7 +259,7 @@ static enum gz_err check_and_apply_party_event(struct defendant_action_context *
 
 /* Applies the event to a copy of the defendant, so that the loaded case stays unchanged and can
  * serve several dry runs. */
-static enum gz_err dry_run_party_event(struct defendant_action_context *a)
+static enum gz_err try_action_on_copy_of_defendant(struct defendant_action_context *a)
 {
     if (a->party_case == NULL) {
         TRY(case_with_defendants_load(&a->owned_case, a->desk, a->request->suit_id));
@@ -266,12 +268,12 @@ static enum gz_err dry_run_party_event(struct defendant_action_context *a)
     TRY(find_requested_defendant(a->party_case, a->request, &a->defendant, a->why));
     a->trial_copy = *a->defendant;
     a->defendant = &a->trial_copy;
-    return check_and_apply_party_event(a);
+    return check_action_and_update_defendant_state(a);
 }
 
 static enum gz_err generate_new_document_pdf(struct defendant_action_context *a)
 {
-    TRY(dry_run_party_event(a));
+    TRY(try_action_on_copy_of_defendant(a));
     const struct defence_submitter by = {.agent = a->agent == NULL ? NULL : a->agent->name,
                                          .has_special_powers =
                                              a->agent != NULL && a->agent->powers == AGENT_SPECIAL,
@@ -309,12 +311,12 @@ static enum gz_err store_document_and_receipt_files(struct defendant_action_cont
     struct prepared_defendant_document *n = &a->new_document;
     n->paper = a->parsed.paper;
     n->paper.received_at = court_time_of_ms(time_to_ms(d->now));
-    TRY(defendant_files_load_owner_account(d->court, d->db, &a->parties));
+    TRY(load_account_that_owns_defendant_files(d->court, d->db, &a->parties));
     TRY(court_file_stage_encrypted(d->court, d->db, &a->parties, &a->staged, &n->file));
     TRY(sign_receipt(a));
     n->receipt = court_attachment_of_receipt(buf_bytes(&n->signed_receipt));
-    TRY(court_record_attachment_stage(d->court, d->db, &a->party_case->suit, &a->staged,
-                                      &n->receipt));
+    TRY(court_attachment_encrypt_and_store(d->court, d->db, &a->party_case->suit, &a->staged,
+                                           &n->receipt));
     if (is_settlement_reply(a) || is_appeal_action(a))
         return stage_new_files_for_plaintiff(a->party_case, &n->paper, n->file.content, &a->staged,
                                              &a->forwarded);
@@ -323,8 +325,8 @@ static enum gz_err store_document_and_receipt_files(struct defendant_action_cont
     (void)snprintf(n->exhibit_name, sizeof n->exhibit_name, "exhibit.%s",
                    defendant_file_extension(n->file.content));
     n->exhibit = court_attachment_of_exhibit(n->exhibit_name, n->file.content);
-    return court_record_attachment_stage(d->court, d->db, &a->party_case->suit, &a->staged,
-                                         &n->exhibit);
+    return court_attachment_encrypt_and_store(d->court, d->db, &a->party_case->suit, &a->staged,
+                                              &n->exhibit);
 }
 
 static enum gz_err validate_uploaded_file(struct defendant_action_context *a)
@@ -351,17 +353,17 @@ static enum gz_err prepare_submitted_document(struct defendant_action_context *a
     a->new_document.file = court_file_from_content(
         has_uploaded_document(a) ? a->request->file : buf_bytes(&a->new_document.printed));
     a->parsed.event.sm3 = a->new_document.file.sm3;
-    TRY(dry_run_party_event(a));
+    TRY(try_action_on_copy_of_defendant(a));
     if (a->is_repeat) return GZ_OK;
     if (a->parsed.paper.is_certificate)
-        TRY(saved_certificate_verify_and_encrypt(&a->party_case->decoded, a->request->file,
-                                                 &a->new_document.encrypted_entry, a->why));
+        TRY(defendant_certificate_verify_and_encrypt(&a->party_case->decoded, a->request->file,
+                                                     &a->new_document.encrypted_entry, a->why));
     return store_document_and_receipt_files(a);
 }
 
 static enum gz_err prepare_files_to_forward(struct defendant_action_context *a)
 {
-    TRY(dry_run_party_event(a));
+    TRY(try_action_on_copy_of_defendant(a));
     if (a->is_repeat) return GZ_OK;
     return stage_stored_files_for_plaintiff(
         a->party_case, defendant_document_by_number(a->defendant, a->parsed.event.document_number),
@@ -375,7 +377,7 @@ static enum gz_err prepare_ruling_files(struct defendant_action_context *a)
     if (a->request->file.n == 0) return GZ_OK;
     if (!bytes_starts(a->request->file, BYTES_LIT("%PDF-")) || a->request->file.n > PARTY_FILE_MAX)
         return refuse(a->why, GZ_MALFORMED, "所附文书须为 20 MB 以内的 PDF");
-    TRY(dry_run_party_event(a));
+    TRY(try_action_on_copy_of_defendant(a));
     a->ruling = court_file_from_content(a->request->file);
     return court_document_stage_file(a->desk->court, a->desk->db, &a->party_case->suit, &a->staged,
                                      &a->ruling);
@@ -383,10 +385,10 @@ static enum gz_err prepare_ruling_files(struct defendant_action_context *a)
 
 static enum gz_err store_submitted_document(const struct defendant_action_context *a)
 {
-    const struct court_staff_context *d = a->desk;
-    const struct defendant           *step = &a->defendant->machine;
-    const struct bytes                receipt = buf_bytes(&a->new_document.signed_receipt);
-    struct submitted_document         p = a->new_document.paper;
+    const struct court_staff_context         *d = a->desk;
+    const struct defendant_litigation_status *step = &a->defendant->machine;
+    const struct bytes                        receipt = buf_bytes(&a->new_document.signed_receipt);
+    struct submitted_document                 p = a->new_document.paper;
     p.machine_state = step->documents[step->documents_n - 1];
     if (p.machine_state.is_sent) p.sent_at = p.received_at;
     p.submitted_by = p.is_hard_copy     ? d->user.person
@@ -412,18 +414,18 @@ static enum gz_err store_submitted_document(const struct defendant_action_contex
 static enum gz_err record_exhibit_on_chain(struct defendant_action_context *a)
 {
     const struct prepared_defendant_document *n = &a->new_document;
-    TRY(saved_certificate_store_entry(a->desk, &a->owned_case.suit,
-                                      buf_bytes(&n->encrypted_entry)));
+    TRY(defendant_certificate_store_log_entry(a->desk, &a->owned_case.suit,
+                                              buf_bytes(&n->encrypted_entry)));
     return party_exhibit_put_on_chain(
         a->desk->court, a->desk->db, &a->party_case->suit,
         &(struct party_exhibit){n->paper.exhibit_id, n->exhibit, n->paper.received_at});
 }
 
 /* Marks the document as removed if the event has withdrawn or replaced it. */
-static enum gz_err mark_document_if_removed(const struct defendant_action_context *a,
-                                            const struct submitted_document       *p)
+static enum gz_err mark_document_removed_if_withdrawn(const struct defendant_action_context *a,
+                                                      const struct submitted_document       *p)
 {
-    const struct defendant *step = &a->defendant->machine;
+    const struct defendant_litigation_status *step = &a->defendant->machine;
     for (size_t i = 0; i < step->documents_n; i++)
         if (step->documents[i].number == p->machine_state.number) return GZ_OK;
     return case_store_defendant_document(a->party_case, a->request->party_position, p,
@@ -433,7 +435,7 @@ static enum gz_err mark_document_if_removed(const struct defendant_action_contex
 /* After a document was forwarded or decided, copies its new flags from the defendant's state
  * machine to the loaded document, and returns that document. These events remove no document, so it
  * has the same index in the state machine's list and in the loaded list. */
-static struct submitted_document *sync_document_from_state_machine(
+static struct submitted_document *refresh_document_flags_after_event(
     struct defendant_action_context *a)
 {
     struct case_defendant *d = a->defendant;
@@ -445,7 +447,7 @@ static struct submitted_document *sync_document_from_state_machine(
 
 static enum gz_err forward_document_to_plaintiff(struct defendant_action_context *a)
 {
-    struct submitted_document *p = sync_document_from_state_machine(a);
+    struct submitted_document *p = refresh_document_flags_after_event(a);
     p->sent_at = a->desk->now;
     TRY(defendant_document_set_sharing(a->party_case, p,
                                        json_object_get(a->request->body, "is_shared"), a->why));
@@ -455,7 +457,7 @@ static enum gz_err forward_document_to_plaintiff(struct defendant_action_context
 
 static enum gz_err forward_new_document(struct defendant_action_context *a)
 {
-    const struct defendant *step = &a->defendant->machine;
+    const struct defendant_litigation_status *step = &a->defendant->machine;
     a->new_document.paper.machine_state = step->documents[step->documents_n - 1];
     return forward_defendant_document(&a->owned_case, a->request->party_position,
                                       &a->new_document.paper, &a->forwarded);
@@ -463,9 +465,9 @@ static enum gz_err forward_new_document(struct defendant_action_context *a)
 
 static enum gz_err forward_appeal_to_plaintiff(struct defendant_action_context *a)
 {
-    const struct defendant    *step = &a->defendant->machine;
-    struct submitted_document *p =
-        is_appeal_action(a) ? &a->new_document.paper : sync_document_from_state_machine(a);
+    const struct defendant_litigation_status *step = &a->defendant->machine;
+    struct submitted_document                *p =
+        is_appeal_action(a) ? &a->new_document.paper : refresh_document_flags_after_event(a);
     if (is_appeal_action(a)) p->machine_state = step->documents[step->documents_n - 1];
     return defendant_appeal_add_to_docket(&a->owned_case, a->request->party_position, p,
                                           &a->forwarded);
@@ -476,13 +478,14 @@ static enum gz_err store_ruling(struct defendant_action_context *a)
     const enum judge_ruling before =
         defendant_document_by_number(a->defendant, a->parsed.event.document_number)
             ->machine_state.ruling;
-    struct submitted_document *p = sync_document_from_state_machine(a);
+    struct submitted_document *p = refresh_document_flags_after_event(a);
     json_t                    *reason = a->parsed.reason != NULL ? a->parsed.reason : json_null();
     if (json_object_set(p->stored, "reason", reason) != 0) return GZ_MEMORY;
     if (p->machine_state.kind == PARTY_PAPER_APPEAL && p->machine_state.is_sent)
         p->sent_at = a->desk->now;
     if (p->machine_state.ruling != before || a->ruling.content.n > 0)
-        TRY(docket_add_request_decision(&a->owned_case, a->request->party_position, p, a->ruling));
+        TRY(docket_add_decision_on_defendant_request(&a->owned_case, a->request->party_position, p,
+                                                     a->ruling));
     return case_store_defendant_document(a->party_case, a->request->party_position, p, 0);
 }
 
@@ -490,16 +493,16 @@ static enum gz_err store_deadline_extension(struct defendant_action_context *a)
 {
     const struct defendant_event  *e = &a->parsed.event;
     const struct defendant_row_key key = {a->party_case->suit.id, a->request->party_position};
-    return e->is_evidence_deadline
-               ? defendant_set_evidence_deadline(a->desk->db, key, e->day)
-               : docket_add_defence_extension(&a->owned_case, key.participant_position, e->day);
+    return e->is_evidence_deadline ? defendant_set_evidence_deadline(a->desk->db, key, e->day)
+                                   : docket_add_extension_of_time_to_answer(
+                                         &a->owned_case, key.participant_position, e->day);
 }
 
 /* Carries out one effect that the defendant's state machine (defendant_handle_event) has asked for.
  * The court sends a defendant no messages; his web page (defendant_suit_json.c) shows what this
  * function stores. */
 static enum gz_err apply_state_machine_effect(struct defendant_action_context *a,
-                                              enum defendant_effect            effect)
+                                              enum defendant_event_side_effect effect)
 {
     switch (effect) {
     case DO_RECEIPT_PARTY: return store_submitted_document(a);
@@ -535,7 +538,7 @@ static enum gz_err apply_state_machine_effect(struct defendant_action_context *a
     return GZ_OK;
 }
 
-static enum gz_err commit_party_event(struct defendant_action_context *a)
+static enum gz_err commit_defendant_action(struct defendant_action_context *a)
 {
     const struct defendant_event *e = &a->parsed.event;
     struct db                    *db = a->desk->db;
@@ -544,18 +547,18 @@ static enum gz_err commit_party_event(struct defendant_action_context *a)
     case_with_defendants_fini(&a->owned_case);
     a->party_case = &a->owned_case;
     TRY(defendant_action_load_case(a->desk, a->request, &a->owned_case, &a->defendant, a->why));
-    TRY(check_and_apply_party_event(a));
+    TRY(check_action_and_update_defendant_state(a));
     if (a->is_repeat) return GZ_OK;
     const bool has_step = e->kind >= PARTY_AGREE && e->kind <= PARTY_BEGIN_STEP;
     (void)snprintf(act, sizeof act, "%s%s%s", party_rows[e->kind].name, has_step ? " " : "",
-                   has_step ? online_step_name(e->step) : "");
-    TRY(case_store_defendant_state_and_audit(a->party_case, a->defendant, act));
+                   has_step ? online_litigation_step_code(e->step) : "");
+    TRY(case_store_defendant_online_consents(a->party_case, a->defendant, act));
     for (size_t i = 0; i < a->defendant->papers_n; i++)
-        TRY(mark_document_if_removed(a, &a->defendant->papers[i]));
+        TRY(mark_document_removed_if_withdrawn(a, &a->defendant->papers[i]));
     for (size_t i = 0; i < a->effects.n; i++) TRY(apply_state_machine_effect(a, a->effects.of[i]));
     /* The defendant has given an address outside the mainland. Rewriting the suit's row refreshes
      * the staff's lists (filing_list_index.h), which then ask about his domicile. */
-    if (is_non_mainland_address_document(&a->parsed.paper))
+    if (document_gives_address_outside_mainland(&a->parsed.paper))
         TRY(filing_row_update(db, &a->owned_case.suit));
     return staged_files_commit(&a->staged, db);
 }
@@ -567,16 +570,16 @@ enum gz_err defendant_action_run(const struct court_staff_context      *d,
     DEFER(defendant_action_context_fini)
     struct defendant_action_context a = {
         .desk = d, .request = o, .why = why, .party_case = o->loaded_case};
-    TRY(party_event_parse_request(d, o->body, &a.parsed, why));
+    TRY(defendant_event_parse_from_request(d, o->body, &a.parsed, why));
     if (a.parsed.content != NULL) TRY(prepare_submitted_document(&a));
     if (a.parsed.event.kind == PARTY_FORWARD) TRY(prepare_files_to_forward(&a));
-    if (is_ruling_action(&a)) TRY(prepare_ruling_files(&a));
-    if (!a.is_repeat) TRY(commit_party_event(&a));
+    if (is_judges_decision_on_request_or_appeal(&a)) TRY(prepare_ruling_files(&a));
+    if (!a.is_repeat) TRY(commit_defendant_action(&a));
     if (new_document_number != NULL) *new_document_number = a.number;
     if (a.parsed.content != NULL) d->court->recorded(d->court->ctx);
     if (a.parsed.event.kind == PARTY_FORWARD || a.parsed.event.kind == PARTY_EXTEND ||
-        is_ruling_action(&a) || is_settlement_reply(&a) || is_appeal_action(&a) ||
-        a.parsed.paper.is_certificate)
+        is_judges_decision_on_request_or_appeal(&a) || is_settlement_reply(&a) ||
+        is_appeal_action(&a) || a.parsed.paper.is_certificate)
         d->court->changed(d->court->ctx);
     return GZ_OK;
 }

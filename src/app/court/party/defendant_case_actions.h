@@ -24,16 +24,17 @@
 #include "app/court/party/case_with_defendants.h"
 
 struct defendant_action_request {
-    int64_t       suit_id; /* the caller has checked access to this suit */
-    int           party_position;
+    int64_t                            suit_id; /* the caller has checked access to this suit */
+    int                                party_position;
     /* The request's JSON: the action's name in "act", and its arguments */
-    const json_t *body;
-    struct bytes  file;
+    const json_t                      *body;
+    struct bytes                       file;
     /* If `file` was decrypted from evidence that the defendant deposited before the suit
      * (evidence_deposited_before_suit.h), the ID of that deposit. Otherwise 0. */
-    int64_t       deposit_id;
-    int64_t       agent_id;         /* the agent who acts for the defendant, or 0 */
-    bool          used_access_code; /* the party signed in with the clerk's code */
+    int64_t                            deposit_id;
+    int64_t                            agent_id; /* the agent who acts for the defendant, or 0 */
+    /* The party signed in with an access code that a clerk issued. */
+    bool                               used_access_code;
     /* The case as the caller has already loaded it, for checks before the transaction. May be
      * NULL. */
     const struct case_with_defendants *loaded_case;

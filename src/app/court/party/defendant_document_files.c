@@ -2,7 +2,7 @@
 
 #include "app/court/filing/filing_receipt_pdf.h"
 #include "app/court/party/evidence_deposited_before_suit.h"
-#include "app/uploaded_file_open_check.h"
+#include "app/check_upload_can_be_opened.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "app/verify/report_fixing.h"
@@ -11,15 +11,16 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-enum gz_err defendant_files_load_owner_account(const struct court *c, struct db *db,
-                                               struct court_filer *out)
+enum gz_err load_account_that_owns_defendant_files(const struct court *c, struct db *db,
+                                                   struct court_filer *out)
 {
     /* The defendants' files are stored under a reserved filer name. No organisation can sign under
      * this name, because a key's name cannot contain a space. */
     return court_filer_load_or_create(c, db, BYTES_LIT("the parties"), out);
 }
 
-/* HEIC photographs and videos are ISO base media files. */
+/* Recognises HEIC photographs and videos by the "ftyp" marker of the ISO base media file format,
+ * which both use. */
 static bool is_heic_or_video(struct bytes file)
 {
     enum { TYPE_AT = 4 };
@@ -30,7 +31,7 @@ enum gz_err defendant_file_validate(struct bytes file, struct buf *why)
 {
     if (file.n == 0) return refuse(why, GZ_MALFORMED, "未附文件，或文件为空：请选择照片或 PDF");
     if (file.n > PARTY_FILE_MAX) return refuse(why, GZ_LIMIT, PARTY_FILE_TOO_LARGE);
-    if (content_type_of(file)[0] != 0) return uploaded_file_check_opens(file, why);
+    if (content_type_of(file)[0] != 0) return uploaded_file_check_can_be_opened(file, why);
     TRY(buf_add_str(why, "只接收 JPG、PNG 照片和 PDF 文件："));
     return refuse(why, GZ_MALFORMED,
                   is_heic_or_video(file)
@@ -48,7 +49,7 @@ enum gz_err defendant_file_read(const struct court_staff_context *d,
                                 const struct submitted_document *p, struct buf *out)
 {
     DEFER(court_filer_fini) struct court_filer parties = {0};
-    TRY(defendant_files_load_owner_account(d->court, d->db, &parties));
+    TRY(load_account_that_owns_defendant_files(d->court, d->db, &parties));
     return court_file_read(d->court, &parties, &p->file, p->file.size, out);
 }
 
@@ -100,12 +101,12 @@ enum gz_err defendant_document_receipt_pdf(const struct case_with_defendants *c,
 /* Dates the exhibit from the day on which the defendant deposited the encrypted file, before the
  * suit. The court decrypted that file itself, so the deposit's record on the chain also proves the
  * exhibit. */
-static enum gz_err set_exhibit_date_from_deposit(const struct court_staff_context *d,
-                                                 int64_t                           deposit_id,
-                                                 struct exhibit_verification      *check)
+static enum gz_err date_exhibit_from_its_upload_before_suit(const struct court_staff_context *d,
+                                                            int64_t                      deposit_id,
+                                                            struct exhibit_verification *check)
 {
     DEFER(deposited_exhibit_fini) struct deposited_exhibit k = {0};
-    TRY(deposited_exhibit_read(d, deposit_id, &k));
+    TRY(deposited_exhibit_load_and_verify(d, deposit_id, &k));
     check->is_deposited = evidence_result_proves_unaltered(k.certificate.result);
     if (check->is_deposited) check->recorded_on = report_fixing(&k.certificate.report).fixed;
     return GZ_OK;
@@ -129,7 +130,8 @@ enum gz_err defendant_exhibit_verify(const struct court_staff_context *d,
     out->result = certificate.result;
     if (!evidence_result_proves_unaltered(out->result)) return GZ_OK;
     out->recorded_on = report_fixing(&certificate.report).fixed;
-    return p->deposit_id == 0 ? GZ_OK : set_exhibit_date_from_deposit(d, p->deposit_id, out);
+    return p->deposit_id == 0 ? GZ_OK
+                              : date_exhibit_from_its_upload_before_suit(d, p->deposit_id, out);
 }
 
 enum gz_err defendant_document_json_with_verification(const struct court_staff_context *d,
@@ -143,7 +145,7 @@ enum gz_err defendant_document_json_with_verification(const struct court_staff_c
         TRY(defendant_exhibit_verify(d, p, &c));
         json_t *check = json_pack("{s:s, s:s, s:s, s:o*}", "result", evidence_result_name(c.result),
                                   "result_label", evidence_result_label(c.result), "id",
-                                  p->exhibit_id, "fixed", json_of_date_if_any(c.recorded_on));
+                                  p->exhibit_id, "fixed", json_of_date_unless_unset(c.recorded_on));
         if (c.is_deposited) json_object_set_new(check, "kept", json_integer(p->deposit_id));
         TRY(json_put(paper, "check", check));
     }

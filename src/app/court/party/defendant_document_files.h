@@ -10,8 +10,8 @@ enum { PARTY_FILE_MAX = 20 * 1024 * 1024, PARTY_FILES_MAX = 200 * 1024 * 1024 };
 
 /* Loads the reserved filer account that owns all defendants' files. The first call creates the
  * account, and must be made outside a transaction. */
-enum gz_err defendant_files_load_owner_account(const struct court *c, struct db *db,
-                                               struct court_filer *out);
+enum gz_err load_account_that_owns_defendant_files(const struct court *c, struct db *db,
+                                                   struct court_filer *out);
 /* Refuses a file that is empty, too large, not a JPEG, PNG or PDF, or cannot be opened. Call
  * outside a transaction. */
 enum gz_err defendant_file_validate(struct bytes file, struct buf *why);

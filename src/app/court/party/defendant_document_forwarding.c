@@ -21,7 +21,7 @@ static enum gz_err add_docket_entry(struct case_with_defendants     *c,
 {
     TRY(filing_status_apply_change(&c->suit, c->decoded.status.stored, entry));
     TRY(filing_row_update(c->desk.db, &c->suit));
-    return status_webhook_queue_now(c->desk.db, &c->suit, c->desk.now);
+    return status_webhook_enqueue_for_filing(c->desk.db, &c->suit, c->desk.now);
 }
 
 void forwarded_files_fini(struct forwarded_files *f)
@@ -56,7 +56,7 @@ static enum gz_err add_deposit_certificate(const struct court_staff_context *d,
                                            struct forwarded_files           *files)
 {
     DEFER(deposited_exhibit_fini) struct deposited_exhibit k = {0};
-    TRY(deposited_exhibit_read(d, p->deposit_id, &k));
+    TRY(deposited_exhibit_load_and_verify(d, p->deposit_id, &k));
     struct forwarded_file *f = add_forwarded_file_slot(files, "party_kept");
     (void)snprintf(f->name, sizeof f->name, "%s留存证书.gzcert", p->exhibit);
     return buf_add(&f->content, buf_bytes(&k.certificate.bytes));
@@ -141,14 +141,14 @@ static enum gz_err attach_forwarded_files(const struct case_with_defendants *c,
     return GZ_OK;
 }
 
-static enum gz_err queue_undelivered_certificate(const struct case_with_defendants *c,
-                                                 int                                party_position,
-                                                 const struct submitted_document   *p)
+static enum gz_err queue_exhibit_certificate_for_plaintiff(const struct case_with_defendants *c,
+                                                           int party_position,
+                                                           const struct submitted_document *p)
 {
-    struct certificate_owed_to_plaintiff due = {.defendant = {c->suit.id, party_position},
-                                                .document_number = p->machine_state.number};
+    struct evidence_certificate_owed_to_plaintiff due = {
+        .defendant = {c->suit.id, party_position}, .document_number = p->machine_state.number};
     memcpy(due.evidence_number, p->exhibit_id, sizeof due.evidence_number);
-    return plaintiff_certificate_queue_add(c->desk.db, &due);
+    return queue_evidence_certificate_for_plaintiff(c->desk.db, &due);
 }
 
 /* Appends the keys of the complaint's allegations that a defendant's answer contests, or that his
@@ -188,7 +188,7 @@ static enum gz_err write_docket_summary(const struct submitted_document *p, stru
     return out->n == 0 ? GZ_OK : buf_add_byte(out, 0);
 }
 
-enum gz_err forward_defendant_document_with_author(
+enum gz_err forward_defendant_document_as_given_actor(
     struct case_with_defendants *c, int party_position, const struct submitted_document *p,
     const struct forwarded_files *staged, struct forwarding_author_and_time author_and_time)
 {
@@ -205,7 +205,8 @@ enum gz_err forward_defendant_document_with_author(
     DEFER(buf_fini) struct buf summary = {0};
     char                       when[TIME_TEXT_SIZE];
     TRY(attach_forwarded_files(c, staged, files));
-    if (staged->lacks_certificate) TRY(queue_undelivered_certificate(c, party_position, p));
+    if (staged->lacks_certificate)
+        TRY(queue_exhibit_certificate_for_plaintiff(c, party_position, p));
     TRY(list_disputed_complaint_rows(&p->content, rows));
     TRY(write_docket_summary(p, &summary));
     more = json_pack(
@@ -240,13 +241,13 @@ enum gz_err forward_defendant_document(struct case_with_defendants *c, int party
     struct forwarding_author_and_time how = {is_reply && !p->is_hard_copy ? BY_PLATFORM : BY_CLERK,
                                              c->desk.now};
     if (is_reply && p->is_hard_copy) how.when = beijing_midnight(p->machine_state.received_on);
-    return forward_defendant_document_with_author(c, party_position, p, staged, how);
+    return forward_defendant_document_as_given_actor(c, party_position, p, staged, how);
 }
 
 /* Sends the plaintiff, in a new docket entry, a certificate that was not ready when its exhibit was
  * forwarded. GZ_CONFLICT: the exhibit's record is still not on the chain. */
-static enum gz_err send_pending_exhibit_certificate(const struct court_staff_context           *d,
-                                                    const struct certificate_owed_to_plaintiff *due)
+static enum gz_err send_pending_exhibit_certificate(
+    const struct court_staff_context *d, const struct evidence_certificate_owed_to_plaintiff *due)
 {
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     DEFER(forwarded_files_fini) struct forwarded_files           certificate = {0};
@@ -274,15 +275,16 @@ static enum gz_err send_pending_exhibit_certificate(const struct court_staff_con
                                              .files = json_incref(files),
                                              .extra_fields = more};
     TRY(add_docket_entry(&c, &entry));
-    TRY(plaintiff_certificate_queue_remove(d->db, due));
+    TRY(dequeue_evidence_certificate_for_plaintiff(d->db, due));
     return staged_files_commit(&staged, d->db);
 }
 
 enum gz_err forward_pending_exhibit_certificates(const struct court *court, struct db *db)
 {
-    struct certificate_owed_to_plaintiff due = {0};
-    enum gz_err                          failure = GZ_OK;
-    for (enum gz_err e; (e = plaintiff_certificate_queue_next(db, &due)) != GZ_MISSING;) {
+    struct evidence_certificate_owed_to_plaintiff due = {0};
+    enum gz_err                                   failure = GZ_OK;
+    for (enum gz_err e;
+         (e = next_evidence_certificate_owed_to_plaintiff(db, &due)) != GZ_MISSING;) {
         TRY(e);
         e = send_pending_exhibit_certificate(
             &(struct court_staff_context){court, db, .now = clock_now()}, &due);
@@ -292,9 +294,10 @@ enum gz_err forward_pending_exhibit_certificates(const struct court *court, stru
     return failure;
 }
 
-enum gz_err docket_add_request_decision(struct case_with_defendants *c, int party_position,
-                                        const struct submitted_document *p,
-                                        struct court_file                ruling)
+enum gz_err docket_add_decision_on_defendant_request(struct case_with_defendants *c,
+                                                     int                          party_position,
+                                                     const struct submitted_document *p,
+                                                     struct court_file                ruling)
 {
     const bool  is_granted = p->machine_state.ruling == PARTY_GRANTED;
     const char *subject_label = p->machine_state.kind == PARTY_PAPER_APPEAL
@@ -317,8 +320,8 @@ enum gz_err docket_add_request_decision(struct case_with_defendants *c, int part
     return add_docket_entry(c, &entry);
 }
 
-enum gz_err docket_add_defence_extension(struct case_with_defendants *c, int party_position,
-                                         struct date until)
+enum gz_err docket_add_extension_of_time_to_answer(struct case_with_defendants *c,
+                                                   int party_position, struct date until)
 {
     DEFER(json_unref)
     json_t *more = json_pack("{s:i, s:s, s:o, s:b}", "party", party_position, "result",

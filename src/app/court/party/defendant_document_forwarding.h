@@ -45,7 +45,7 @@ struct forwarding_author_and_time {
 /* Adds the docket entry that forwards a defendant's document and its files to the plaintiff, with
  * the given author and time. forward_defendant_document does the same, but chooses author and time
  * itself. Call both inside a transaction. */
-enum gz_err forward_defendant_document_with_author(
+enum gz_err forward_defendant_document_as_given_actor(
     struct case_with_defendants *c, int party_position, const struct submitted_document *p,
     const struct forwarded_files *staged, struct forwarding_author_and_time author_and_time);
 enum gz_err forward_defendant_document(struct case_with_defendants *c, int party_position,
@@ -57,10 +57,11 @@ enum gz_err forward_pending_exhibit_certificates(const struct court *court, stru
 /* Enters in the docket that the judge has decided a defendant's request or late appeal. The judge's
  * reasons are stored with the document, not in the docket. `ruling` is the judge's PDF, already
  * stored, and may be empty. Call inside a transaction. */
-enum gz_err docket_add_request_decision(struct case_with_defendants *c, int party_position,
-                                        const struct submitted_document *p,
-                                        struct court_file                ruling);
+enum gz_err docket_add_decision_on_defendant_request(struct case_with_defendants *c,
+                                                     int                          party_position,
+                                                     const struct submitted_document *p,
+                                                     struct court_file                ruling);
 /* Enters in the docket that the judge has extended the defendant's deadline to answer. Call inside
  * a transaction. */
-enum gz_err docket_add_defence_extension(struct case_with_defendants *c, int party_position,
-                                         struct date until);
+enum gz_err docket_add_extension_of_time_to_answer(struct case_with_defendants *c,
+                                                   int party_position, struct date until);

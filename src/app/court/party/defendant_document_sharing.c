@@ -3,7 +3,7 @@
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
 #include "litigation/personal_document_owner.h"
-#include "store/court/case_file_item.h"
+#include "store/court/case_file_documents.h"
 
 /* The kinds that co-defendants may see. This is an allow-list, so a new kind is private by default.
  * LAW 最高人民法院关于适用民事诉讼法的解释#107: an offer to settle is not evidence. */
@@ -83,17 +83,18 @@ bool defendant_document_is_readable_by(const struct case_with_defendants *c,
            (p->is_shared && is_served_co_defendant(c, author, reader.place));
 }
 
-bool document_is_listed_as_withheld(const struct case_with_defendants *c,
-                                    const struct case_defendant       *author,
-                                    const struct submitted_document *p, int reader_position)
+bool may_co_defendant_know_of_withheld_document(const struct case_with_defendants *c,
+                                                const struct case_defendant       *author,
+                                                const struct submitted_document   *p,
+                                                int                                reader_position)
 {
     return p->machine_state.is_sent && !p->is_shared &&
            is_kind_shareable_with_defendants(p->machine_state.kind) &&
            is_served_co_defendant(c, author, reader_position);
 }
 
-bool defendant_document_is_restricted(const struct case_with_defendants *c,
-                                      const struct submitted_document   *p)
+bool document_is_hidden_from_co_defendants(const struct case_with_defendants *c,
+                                           const struct submitted_document   *p)
 {
     return default_sharing_of_document(p).sharing == SHARING_NEVER ||
            (c->defendants_n > 1 && !p->is_shared);
@@ -131,8 +132,8 @@ enum gz_err share_or_withhold_forwarded_document(const struct court_staff_contex
     struct submitted_document p = *found;
     TRY(defendant_document_set_sharing(&c, &p, is_shared != NULL ? is_shared : json_null(), why));
     TRY(case_store_defendant_document(&c, o->party_position, &p, 0));
-    TRY(case_store_defendant_state_and_audit(&c, author, p.is_shared ? "share" : "withhold"));
-    TRY(case_file_list_row_mark_outdated(d->db, c.suit.id));
+    TRY(case_store_defendant_online_consents(&c, author, p.is_shared ? "share" : "withhold"));
+    TRY(case_file_list_mark_outdated(d->db, c.suit.id));
     TRY(db_commit(d->db));
     d->court->changed(d->court->ctx);
     return GZ_OK;

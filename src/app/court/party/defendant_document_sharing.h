@@ -10,7 +10,8 @@ enum co_defendant_sharing_rule {
 };
 struct default_document_sharing {
     enum co_defendant_sharing_rule sharing;
-    const char                    *why; /* the reason in Chinese; NULL with SHARING_BY_DEFAULT */
+    /* Why the document is not shared by default, in Chinese; NULL if it is shared. */
+    const char                    *why;
 };
 struct default_document_sharing default_sharing_of_document(const struct submitted_document *p);
 
@@ -25,13 +26,14 @@ bool defendant_document_is_readable_by(const struct case_with_defendants *c,
                                        struct document_requester          reader);
 /* Whether the co-defendant at reader_position may be told that this document exists, although it
  * was not shared with him. */
-bool document_is_listed_as_withheld(const struct case_with_defendants *c,
-                                    const struct case_defendant       *author,
-                                    const struct submitted_document *p, int reader_position);
-/* Whether a defendant's forwarded document is restricted: it is of a private kind, or is withheld
- * from a co-defendant. */
-bool defendant_document_is_restricted(const struct case_with_defendants *c,
-                                      const struct submitted_document   *p);
+bool may_co_defendant_know_of_withheld_document(const struct case_with_defendants *c,
+                                                const struct case_defendant       *author,
+                                                const struct submitted_document   *p,
+                                                int                                reader_position);
+/* Whether the other defendants may not see this document, because its kind is private or it has not
+ * been shared with them. */
+bool document_is_hidden_from_co_defendants(const struct case_with_defendants *c,
+                                           const struct submitted_document   *p);
 
 /* Stores in p->stored whether a document that is being forwarded to the plaintiff is also shared
  * with the co-defendants. is_shared is the clerk's choice, or NULL to follow

@@ -28,8 +28,9 @@ enum { NUMBER_SIZE = 72 };
 
 struct hash party_id_number_hash(const struct court *c, struct bytes id_number)
 {
-    const struct duplicate_suit_hash mark = duplicate_suit_hash(c, HASH_ROLE_DEFENDANT, id_number);
-    struct hash                      person;
+    const struct duplicate_suit_hash mark =
+        hash_for_detecting_duplicate_suits(c, HASH_ROLE_DEFENDANT, id_number);
+    struct hash person;
     memcpy(person.b, mark.hash, sizeof person.b);
     return person;
 }
@@ -102,22 +103,22 @@ static enum event_refusal grant_access_to_defendant(struct party_session        
     char number[NUMBER_SIZE] = "";
     for (size_t i = 0; i + 1 < sizeof number && d->id_number[i] != 0; i++)
         number[i] = (char)toupper((unsigned char)d->id_number[i]);
-    const struct loan_or_case_party  party = {.id_number = bytes_str(number),
-                                              .is_closed =
-                                                  !case_is_pending_or_appealable(&v->party_case)};
-    const struct party_sign_in_event e = {ENTRY_OPEN_SESSION,
-                                          .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
-    struct authorised_agent          agents[PARTY_AGENTS_MAX];
-    struct accessible_loan_or_case   sees[1 + PARTY_AGENTS_MAX];
-    struct party_sign_in_result      answer = {.accessible = sees};
-    struct party_sign_in_registry    registry = {.parties = &party,
-                                                 .parties_n = 1,
-                                                 .tickets = &ticket,
-                                                 .tickets_n = 1,
-                                                 .agents = agents,
-                                                 .agents_n = d->agents_n};
+    const struct loan_or_case_party   party = {.id_number = bytes_str(number),
+                                               .is_closed =
+                                                   !case_is_pending_or_appealable(&v->party_case)};
+    const struct party_sign_in_event  e = {ENTRY_OPEN_SESSION,
+                                           .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
+    struct authorised_agent           agents[PARTY_AGENTS_MAX];
+    struct accessible_loan_or_case    sees[1 + PARTY_AGENTS_MAX];
+    struct party_sign_in_result       answer = {.accessible = sees};
+    struct parties_tickets_and_agents registry = {.parties = &party,
+                                                  .parties_n = 1,
+                                                  .tickets = &ticket,
+                                                  .tickets_n = 1,
+                                                  .agents = agents,
+                                                  .agents_n = d->agents_n};
     for (size_t i = 0; i < d->agents_n; i++)
-        agents[i] = party_agent_to_sign_in_agent(&d->agents[i]);
+        agents[i] = party_agent_convert_for_sign_in_check(&d->agents[i]);
     const enum event_refusal refusal = party_sign_in_handle_event(&registry, &e, &answer);
     assert(answer.effects.n == 0);
     if (refusal == STEP_ACCEPTED)
@@ -128,8 +129,8 @@ static enum event_refusal grant_access_to_defendant(struct party_session        
 
 /* Gives the session access to each defendant for whom the ticket's holder may act. GZ_MISSING:
  * there is no such defendant. GZ_CONFLICT: the ticket has expired. */
-static enum gz_err grant_access_to_own_defendants(struct party_session              *v,
-                                                  const struct party_sign_in_ticket *t)
+static enum gz_err grant_ticket_holder_access_to_defendants(struct party_session              *v,
+                                                            const struct party_sign_in_ticket *t)
 {
     for (size_t i = 0; i < v->party_case.defendants_n; i++)
         if (grant_access_to_defendant(v, &v->party_case.defendants[i], *t) == STEP_LATE)
@@ -148,10 +149,10 @@ enum gz_err party_session_open(struct party_session *v, const struct court_staff
     TRY(party_case_session_get(d->db, visit_id, &suit_id, &sealed));
     TRY(case_with_defendants_load(&v->party_case, d, suit_id));
     TRY(case_decrypt_party_json(&v->party_case, "visit", 0, buf_bytes(&sealed), &holder));
-    v->used_access_code = json_member_flag(holder, "has_used_code");
+    v->used_access_code = json_member_bool(holder, "has_used_code");
     const struct party_sign_in_ticket ticket =
         sign_in_ticket_from_holder_json(holder, d->now, firms);
-    return grant_access_to_own_defendants(v, &ticket);
+    return grant_ticket_holder_access_to_defendants(v, &ticket);
 }
 
 void party_session_fini(struct party_session *v)
@@ -170,7 +171,7 @@ static enum gz_err begin_party_session(const struct court_staff_context  *d,
     DEFER(buf_fini) struct buf                     sealed = {0};
     uint64_t                                       random;
     TRY(case_with_defendants_load(&v.party_case, d, person->filed_id));
-    TRY(grant_access_to_own_defendants(&v, t));
+    TRY(grant_ticket_holder_access_to_defendants(&v, t));
     TRY(case_encrypt_party_json(&v.party_case, "visit", 0, holder, &sealed));
     random_bytes((uint8_t *)&random, sizeof random);
     *visit_id = (int64_t)(random >> 1);
@@ -193,7 +194,7 @@ enum gz_err party_sign_in_ticket_issue(const struct court_staff_context *d, cons
     if (holder == NULL) return GZ_MEMORY;
     sign_in_ticket_generate(ticket);
     const struct hash name = sign_in_ticket_hash(bytes_str(ticket));
-    TRY(defendant_files_load_owner_account(d->court, d->db, &parties));
+    TRY(load_account_that_owns_defendant_files(d->court, d->db, &parties));
     TRY(json_add_text(holder, &text));
     TRY(vault_seal(&parties.encryption_key, BYTES_OF(name.b), buf_bytes(&text), &sealed));
     DB_BEGIN(d->db);
@@ -215,7 +216,7 @@ static enum gz_err sign_in_with_ticket(const struct court_staff_context *d, cons
     int64_t                   issued_ms;
     const enum gz_err         e = party_sign_in_ticket_get(d->db, &name, &issued_ms, &sealed);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_CONFLICT : e;
-    TRY(defendant_files_load_owner_account(d->court, d->db, &parties));
+    TRY(load_account_that_owns_defendant_files(d->court, d->db, &parties));
     TRY(vault_unseal(&parties.encryption_key, BYTES_OF(name.b), buf_bytes(&sealed), &text));
     DEFER(json_unref) json_t         *holder = json_parse(buf_bytes(&text));
     const struct party_sign_in_ticket ticket =
@@ -272,7 +273,7 @@ enum gz_err party_access_code_issue(const struct court_staff_context      *d,
     TRY(hash_access_code(d->court, &of, code, &row.hash));
     TRY(party_access_code_set(d->db, &of, &row));
     TRY(party_case_session_end(d->db, &of));
-    TRY(case_store_defendant_state_and_audit(&c, defendant, "hand_out"));
+    TRY(case_store_defendant_online_consents(&c, defendant, "hand_out"));
     return db_commit(d->db);
 }
 

@@ -1,5 +1,6 @@
 /* Signs a defendant or agent in to the court's page, with a one-time ticket from the court's
- * identity service or with a code from the clerk (compliance/party_sign_in_state_machine.h). */
+ * identity service or with a code from the clerk (compliance/passwordless_sign_in_state_machine.h).
+ */
 #pragma once
 #include "app/court/party/defendant_case_actions.h"
 #include "app/sign_in_ticket_request.h"

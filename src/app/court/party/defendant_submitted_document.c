@@ -50,17 +50,17 @@ const char *dispute_point_label(enum evidence_dispute_point point)
     return points[point].word;
 }
 
-const char *online_step_name(enum online_litigation_step step)
+const char *online_litigation_step_code(enum online_litigation_step step)
 {
     return online_step_choices[step].code;
 }
 
-const char *online_step_label(enum online_litigation_step step)
+const char *online_litigation_step_label(enum online_litigation_step step)
 {
     return online_step_choices[step].word;
 }
 
-const char *online_consent_name(enum online_litigation_consent consent)
+const char *online_litigation_consent_code(enum online_litigation_consent consent)
 {
     static const char *const names[] = {"unsaid", "on", "off", "asked"};
     return names[consent];
@@ -171,7 +171,7 @@ static enum gz_err read_settlement_reply(const json_t *body, struct form *form, 
     if (!json_is_boolean(agrees)) return refuse(why, GZ_MALFORMED, "请选择同意或者不同意");
     if (json_is_true(agrees) && json_object_get(form->values, "text") != NULL)
         return refuse(why, GZ_MALFORMED, "同意不能附加条件：要改方案的，请选择不同意，并写明理由");
-    if (form->author == FORM_BY_STAFF && json_member_flag(body, "is_in_court"))
+    if (form->author == FORM_BY_STAFF && json_member_bool(body, "is_in_court"))
         TRY(json_put(form->values, "is_in_court", json_true()));
     return json_put(form->values, "agrees", json_boolean(json_is_true(agrees)));
 }
@@ -215,8 +215,8 @@ struct submitted_document_content submitted_document_content_decode(const json_t
         .request_kind = what < 0 ? REQUEST_APPRAISAL : (enum party_request_kind)what,
         .months = (int)json_member_int(json, "months"),
         .request = json_member_str(json, "request"),
-        .agrees = json_member_flag(json, "agrees"),
-        .is_in_court = json_member_flag(json, "is_in_court"),
+        .agrees = json_member_bool(json, "agrees"),
+        .is_in_court = json_member_bool(json, "is_in_court"),
         .relief = json_member_str(json, "relief"),
         .against = json_member_str(json, "against")};
     c.contact = (struct defence_contact){
@@ -226,7 +226,7 @@ struct submitted_document_content submitted_document_content_decode(const json_t
     return c;
 }
 
-bool is_non_mainland_address_document(const struct submitted_document *p)
+bool document_gives_address_outside_mainland(const struct submitted_document *p)
 {
     return p->machine_state.kind == PARTY_PAPER_ADDRESS &&
            address_is_outside_mainland_china(bytes_str(p->content.contact.address));

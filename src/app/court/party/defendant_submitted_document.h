@@ -52,11 +52,12 @@ struct submitted_document_content {
 enum { EXHIBIT_LABEL_SIZE = 64 };
 
 struct submitted_document {
-    /* The number, kind, hash and flags, as the defendant's state machine has them */
+    /* The document's number, kind, hash and flags, in the form that defendant_handle_event uses. */
     struct defendant_document         machine_state;
     struct submitted_document_content content;
     struct upload                     file;
-    /* sent_at: when forwarded to the plaintiff, if at all */
+    /* When the court received the document, and when it forwarded it to the plaintiff, if at
+     * all. */
     struct time                       received_at, sent_at;
     /* for an exhibit: its label, such as 被告二证据1 (second defendant, exhibit 1) */
     char                              exhibit[EXHIBIT_LABEL_SIZE];
@@ -69,9 +70,9 @@ struct submitted_document {
     const char *receipt;
     /* the judge's reason for deciding a request or appeal */
     const char *reason;
-    /* The evidence number of the receipt's record on the chain (kind court.receipt). */
+    /* The ID under which the court's receipt for this document is recorded on the chain. */
     char        receipt_id[ENTRY_ID_SIZE + 1];
-    /* The evidence number of the exhibit's record on the chain (kind party.exhibit), or "". */
+    /* The ID under which the defendant's exhibit is recorded on the chain, or "". */
     char        exhibit_id[ENTRY_ID_SIZE + 1];
     /* If the defendant deposited the file before the suit (evidence_deposited_before_suit.h), the
      * deposit's ID. Otherwise 0. */
@@ -81,19 +82,21 @@ struct submitted_document {
 
 extern const struct form_choice online_step_choices[]; /* indexed by enum online_litigation_step */
 
-/* The kind's code, such as "answer" */
+/* Returns the API code of a kind of defendant's document, such as "answer". */
 const char *defendant_document_kind_name(enum defendant_document_kind kind);
 const char *defendant_document_kind_label(
     enum defendant_document_kind kind); /* the kind's name in Chinese */
 const char *party_request_kind_label(
     enum party_request_kind request_kind); /* the kind's name in Chinese */
-/* The objection ground in Chinese */
+/* Returns the Chinese label of a ground for objecting to evidence. */
 const char *dispute_point_label(enum evidence_dispute_point point);
-/* The step's code, such as "hearing" */
-const char *online_step_name(enum online_litigation_step step);
-const char *online_step_label(enum online_litigation_step step); /* the step's name in Chinese */
-const char *online_consent_name(
-    enum online_litigation_consent consent); /* its code, such as "on" or "off" */
+/* Returns the API code of a procedural step that can be done online, such as "hearing". */
+const char *online_litigation_step_code(enum online_litigation_step step);
+/* The Chinese name of a procedural step that can be done online. */
+const char *online_litigation_step_label(enum online_litigation_step step);
+const char *online_litigation_consent_code(
+    enum online_litigation_consent
+        consent); /* The API code of a party's consent to acting online, such as "on" or "off". */
 
 /* Parses the fields of a defendant's document from a request body into new JSON; an answer's
  * replies to the complaint are parsed elsewhere. With is_on_paper no reasons are required, because
@@ -103,7 +106,7 @@ enum gz_err submitted_document_parse_form(enum defendant_document_kind kind, con
 struct submitted_document_content submitted_document_content_decode(const json_t *json);
 
 /* Whether the document is a confirmation of an address outside the mainland. */
-bool        is_non_mainland_address_document(const struct submitted_document *p);
+bool        document_gives_address_outside_mainland(const struct submitted_document *p);
 /* Returns the clerk's deadline for forwarding the document. */
 struct date submitted_document_forward_deadline(const struct submitted_document *p);
 /* Returns the document's Chinese title as a new string, such as 证据：转账截图 (exhibit:

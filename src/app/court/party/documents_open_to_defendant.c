@@ -4,7 +4,7 @@
 #include "app/court/filing/settlement_request_filing.h"
 #include "app/court/party/rulings_for_defendant.h"
 #include "app/court/party/defendant_document_sharing.h"
-#include "app/court/plaintiff_response.h"
+#include "app/court/receive_plaintiff_responses.h"
 #include "base/text.h"
 #include "core/verify.h"
 #include "host/json_ref.h"
@@ -42,7 +42,7 @@ bool document_type_is_hidden_from_defendants(const char *document_type)
     const struct bytes others = BYTES_LIT("settlement_request settlement_agreement appeal_petition "
                                           "withdrawal_request");
     return !is_document_type_open_to_defendant(document_type) &&
-           plaintiff_response_kind_of(bytes_str(document_type)) == RESPONSE_KINDS &&
+           plaintiff_response_kind_from_code(bytes_str(document_type)) == RESPONSE_KINDS &&
            !spaced_list_contains_word(others, bytes_str(document_type));
 }
 
@@ -90,7 +90,8 @@ static bool may_defendant_open_response(const struct case_with_defendants *c,
     return papers_n > 0;
 }
 
-bool plaintiff_response_is_restricted(const struct case_with_defendants *c, const char *sm3)
+bool plaintiff_response_concerns_hidden_document(const struct case_with_defendants *c,
+                                                 const char                        *sm3)
 {
     POOL_EACH(response, c->decoded.filing.responses) {
         if (strcmp(response->sm3, sm3) != 0) continue;
@@ -99,7 +100,7 @@ bool plaintiff_response_is_restricted(const struct case_with_defendants *c, cons
         const struct submitted_document *p =
             author == NULL ? NULL
                            : defendant_document_by_number(author, response->key.document_number);
-        if (p == NULL || defendant_document_is_restricted(c, p)) return true;
+        if (p == NULL || document_is_hidden_from_co_defendants(c, p)) return true;
     }
     return false;
 }
@@ -131,9 +132,9 @@ static enum gz_err add_settlement_documents(const struct case_with_defendants *c
 {
     DEFER(settlement_filing_fini) struct settlement_filing s = {0};
     if (!court_case_has_party(&c->decoded.status.progress, d->position)) return GZ_OK;
-    TRY(settlement_filing_load_newest(&c->decoded, &s));
+    TRY(settlement_filing_load_newest_with_content(&c->decoded, &s));
     const struct filed_document      *paper = settlement_filing_request_document(&s);
-    const struct filed_evidence_item *item = settlement_filing_agreement_evidence(&s);
+    const struct filed_evidence_item *item = settlement_filing_find_agreement_exhibit(&s);
     if (paper != NULL)
         append_document_copy(
             pool, (struct filed_document){"settlement_request", "调解申请书.pdf", paper->sm3}, out);
@@ -147,13 +148,13 @@ static enum gz_err add_settlement_documents(const struct case_with_defendants *c
     return GZ_OK;
 }
 
-const struct docket_entry *decision_pdf_entry_open_to_defendant(
+const struct docket_entry *find_decision_pdf_readable_by_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d)
 {
     const struct docket       *docket = &c->decoded.status.progress.docket;
     const struct docket_entry *served = newest_decision_open_to_defendant(c, d), *paper = NULL;
-    if (served != NULL && served == docket_find_current_decision(docket).newest_entry)
-        paper = docket_decision_pdf_entry(c->decoded.status.stored, docket);
+    if (served != NULL && served == docket_find_standing_court_decision(docket).newest_entry)
+        paper = docket_find_entry_with_decision_pdf(c->decoded.status.stored, docket);
     return paper != NULL ? paper : served;
 }
 
@@ -170,41 +171,40 @@ static bool is_entry_visible_to_defendant(const struct case_with_defendants *c,
                                         DOCKET_BIT(JURISDICTION_WITHDRAWN) | DOCKET_BIT(DROPPED));
 }
 
-/* Whether the defendant may open the file that is attached to the docket entry `holder`. A PDF that
- * arrives late is attached to a later notice instead of its own entry, so access depends on that
- * own entry. The two entries are matched by comparing pointers, because they share one hash
- * string. */
-static bool is_entry_file_visible_to_defendant(const struct case_with_defendants *c,
-                                               const struct case_defendant       *d,
-                                               const struct docket_entry         *holder,
-                                               const struct docket_entry         *decision)
+/* Whether the defendant may open the file attached to `entry_with_file`. A decision's PDF that
+ * arrives late is attached to a separate notice entry, but access depends on the decision's entry.
+ * Both entries point to the same hash string, so they are matched by comparing pointers. */
+static bool may_defendant_open_docket_attachment(const struct case_with_defendants *c,
+                                                 const struct case_defendant       *d,
+                                                 const struct docket_entry         *entry_with_file,
+                                                 const struct docket_entry         *decision)
 {
     DOCKET_EACH(e, &c->decoded.status.progress.docket)
-        if (holder->file_hash[0] != 0 && e->file_hash == holder->file_hash &&
+        if (entry_with_file->file_hash[0] != 0 && e->file_hash == entry_with_file->file_hash &&
             is_entry_visible_to_defendant(c, d, e, decision))
             return true;
-    return entry_has_ruling_pdf_for_party(c, d, holder);
+    return entry_has_ruling_pdf_for_party(c, d, entry_with_file);
 }
 
 enum gz_err list_documents_open_to_defendant(const struct case_with_defendants *c,
                                              const struct case_defendant       *d,
                                              struct memory_pool *pool, struct filed_documents *out)
 {
-    const struct docket_entry *decision = decision_pdf_entry_open_to_defendant(c, d);
+    const struct docket_entry *decision = find_decision_pdf_readable_by_defendant(c, d);
     POOL_EACH(document, c->decoded.filing.documents)
         if (is_document_type_open_to_defendant(document->document_type) ||
             may_defendant_open_response(c, d, document->sm3))
             POOL_APPEND(pool, *out, document);
     TRY(add_settlement_documents(c, d, pool, out));
     DOCKET_EACH(e, &c->decoded.status.progress.docket) {
-        if (!is_entry_file_visible_to_defendant(c, d, e, decision)) continue;
+        if (!may_defendant_open_docket_attachment(c, d, e, decision)) continue;
         JSON_EACH(file,
                   json_object_get(docket_entry_stored_json(c->decoded.status.stored, e), "files")) {
             const struct filed_document document = filed_document_decode(file);
             POOL_APPEND(pool, *out, &document);
         }
     }
-    return pool_check_allocations(pool);
+    return pool_check_for_failed_allocation(pool);
 }
 
 static enum gz_err read_suit_file_with_limit(const struct case_with_defendants *c, struct bytes sm3,

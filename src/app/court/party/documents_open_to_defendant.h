@@ -14,9 +14,10 @@ enum gz_err list_documents_open_to_defendant(const struct case_with_defendants *
 bool        document_type_is_hidden_from_defendants(const char *document_type);
 bool        filing_kind_is_hidden_from_defendants(const char *kind);
 bool        docket_entry_is_hidden_from_defendants(const struct docket_entry *e);
-/* Whether the plaintiff's document with this SM3 responds to a defendant's document that is
- * restricted (defendant_document_is_restricted). */
-bool        plaintiff_response_is_restricted(const struct case_with_defendants *c, const char *sm3);
+/* Whether the plaintiff's document with this SM3 hash responds to a defendant's document that the
+ * other defendants may not see. */
+bool        plaintiff_response_concerns_hidden_document(const struct case_with_defendants *c,
+                                                        const char                        *sm3);
 
 /* Returns, as JSON, the plaintiff's response to the defendant's own document with this number, or
  * NULL. The response's file is named only if he may open it. */
@@ -28,7 +29,7 @@ const struct docket_entry *newest_decision_open_to_defendant(const struct case_w
                                                              const struct case_defendant       *d);
 /* Returns the docket entry with the PDF of the newest decision that the defendant may read. The PDF
  * may have come in a later entry than the case system's report of the decision. */
-const struct docket_entry *decision_pdf_entry_open_to_defendant(
+const struct docket_entry *find_decision_pdf_readable_by_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d);
 /* Whether an item of the plaintiff's evidence is hidden from defendant `d`, because it holds a
  * personal document (litigation/personal_document_owner.h) that is not clearly his own. If the

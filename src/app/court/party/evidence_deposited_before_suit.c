@@ -5,7 +5,7 @@
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
-#include "store/court/defendant_evidence_file.h"
+#include "store/court/evidence_files_for_defendants.h"
 
 void deposited_exhibit_fini(struct deposited_exhibit *k)
 {
@@ -15,9 +15,9 @@ void deposited_exhibit_fini(struct deposited_exhibit *k)
     court_filer_fini(&k->filer);
 }
 
-static enum gz_err verify_deposited_file(const struct court_staff_context     *d,
-                                         const struct defendant_evidence_file *row,
-                                         struct deposited_exhibit             *k)
+static enum gz_err verify_deposited_file(const struct court_staff_context          *d,
+                                         const struct evidence_file_for_defendants *row,
+                                         struct deposited_exhibit                  *k)
 {
     struct upload certificate;
     k->suit_id = row->filed_id;
@@ -48,9 +48,9 @@ static enum gz_err find_finished_upload(struct db *db, int64_t filer_id, const c
     return upload_is_complete(&upload) ? GZ_OK : GZ_MISSING;
 }
 
-static enum gz_err find_deposit_suit_and_uploads(struct db *db, int64_t filer_id,
-                                                 const json_t                   *body,
-                                                 struct defendant_evidence_file *out)
+static enum gz_err find_suit_and_uploads_of_deposited_file(struct db *db, int64_t filer_id,
+                                                           const json_t *body,
+                                                           struct evidence_file_for_defendants *out)
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     TRY(filing_row_get_by_reference(db, filer_id, bytes_str(json_member_str(body, "about")),
@@ -67,8 +67,8 @@ enum gz_err deposited_exhibit_receive(const struct court_staff_context *d,
                                       struct buf *why)
 {
     DEFER(deposited_exhibit_fini) struct deposited_exhibit k = {0};
-    struct defendant_evidence_file                         row = {0};
-    const enum gz_err e = find_deposit_suit_and_uploads(d->db, filer->id, body, &row);
+    struct evidence_file_for_defendants                    row = {0};
+    const enum gz_err e = find_suit_and_uploads_of_deposited_file(d->db, filer->id, body, &row);
     if (e == GZ_MISSING)
         return refuse(why, GZ_MALFORMED,
                       "about 须是本机构起诉的编号，sm3 与 certificate 须是已上传文件的 SM3");
@@ -86,15 +86,15 @@ enum gz_err deposited_exhibit_receive(const struct court_staff_context *d,
     DB_BEGIN(d->db);
     TRY(upload_link_to_filing(d->db, row.file_id, row.filed_id));
     TRY(upload_link_to_filing(d->db, row.certificate_id, row.filed_id));
-    TRY(defendant_evidence_file_add(d->db, &row));
+    TRY(evidence_file_for_defendants_add(d->db, &row));
     return db_commit(d->db);
 }
 
-enum gz_err deposited_exhibit_read(const struct court_staff_context *d, int64_t id,
-                                   struct deposited_exhibit *out)
+enum gz_err deposited_exhibit_load_and_verify(const struct court_staff_context *d, int64_t id,
+                                              struct deposited_exhibit *out)
 {
-    struct defendant_evidence_file row;
-    TRY(defendant_evidence_file_get(d->db, id, &row));
+    struct evidence_file_for_defendants row;
+    TRY(evidence_file_for_defendants_get(d->db, id, &row));
     return verify_deposited_file(d, &row, out);
 }
 
@@ -102,7 +102,7 @@ enum gz_err deposited_exhibit_find(const struct case_with_defendants *c,
                                    const struct case_defendant *d, int64_t id,
                                    struct deposited_exhibit *out)
 {
-    TRY(deposited_exhibit_read(&c->desk, id, out));
+    TRY(deposited_exhibit_load_and_verify(&c->desk, id, out));
     const bool is_holder = json_member_is(out->fields, "holder.id_number", d->id_number) ||
                            json_member_is(out->fields, "holder.credit_code", d->id_number);
     return out->suit_id == c->suit.id && d->id_number[0] != 0 && is_holder ? GZ_OK : GZ_MISSING;
@@ -132,7 +132,7 @@ enum gz_err deposited_exhibits_list(const struct case_with_defendants *c,
 {
     int64_t id = 0;
     for (enum gz_err e;
-         (e = defendant_evidence_file_next_id(c->desk.db, c->suit.id, &id)) != GZ_MISSING;) {
+         (e = evidence_file_for_defendants_next_id(c->desk.db, c->suit.id, &id)) != GZ_MISSING;) {
         DEFER(deposited_exhibit_fini) struct deposited_exhibit k = {0};
         TRY(e);
         e = deposited_exhibit_find(c, d, id, &k);

@@ -24,8 +24,8 @@ struct deposited_exhibit {
 };
 /* Frees its contents. Use with DEFER. */
 void        deposited_exhibit_fini(struct deposited_exhibit *k);
-enum gz_err deposited_exhibit_read(const struct court_staff_context *d, int64_t id,
-                                   struct deposited_exhibit *out);
+enum gz_err deposited_exhibit_load_and_verify(const struct court_staff_context *d, int64_t id,
+                                              struct deposited_exhibit *out);
 /* Loads and verifies the deposited file with this ID. GZ_MISSING: the file is not this defendant's,
  * or belongs to another suit. */
 enum gz_err deposited_exhibit_find(const struct case_with_defendants *c,

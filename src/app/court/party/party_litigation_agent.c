@@ -2,7 +2,7 @@
 
 #include <strings.h>
 
-#include "app/court/party/state_machine_actor.h"
+#include "app/court/party/user_identity_for_state_machines.h"
 #include "base/identity_document.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -45,7 +45,7 @@ enum gz_err party_agent_authorisation_pdf(const struct case_with_defendants *c,
     return defence_render_document_pdf(&suit, &letter, NULL, out);
 }
 
-struct authorised_agent party_agent_to_sign_in_agent(const struct party_agent *a)
+struct authorised_agent party_agent_convert_for_sign_in_check(const struct party_agent *a)
 {
     return (struct authorised_agent){.id_number = bytes_str(a->id_number),
                                      .state = a->state,
@@ -54,9 +54,9 @@ struct authorised_agent party_agent_to_sign_in_agent(const struct party_agent *a
                                      .appointed_by = bytes_str(a->appointed_by)};
 }
 
-static enum gz_err carry_out_agent_effect(const struct case_with_defendants *c,
-                                          struct bytes                       agent_number,
-                                          enum party_sign_in_effect          effect)
+static enum gz_err end_agent_sessions_if_required(const struct case_with_defendants *c,
+                                                  struct bytes                       agent_number,
+                                                  enum party_sign_in_side_effect     effect)
 {
     const struct person_in_case_key agent = {c->suit.id,
                                              party_id_number_hash(c->desk.court, agent_number)};
@@ -71,18 +71,18 @@ static enum gz_err carry_out_agent_effect(const struct case_with_defendants *c,
 /* Appoints, approves or revokes an agent through the sign-in state machine. The machine is given
  * only this defendant and his agents, so that the same lawyer can also be appointed by other
  * defendants. */
-static enum gz_err apply_agent_event(const struct case_with_defendants *c,
-                                     const struct case_defendant *d, struct party_sign_in_event e,
-                                     struct buf *why)
+static enum gz_err apply_change_of_agent_appointment(const struct case_with_defendants *c,
+                                                     const struct case_defendant       *d,
+                                                     struct party_sign_in_event e, struct buf *why)
 {
-    const struct loan_or_case_party principal = {.id_number = bytes_str(d->id_number)};
-    struct authorised_agent         agents[PARTY_AGENTS_MAX + 1];
-    struct party_sign_in_registry   registry = {
-          .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
+    const struct loan_or_case_party   principal = {.id_number = bytes_str(d->id_number)};
+    struct authorised_agent           agents[PARTY_AGENTS_MAX + 1];
+    struct parties_tickets_and_agents registry = {
+        .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
     struct party_sign_in_result answer = {0};
     for (size_t i = 0; i < d->agents_n; i++)
-        agents[i] = party_agent_to_sign_in_agent(&d->agents[i]);
-    e.by = state_machine_actor_of_user(&c->desk);
+        agents[i] = party_agent_convert_for_sign_in_check(&d->agents[i]);
+    e.by = event_actor_from_current_user(&c->desk);
     e.principal = principal.id_number;
     switch (party_sign_in_handle_event(&registry, &e, &answer)) {
     case STEP_ACCEPTED: break;
@@ -95,7 +95,7 @@ static enum gz_err apply_agent_event(const struct case_with_defendants *c,
     default: return refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
     }
     for (size_t i = 0; i < answer.effects.n; i++)
-        TRY(carry_out_agent_effect(c, e.id_number, answer.effects.of[i]));
+        TRY(end_agent_sessions_if_required(c, e.id_number, answer.effects.of[i]));
     return GZ_OK;
 }
 
@@ -128,7 +128,7 @@ static enum gz_err appoint_party_agent(const struct case_with_defendants *c,
     struct party_sign_in_event e = {ENTRY_APPOINT_AGENT,
                                     .id_number = json_member_bytes(form.values, "number")};
     TRY(date_decode(json_member_bytes(form.values, "until"), &e.until));
-    TRY(apply_agent_event(c, d, e, why));
+    TRY(apply_change_of_agent_appointment(c, d, e, why));
     if (!case_is_pending_or_appealable(c))
         return refuse(why, GZ_CONFLICT, "本案已终结，不能再委托代理人");
     if (strcasecmp(json_member_str(form.values, "number"), d->id_number) == 0)
@@ -154,7 +154,7 @@ static enum gz_err approve_or_revoke_agent(const struct case_with_defendants *c,
     if (a == NULL) return refuse(why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
     const struct party_sign_in_event e = {allows ? ENTRY_APPROVE_AGENT : ENTRY_REVOKE_AGENT,
                                           .id_number = bytes_str(a->id_number)};
-    TRY(apply_agent_event(c, d, e, why));
+    TRY(apply_change_of_agent_appointment(c, d, e, why));
     return (allows ? defendant_agent_mark_approved
                    : defendant_agent_revoke)(c->desk.db, a->id, time_to_ms(c->desk.now));
 }
@@ -171,6 +171,6 @@ enum gz_err party_agent_appoint_approve_or_revoke(const struct court_staff_conte
     TRY(json_member_is(o->body, "act", "appoint")
             ? appoint_party_agent(&c, defendant, o->body, why)
             : approve_or_revoke_agent(&c, defendant, o->body, why));
-    TRY(case_store_defendant_state_and_audit(&c, defendant, json_member_str(o->body, "act")));
+    TRY(case_store_defendant_online_consents(&c, defendant, json_member_str(o->body, "act")));
     return db_commit(d->db);
 }

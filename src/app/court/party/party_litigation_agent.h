@@ -28,4 +28,4 @@ enum gz_err party_agent_authorisation_pdf(const struct case_with_defendants *c,
 
 /* Converts the agent's appointment to the struct that the sign-in state machine
  * (party_sign_in_handle_event) uses. */
-struct authorised_agent party_agent_to_sign_in_agent(const struct party_agent *a);
+struct authorised_agent party_agent_convert_for_sign_in_check(const struct party_agent *a);

@@ -57,8 +57,8 @@ const char *party_jurisdiction_challenge_state(const struct case_with_defendants
 
 /* If the docket entry announces the decision on a request of the defendant at `party_position`,
  * returns the number of that request's document. Otherwise returns 0. */
-static int64_t decided_request_document_number(const struct case_with_defendants *c,
-                                               const struct docket_entry *e, int party_position)
+static int64_t number_of_request_decided_by_entry(const struct case_with_defendants *c,
+                                                  const struct docket_entry *e, int party_position)
 {
     if (e->code != DOCKET_NOTICE || e->party != party_position) return 0;
     return defendant_document_ref_decode(docket_entry_stored_json(c->decoded.status.stored, e))
@@ -71,7 +71,7 @@ const struct docket_entry *find_decision_on_defendant_request(const struct case_
 {
     const struct docket_entry *found = NULL;
     DOCKET_EACH(e, &c->decoded.status.progress.docket)
-        if (decided_request_document_number(c, e, party_position) == document_number) found = e;
+        if (number_of_request_decided_by_entry(c, e, party_position) == document_number) found = e;
     return found;
 }
 
@@ -79,7 +79,7 @@ bool entry_has_ruling_pdf_for_party(const struct case_with_defendants *c,
                                     const struct case_defendant *d, const struct docket_entry *e)
 {
     const struct court_case_progress *progress = &c->decoded.status.progress;
-    const int64_t                     request = decided_request_document_number(c, e, d->position);
+    const int64_t request = number_of_request_decided_by_entry(c, e, d->position);
     if (e->file_hash[0] == 0) return false;
     if (request != 0) return e == find_decision_on_defendant_request(c, d->position, request);
     DOCKET_EACH(ruling, &progress->docket) {
@@ -102,8 +102,8 @@ static json_t *defendant_ruling_json(const struct case_with_defendants *c,
 
 /* Describes the judge's decision on a defendant's request. No deadline runs from such a decision,
  * so the defendant's page shows it at once. */
-static json_t *decided_request_json(const struct submitted_document *p,
-                                    const struct docket_entry       *notice)
+static json_t *decision_on_defendant_request_json(const struct submitted_document *p,
+                                                  const struct docket_entry       *notice)
 {
     return JSON_OBJECT_OF(
         PUT("kind", "request"), PUT("title", submitted_document_title(p)),
@@ -134,8 +134,9 @@ json_t *rulings_for_defendant_json(const struct case_with_defendants *c,
     for (const struct submitted_document *p = d->papers; p < d->papers + d->papers_n; p++)
         if (p->machine_state.ruling != PARTY_UNRULED)
             insert_ruling_by_service_date(
-                list, decided_request_json(p, find_decision_on_defendant_request(
-                                                  c, d->position, p->machine_state.number)));
+                list, decision_on_defendant_request_json(
+                          p, find_decision_on_defendant_request(c, d->position,
+                                                                p->machine_state.number)));
     DOCKET_EACH(e, &progress->docket) {
         const struct party_ruling_status r = ruling_status_for_party(progress, e, d->position);
         if (r.is_visible_to_party)

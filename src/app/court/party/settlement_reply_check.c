@@ -52,7 +52,7 @@ static enum gz_err append_settlement_terms(const struct case_with_defendants *c,
 enum gz_err settlement_reply_append_terms(const struct case_with_defendants *c, struct buf *out)
 {
     DEFER(settlement_filing_fini) struct settlement_filing s = {0};
-    TRY(settlement_filing_load_newest(&c->decoded, &s));
+    TRY(settlement_filing_load_newest_with_content(&c->decoded, &s));
     TRY(buf_add_all(out, "原告调解申请书（编号", s.row.reference, "）所载的方案"));
     return s.has_plan ? append_settlement_terms(c, &s.plan.terms, out) : GZ_OK;
 }

@@ -203,8 +203,8 @@ static enum gz_err write_lines_as_paragraphs(struct writing *w, enum page_style 
     return GZ_OK;
 }
 
-static enum gz_err write_loan_records_review(struct writing                *w,
-                                             const struct repayment_review *review)
+static enum gz_err write_section_on_recorded_repayments(struct writing                *w,
+                                                        const struct repayment_review *review)
 {
     DEFER(buf_fini) struct buf findings = {0}, unproved = {0};
     if (review->completeness.verdict == CHAIN_NONE) return GZ_OK;
@@ -218,14 +218,15 @@ static enum gz_err write_loan_records_review(struct writing                *w,
 
 /* Writes the verdict for the report's banner. A mismatch among the loan's records is stated there
  * too, so that nobody reads only 均未改动 (all files are unaltered). */
-static enum gz_err write_verdict_text(const struct decoded_suit     *c,
-                                      const struct repayment_review *review, struct buf *out)
+static enum gz_err write_overall_verification_result(const struct decoded_suit     *c,
+                                                     const struct repayment_review *review,
+                                                     struct buf                    *out)
 {
     TRY(buf_add_str(out, "原告提交 "));
     TRY(evidence_report_append_summary(c->results.stored, "\n", out));
     if (!repayment_review_contradicts_complaint(review)) return GZ_OK;
     TRY(buf_add_str(out, "\n" RECORDS_TITLE "："));
-    if (completeness_verdict_harms_plaintiff(review->completeness.verdict))
+    if (record_check_verdict_counts_against_bank(review->completeness.verdict))
         TRY(loan_records_completeness_append_text(&review->completeness, out));
     else
         TRY(repayment_total_append_chinese_text(
@@ -305,14 +306,14 @@ enum gz_err verification_report_pdf(const struct case_with_defendants *c,
                                                                    reports.newest_at, &fingerprint);
     if (found != GZ_MISSING) TRY(found);
     TRY(suit_compute_repayment_review(&c->decoded, &review));
-    TRY(write_verdict_text(&c->decoded, &review, &verdict));
+    TRY(write_overall_verification_result(&c->decoded, &review, &verdict));
     TRY(case_pdf_begin(&s, &c->decoded, "证据核验报告"));
     TRY(case_pdf_write_header(&s, bytes_str(f->court), found == GZ_OK ? &fingerprint : NULL));
     TRY(write_banner(&s.writer, buf_bytes(&verdict)));
     TRY(case_pdf_write_parties(&s));
     TRY(write_verification_method(&s, reports.newest_at, review.completeness.verdict));
     TRY(write_evidence_table(&s.writer, &c->decoded, reports.newest_at));
-    TRY(write_loan_records_review(&s.writer, &review));
+    TRY(write_section_on_recorded_repayments(&s.writer, &review));
     TRY(write_defendant_exhibit_table(&s, c, reader));
     TRY(write_report_annex(&s.writer, f, &c->decoded.filing, reports.sections));
     const struct pdf_attachment attached = {"verification-report.txt", "text/plain",

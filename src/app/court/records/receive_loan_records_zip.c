@@ -9,8 +9,8 @@
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/certificate_zip_reader.h"
-#include "litigation/case/loan_record_delivery_schedule.h"
-#include "store/court/loan_evidence_batch.h"
+#include "litigation/case/schedule_for_sending_loan_records.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 
 enum { FAULTS_NAMED_MAX = 200, MIB = 1024 * 1024 };
 
@@ -19,7 +19,7 @@ enum { FAULTS_NAMED_MAX = 200, MIB = 1024 * 1024 };
 struct received_certificate_file {
     const char *name, *loan_handle;
 };
-struct records_zip_delivery {
+struct loan_records_zip_import_context {
     const struct court_staff_context *desk;
     struct filing_row                 suit;
     struct decoded_suit               decoded;
@@ -36,7 +36,7 @@ struct records_zip_delivery {
     bool is_ahead_of_log; /* the court's copy of the log still lacks one of the ZIP's entries */
 };
 
-static void records_zip_delivery_fini(struct records_zip_delivery *x)
+static void loan_records_zip_import_context_fini(struct loan_records_zip_import_context *x)
 {
     pool_fini(&x->pool);
     evidence_verifier_fini(&x->verifier);
@@ -50,8 +50,8 @@ static enum gz_err refuse_closed_suit(struct buf *why)
     return refuse(why, GZ_CONFLICT, "本案已裁判或已终结，不再接收记录");
 }
 
-static enum gz_err open_suit_for_records(struct records_zip_delivery *x,
-                                         struct bytes                 suit_reference)
+static enum gz_err load_suit_that_accepts_loan_records(struct loan_records_zip_import_context *x,
+                                                       struct bytes suit_reference)
 {
     const struct court_staff_context *d = x->desk;
     if (!court_rules_in_force_on(d->court->rules, date_in_beijing(d->now))->accepts_loan_records)
@@ -62,12 +62,13 @@ static enum gz_err open_suit_for_records(struct records_zip_delivery *x,
         return refuse(x->why, GZ_MISSING, "about 须是本机构起诉的编号");
     TRY(e);
     TRY(decoded_suit_init(&x->decoded, d, &x->suit));
-    return loan_record_deliveries_have_ended(&x->decoded.status.progress)
+    return court_no_longer_takes_loan_records(&x->decoded.status.progress)
                ? refuse_closed_suit(x->why)
                : GZ_OK;
 }
 
-static enum gz_err find_uploaded_records_zip(struct records_zip_delivery *x, const struct hash *sm3)
+static enum gz_err find_uploaded_records_zip(struct loan_records_zip_import_context *x,
+                                             const struct hash                      *sm3)
 {
     const enum gz_err e = upload_get(x->desk->db, x->desk->filer->id, sm3, &x->zip);
     if (e == GZ_MISSING || (e == GZ_OK && !upload_is_complete(&x->zip)))
@@ -80,19 +81,20 @@ static enum gz_err find_uploaded_records_zip(struct records_zip_delivery *x, con
 
 /* --- verifying the ZIP's certificates --------------------------------------------------------- */
 
-static enum gz_err add_zip_validation_error(struct records_zip_delivery *x, const char *file_name,
-                                            const char *message)
+static enum gz_err add_zip_validation_error(struct loan_records_zip_import_context *x,
+                                            const char *file_name, const char *message)
 {
     if (++x->errors_n > FAULTS_NAMED_MAX) return GZ_OK;
     return buf_add_all(x->why, x->errors_n > 1 ? "\n" : "", file_name, "：", message);
 }
 
 /* Returns, in Chinese, why the certificate is rejected, or NULL if it has no fault. */
-static const char *certificate_rejection_reason(const struct records_zip_delivery *x,
-                                                const struct verified_certificate *c)
+static const char *certificate_rejection_reason(const struct loan_records_zip_import_context *x,
+                                                const struct verified_certificate            *c)
 {
     if (c->result == GATE_NOT_ON_CHAIN) return "法院的链上副本中无此存证";
-    if (c->result != GATE_PENDING && !certificate_is_on_log(c)) return "证书无效，请重新取得证书";
+    if (c->result != GATE_PENDING && !certificate_is_valid_and_on_audit_log(c))
+        return "证书无效，请重新取得证书";
     return bytes_eq(c->report.entry.org, bytes_str(x->entries.filer.name)) ? NULL
                                                                            : "是其他机构的记录";
 }
@@ -100,7 +102,7 @@ static const char *certificate_rejection_reason(const struct records_zip_deliver
 static enum gz_err verify_and_add_zipped_certificate(void                            *ctx,
                                                      const struct zipped_certificate *file)
 {
-    struct records_zip_delivery                                 *x = ctx;
+    struct loan_records_zip_import_context                      *x = ctx;
     DEFER(verified_certificate_fini) struct verified_certificate c = {0};
     if (file->fault != NULL) return add_zip_validation_error(x, file->name, file->fault);
     TRY(buf_add(&c.bytes, file->content));
@@ -116,7 +118,7 @@ static enum gz_err verify_and_add_zipped_certificate(void                       
     return verified_entries_add(&x->entries, &c, FROM_RECORDS_ZIP);
 }
 
-static enum gz_err verify_certificates_in_zip(struct records_zip_delivery *x)
+static enum gz_err verify_certificates_in_zip(struct loan_records_zip_import_context *x)
 {
     DEFER(wiped_buf_fini) struct buf    content = {0};
     const struct certificate_zip_reader reader = {CHAIN_ZIP_FILES_MAX,
@@ -126,11 +128,11 @@ static enum gz_err verify_certificates_in_zip(struct records_zip_delivery *x)
     TRY(e == GZ_MISSING ? GZ_CORRUPT : e);
     TRY(evidence_verifier_init(x->desk->court, &x->verifier));
     TRY(certificate_zip_read(buf_bytes(&content), &reader, x->why));
-    return pool_check_allocations(&x->pool);
+    return pool_check_for_failed_allocation(&x->pool);
 }
 
-static enum gz_err check_certificates_belong_to_loan(struct records_zip_delivery     *x,
-                                                     const struct records_zip_result *result)
+static enum gz_err check_certificates_belong_to_loan(
+    struct loan_records_zip_import_context *x, const struct loan_records_zip_import_result *result)
 {
     if (result->matters.n == 0 && x->files.n > 0)
         return add_zip_validation_error(x, "本案的证据",
@@ -145,13 +147,13 @@ static enum gz_err check_certificates_belong_to_loan(struct records_zip_delivery
 }
 
 /* Verifies the bank's ZIP of loan records, and checks that its certificates belong to the loan in
- * dispute. That check is skipped while some entries cannot be verified yet, because one of them may
- * be the summary record that ties the others to the loan. */
-static enum gz_err verify_loan_records_zip(struct records_zip_delivery *x,
-                                           struct records_zip_result   *out)
+ * dispute. That check is skipped while some records cannot be verified yet, because one of them may
+ * be the record that says which others belong to the loan. */
+static enum gz_err verify_loan_records_zip(struct loan_records_zip_import_context *x,
+                                           struct loan_records_zip_import_result  *out)
 {
     bool is_known = false, is_pending = false;
-    TRY(verified_entries_open(&x->entries, x->desk, &x->suit));
+    TRY(verified_entries_load_for_suit(&x->entries, x->desk, &x->suit));
     TRY(loan_evidence_batch_exists_for_zip(x->desk->db, x->suit.id, x->zip.id, &is_known));
     if (!is_known) TRY(verify_certificates_in_zip(x));
     TRY(verified_entries_add_from_evidence(&x->entries, &x->decoded.filing, &is_pending));
@@ -171,16 +173,17 @@ static enum gz_err verify_loan_records_zip(struct records_zip_delivery *x,
 
 /* Checks again that the suit still takes records, because the judge may have decided it while the
  * certificates were being verified. */
-static enum gz_err check_suit_still_open(const struct records_zip_delivery *x)
+static enum gz_err check_suit_still_open(const struct loan_records_zip_import_context *x)
 {
     DEFER(filing_row_fini) struct filing_row     suit = {0};
     DEFER(court_status_fini) struct court_status status = {0};
     TRY(filing_row_get_by_id(x->desk->db, x->suit.id, &suit));
     TRY(court_status_parse(buf_bytes(&suit.status), NULL, &status));
-    return loan_record_deliveries_have_ended(&status.progress) ? refuse_closed_suit(x->why) : GZ_OK;
+    return court_no_longer_takes_loan_records(&status.progress) ? refuse_closed_suit(x->why)
+                                                                : GZ_OK;
 }
 
-static enum gz_err store_loan_records_zip(const struct records_zip_delivery *x)
+static enum gz_err store_loan_records_zip(const struct loan_records_zip_import_context *x)
 {
     DEFER(buf_fini) struct buf delivered = {0}, evidence = {0};
     struct db                 *db = x->desk->db;
@@ -198,17 +201,19 @@ static enum gz_err store_loan_records_zip(const struct records_zip_delivery *x)
     TRY(loan_evidence_batch_add(
         db, &(struct loan_evidence_batch){id, x->zip.id, now_ms, buf_bytes(&delivered)}));
     TRY(upload_link_to_filing(db, x->zip.id, id));
-    TRY(loan_completeness_check_store(db,
-                                      &(struct loan_records_completeness_check){.filed_id = id}));
+    TRY(store_whether_suit_has_all_loan_records(
+        db, &(struct loan_records_completeness_check){.filed_id = id}));
     return db_commit(db);
 }
 
-enum gz_err records_zip_receive(const struct court_staff_context *d, struct bytes suit_reference,
-                                const struct hash *zip, struct records_zip_result *out,
-                                struct buf *why)
+enum gz_err loan_records_zip_verify_and_store(const struct court_staff_context *d,
+                                              struct bytes suit_reference, const struct hash *zip,
+                                              struct loan_records_zip_import_result *out,
+                                              struct buf                            *why)
 {
-    DEFER(records_zip_delivery_fini) struct records_zip_delivery x = {.desk = d, .why = why};
-    TRY(open_suit_for_records(&x, suit_reference));
+    DEFER(loan_records_zip_import_context_fini)
+    struct loan_records_zip_import_context x = {.desk = d, .why = why};
+    TRY(load_suit_that_accepts_loan_records(&x, suit_reference));
     TRY(find_uploaded_records_zip(&x, zip));
     TRY(verify_loan_records_zip(&x, out));
     out->suit_id = x.suit.id;

@@ -4,7 +4,7 @@
 #include "app/court/court_staff_context.h"
 #include "litigation/loan/record_completeness_check.h"
 
-struct records_zip_result {
+struct loan_records_zip_import_result {
     int64_t                          suit_id;
     struct loan_records_completeness completeness;
     struct loan_record_groups        matters;
@@ -15,6 +15,7 @@ struct records_zip_result {
  * Each refusal comes with a message in *why. GZ_MISSING: there is no such suit, or the court
  * accepts no records. GZ_CONFLICT: the suit is decided or has ended. GZ_MALFORMED: *why names each
  * error. GZ_BUSY: the court's copy of the log still lacks an entry. */
-enum gz_err records_zip_receive(const struct court_staff_context *d, struct bytes suit_reference,
-                                const struct hash *zip, struct records_zip_result *out,
-                                struct buf *why);
+enum gz_err loan_records_zip_verify_and_store(const struct court_staff_context *d,
+                                              struct bytes suit_reference, const struct hash *zip,
+                                              struct loan_records_zip_import_result *out,
+                                              struct buf                            *why);

@@ -5,10 +5,10 @@
 #include "app/decoded_filing_status.h"
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
-#include "litigation/case/loan_record_delivery_schedule.h"
-#include "store/court/loan_evidence_batch.h"
+#include "litigation/case/schedule_for_sending_loan_records.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 
-void loan_records_fini(struct loan_records *r)
+void loan_records_fini(struct sued_loan_records_and_completeness *r)
 {
     proved_records_fini(&r->counted);
     json_decref(r->stored);
@@ -23,7 +23,7 @@ static struct date last_day_to_submit_records(const struct court_case_progress *
 {
     const uint64_t ends = DOCKET_BIT(RETURNED) | DOCKET_BIT(WITHDRAWN) |
                           DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CONCLUDED);
-    if (!loan_record_deliveries_have_ended(progress)) return today;
+    if (!court_no_longer_takes_loan_records(progress)) return today;
     const struct docket_entry *end = progress->decision != NULL
                                          ? progress->decision
                                          : docket_find_last_entry(&progress->docket, ends, 0);
@@ -77,16 +77,17 @@ static enum gz_err list_records_affecting_claim(const struct verified_entries   
 }
 
 enum gz_err loan_records_read(const struct court_staff_context *d, const struct filing_row *suit,
-                              const struct filing_content *filing, struct loan_records *out)
+                              const struct filing_content               *filing,
+                              struct sued_loan_records_and_completeness *out)
 {
     DEFER(verified_entries_fini) struct verified_entries entries = {0};
     struct loan_record_groups                            matters;
     bool                                                 is_pending = false;
-    *out = (struct loan_records){0};
-    const enum gz_err e =
-        loan_completeness_check_get(d->db, suit->id, &(struct loan_records_completeness_check){0});
+    *out = (struct sued_loan_records_and_completeness){0};
+    const enum gz_err e = get_whether_suit_has_all_loan_records(
+        d->db, suit->id, &(struct loan_records_completeness_check){0});
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(verified_entries_open(&entries, d, suit));
+    TRY(verified_entries_load_for_suit(&entries, d, suit));
     TRY(verified_entries_add_from_evidence(&entries, filing, &is_pending));
     TRY(loan_records_check_completeness(&entries, filing, &matters, &out->completeness));
     TRY(json_assign_or_fail_if_null(&out->stored, json_array()));
@@ -94,17 +95,17 @@ enum gz_err loan_records_read(const struct court_staff_context *d, const struct 
     return proved_records_from_json_array(out->stored, &out->counted);
 }
 
-enum gz_err loan_records_store_entries_from_evidence(const struct court_staff_context *d,
-                                                     const struct filing_row          *suit,
-                                                     const struct filing_content      *filing)
+enum gz_err loan_records_store_those_filed_as_evidence(const struct court_staff_context *d,
+                                                       const struct filing_row          *suit,
+                                                       const struct filing_content      *filing)
 {
     DEFER(verified_entries_fini) struct verified_entries entries = {0};
     DEFER(buf_fini) struct buf                           sealed = {0};
     bool                                                 is_pending = false;
-    const enum gz_err                                    e =
-        loan_completeness_check_get(d->db, suit->id, &(struct loan_records_completeness_check){0});
+    const enum gz_err                                    e = get_whether_suit_has_all_loan_records(
+                                           d->db, suit->id, &(struct loan_records_completeness_check){0});
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(verified_entries_open(&entries, d, suit));
+    TRY(verified_entries_load_for_suit(&entries, d, suit));
     TRY(verified_entries_add_from_evidence(&entries, filing, &is_pending));
     TRY(verified_entries_encrypt_unsaved(&entries, FROM_EVIDENCE, &sealed));
     if (sealed.n == 0) return GZ_OK;

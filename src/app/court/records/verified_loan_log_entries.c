@@ -13,7 +13,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "store/court/loan_evidence_batch.h"
+#include "store/court/loan_evidence_batches_held_by_court.h"
 #include "witness/log_correction_lookup.h"
 #include "witness/log_cosigning_time.h"
 
@@ -83,7 +83,8 @@ static struct date find_earliest_proven_date(struct verified_entries           *
         day = earlier_of_date_and_timestamp(day, kept.quorum_time);
     const bool is_late = beijing_midnight(day).s - c->report.entry.recorded_at.s > DAY_S;
     if (!is_late || source != FROM_RECORDS_ZIP || h->is_log_unresponsive) return day;
-    const struct entry_cosigning_time first = log_find_cosigning_time(log, c->report.index);
+    const struct first_cosigning_time_of_log_entry first =
+        log_find_cosigning_time(log, c->report.index);
     h->is_log_unresponsive = !first.is_known_earliest;
     return earlier_of_date_and_timestamp(day, first.time);
 }
@@ -100,7 +101,7 @@ static json_t *certificate_to_stored_entry_json(struct verified_entries         
         PUT("kind", e->kind), PUT("matter", e->matter), PUT("seq", e->seq),
         PUT_IF(e->has_prev, "prev", e->prev),
         PUT_IF(e->supersedes.n > 0, "corrects", e->supersedes),
-        PUT_IF_ANY("fixed", json_of_date_if_any(find_earliest_proven_date(h, c, source))),
+        PUT_IF_ANY("fixed", json_of_date_unless_unset(find_earliest_proven_date(h, c, source))),
         PUT("fields", fields), PUT_IF(is_open, "is_open", json_true()),
         PUT(source_flags[source], json_true()));
 }
@@ -120,9 +121,9 @@ static enum gz_err decode_verified_entry(json_t *stored, struct bytes organisati
                                    .index = (uint64_t)json_member_int(stored, "index"),
                                    .proven_on = json_member_date(stored, "fixed"),
                                    .fields = json_object_get(stored, "fields"),
-                                   .is_fully_disclosed = json_member_flag(stored, "is_open"),
-                                   .is_delivered = json_member_flag(stored, "is_delivered"),
-                                   .is_evidence = json_member_flag(stored, "is_evidence")};
+                                   .is_fully_disclosed = json_member_bool(stored, "is_open"),
+                                   .is_delivered = json_member_bool(stored, "is_delivered"),
+                                   .is_evidence = json_member_bool(stored, "is_evidence")};
     if (prev.n > 0 && text_from_hex(prev, out->entry.prev.b, HASH_SIZE) != GZ_OK) return GZ_CORRUPT;
     const struct bytes fingerprint = json_member_bytes(stored, "fingerprint");
     return text_from_hex(fingerprint, out->fingerprint.b, HASH_SIZE) == GZ_OK ? GZ_OK : GZ_CORRUPT;
@@ -161,7 +162,8 @@ static struct bytes format_records_encryption_context(const struct verified_entr
     return bytes_str(out);
 }
 
-static enum gz_err decrypt_and_merge_entry_batch(void *ctx, const struct loan_evidence_batch *p)
+static enum gz_err decrypt_and_merge_stored_log_entries(void                             *ctx,
+                                                        const struct loan_evidence_batch *p)
 {
     struct verified_entries         *h = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -177,8 +179,9 @@ static enum gz_err decrypt_and_merge_entry_batch(void *ctx, const struct loan_ev
     return GZ_OK;
 }
 
-enum gz_err verified_entries_open(struct verified_entries *h, const struct court_staff_context *d,
-                                  const struct filing_row *suit)
+enum gz_err verified_entries_load_for_suit(struct verified_entries          *h,
+                                           const struct court_staff_context *d,
+                                           const struct filing_row          *suit)
 {
     *h = (struct verified_entries){.desk = d,
                                    .suit = suit,
@@ -190,7 +193,7 @@ enum gz_err verified_entries_open(struct verified_entries *h, const struct court
         h->unsaved_seen == NULL)
         return GZ_MEMORY;
     TRY(court_filer_load_by_id(d->court, d->db, suit->filer_id, &h->filer));
-    return loan_evidence_batch_each(d->db, suit->id, decrypt_and_merge_entry_batch, h);
+    return loan_evidence_batch_each(d->db, suit->id, decrypt_and_merge_stored_log_entries, h);
 }
 
 enum gz_err verified_entries_encrypt_unsaved(const struct verified_entries *h,
@@ -212,13 +215,13 @@ enum gz_err verified_entries_encrypt_unsaved(const struct verified_entries *h,
 
 /* --- adding the log entries that verified certificates prove ---------------------------------- */
 
-bool certificate_is_on_log(const struct verified_certificate *c)
+bool certificate_is_valid_and_on_audit_log(const struct verified_certificate *c)
 {
     return evidence_result_proves_unaltered(c->result) || c->result == GATE_KEY_REVOKED;
 }
 
-/* The entry is copied for storing, because a later certificate of the same entry may change it in
- * memory. That certificate may come from the bank's ZIP or from the suit's evidence. */
+/* The list of unsaved entries gets a deep copy, because the original changes in memory when another
+ * certificate for the same log entry is merged into it. */
 enum gz_err verified_entries_add(struct verified_entries *h, const struct verified_certificate *c,
                                  enum verified_entry_source source)
 {
@@ -259,7 +262,8 @@ static enum gz_err verify_filed_certificate(struct filed_certificate_reader *x, 
 
 /* Verifies the filed certificate with this SM3, and adds its entry. A case must open even if one of
  * its files is lost, so an unreadable certificate counts as pending. */
-static enum gz_err add_filed_certificate(struct filed_certificate_reader *x, const char *sm3)
+static enum gz_err verify_certificate_and_add_its_log_entry(struct filed_certificate_reader *x,
+                                                            const char                      *sm3)
 {
     DEFER(verified_certificate_fini) struct verified_certificate c = {0};
     struct verified_entries                                     *h = x->entries;
@@ -271,7 +275,8 @@ static enum gz_err add_filed_certificate(struct filed_certificate_reader *x, con
         x->is_pending = true;
         return GZ_OK;
     }
-    if (certificate_is_on_log(&c) && bytes_eq(c.report.entry.org, bytes_str(h->filer.name)))
+    if (certificate_is_valid_and_on_audit_log(&c) &&
+        bytes_eq(c.report.entry.org, bytes_str(h->filer.name)))
         TRY(verified_entries_add(h, &c, FROM_EVIDENCE));
     TRY(json_put(h->seen_certificates, sm3, json_true()));
     return json_append(h->unsaved_seen, json_string(sm3));
@@ -283,8 +288,9 @@ enum gz_err verified_entries_add_from_evidence(struct verified_entries     *h,
 {
     DEFER(filed_certificate_reader_fini) struct filed_certificate_reader x = {.entries = h};
     POOL_EACH(item, filing->evidence) {
-        TRY(add_filed_certificate(&x, item->certificate));
-        JSON_EACH(sm3, item->records) TRY(add_filed_certificate(&x, json_string_value(sm3)));
+        TRY(verify_certificate_and_add_its_log_entry(&x, item->certificate));
+        JSON_EACH(sm3, item->records)
+            TRY(verify_certificate_and_add_its_log_entry(&x, json_string_value(sm3)));
     }
     *is_pending = x.is_pending;
     return GZ_OK;
@@ -298,8 +304,8 @@ static int compare_entries_by_log_index(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-static bool has_uncertified_correction_on_log(const struct verified_entries *h,
-                                              const struct verified_entry   *e)
+static bool has_correction_not_submitted_to_court(const struct verified_entries *h,
+                                                  const struct verified_entry   *e)
 {
     struct verified_entry by = {.index = e->index};
     while (log_find_next_correction_of_entry(h->desk->court->records->log, e->index, &by.index))
@@ -326,8 +332,8 @@ static void add_correction_to_completeness_check(const struct verified_entries *
             : court_may_see_record_field(kind, field);
 }
 
-static struct loan_record_at_court entry_to_completeness_record(const struct verified_entries *h,
-                                                                size_t index)
+static struct loan_record_at_court convert_log_entry_for_completeness_check(
+    const struct verified_entries *h, size_t index)
 {
     const struct verified_entry *e = &h->all[index];
     const struct bytes           origin = h->desk->court->records->origin;
@@ -341,7 +347,7 @@ static struct loan_record_at_court entry_to_completeness_record(const struct ver
                                      .is_delivered = e->is_delivered,
                                      .is_evidence = e->is_evidence,
                                      .has_undelivered_correction =
-                                         has_uncertified_correction_on_log(h, e),
+                                         has_correction_not_submitted_to_court(h, e),
                                      .listed_groups = verified_entry_field(e, "matters")};
     if (record_kind_affects_claim(e->entry.kind)) l.role = COURT_RECORD_AFFECTS_CLAIM;
     if (bytes_eq(e->entry.kind, BYTES_LIT(LOAN_TALLY_KIND)))
@@ -372,7 +378,7 @@ enum gz_err verified_entries_sort_and_link_corrections(struct verified_entries *
         const struct entry *e = &h->all[i].entry;
         const json_t       *corrected =
             json_object_getn(by_id, (const char *)e->supersedes.p, e->supersedes.n);
-        h->links[i] = entry_to_completeness_record(h, i);
+        h->links[i] = convert_log_entry_for_completeness_check(h, i);
         if (h->links[i].kind == LOAN_KIND_CORRECTION && corrected != NULL)
             add_correction_to_completeness_check(h, i, (size_t)json_integer_value(corrected));
         TRY(json_put(by_id, (const char *)e->id.p, json_integer((json_int_t)i)));

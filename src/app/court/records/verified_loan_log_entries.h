@@ -46,13 +46,16 @@ struct verified_entries {
 };
 void verified_entries_fini(struct verified_entries *h); /* Frees its contents. Use with DEFER. */
 
-/* Loads the stored entries. `d` and `suit` are borrowed. */
-enum gz_err verified_entries_open(struct verified_entries *h, const struct court_staff_context *d,
-                                  const struct filing_row *suit);
+/* Loads the suit's log entries that the court has already verified and stored. `d` and `suit` are
+ * borrowed. */
+enum gz_err verified_entries_load_for_suit(struct verified_entries          *h,
+                                           const struct court_staff_context *d,
+                                           const struct filing_row          *suit);
 /* Whether the court's copy of the log has the certificate's entry, and the certificate is valid. */
-bool        certificate_is_on_log(const struct verified_certificate *c);
-/* Adds, in memory, the entry of a valid certificate (certificate_is_on_log) of the suit's filer.
- * For the source FROM_RECORDS_ZIP this may query the log, so call it outside a transaction. */
+bool        certificate_is_valid_and_on_audit_log(const struct verified_certificate *c);
+/* Adds, in memory, the entry of a valid certificate (certificate_is_valid_and_on_audit_log) of the
+ * suit's filer. For the source FROM_RECORDS_ZIP this may query the log, so call it outside a
+ * transaction. */
 enum gz_err verified_entries_add(struct verified_entries *h, const struct verified_certificate *c,
                                  enum verified_entry_source source);
 /* Verifies and adds those certificates of the plaintiff's evidence that were not seen before.
@@ -66,7 +69,7 @@ enum gz_err verified_entries_add_from_evidence(struct verified_entries     *h,
 enum gz_err verified_entries_sort_and_link_corrections(struct verified_entries *h);
 
 /* Encrypts the entries that were newly added from this source, and appends them to `out` for
- * storing (store/court/loan_evidence_batch.h). Appends nothing if nothing is new. GZ_LIMIT: they
- * are too large. */
+ * storing (store/court/loan_evidence_batches_held_by_court.h). Appends nothing if nothing is new.
+ * GZ_LIMIT: they are too large. */
 enum gz_err verified_entries_encrypt_unsaved(const struct verified_entries *h,
                                              enum verified_entry_source source, struct buf *out);

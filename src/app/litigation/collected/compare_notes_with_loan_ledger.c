@@ -1,6 +1,6 @@
 /* Compares the ledger's loan notes (借据) with the recorded drawdowns. */
 #include "app/litigation/collected/data_conflict_report.h"
-#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "base/money.h"
 #include "host/json_type_conversions.h"
@@ -50,7 +50,8 @@ static enum gz_err compare_loan_note_field(const struct loan_note_comparison    
     TRY(buf_addf(&c.message, "借据%.*s的%s不一致", (int)note_number.n, (const char *)note_number.p,
                  field->label));
     TRY(data_conflict_add_source_value(&c, recorded, record_as_conflict_source_json(x->f, r)));
-    TRY(data_conflict_add_source_value(&c, external, collected_values_source_json(ledger_note)));
+    TRY(data_conflict_add_source_value(&c, external,
+                                       origin_of_robot_or_scan_values_json(ledger_note)));
     if (!external_value_is_outdated(x->f, r, field->record_field, external, field->is_same))
         return data_conflict_add_to_screening(x->out, &c, NULL);
     c.is_warning_only = true;
@@ -100,7 +101,7 @@ static enum gz_err report_unrecorded_loan_note(const struct loan_note_comparison
         record_as_conflict_source_json(x->f,
                                        loan_newest_record_of_kind(x->f, "loan.contract", 0))));
     TRY(data_conflict_add_source_value(&c, collected_value_by_name(ledger_note, "借据金额"),
-                                       collected_values_source_json(ledger_note)));
+                                       origin_of_robot_or_scan_values_json(ledger_note)));
     return data_conflict_add_to_screening(
         x->out, &c, "请先将该笔放款导入存证，再重新起草；台账有误的，说明理由后继续");
 }
@@ -116,7 +117,8 @@ static enum gz_err report_note_not_in_ledger(const struct loan_note_comparison *
     TRY(buf_addf(&c.message, "台账中无借据%.*s", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(&c, loan_field_value(x->f, r, "amount"),
                                        record_as_conflict_source_json(x->f, r)));
-    TRY(data_conflict_add_source_value(&c, (struct bytes){0}, collected_values_source_json(loan)));
+    TRY(data_conflict_add_source_value(&c, (struct bytes){0},
+                                       origin_of_robot_or_scan_values_json(loan)));
     return data_conflict_add_to_screening(x->out, &c, NULL);
 }
 

@@ -1,7 +1,7 @@
 #include <string.h>
 
 #include "app/litigation/collected/data_conflict_report.h"
-#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "host/json_type_conversions.h"
 
 /* The kinds of security: the name that ledgers and suits use, the role of the party who gives it,
@@ -49,7 +49,7 @@ static enum gz_err report_security_conflict(const struct loan_security_type *s,
                     recorded_kind.n > 0 ? "，台账中没有" : "，起诉资料中没有"));
     TRY(data_conflict_add_source_value(&c, recorded_kind, recorded_source));
     TRY(data_conflict_add_source_value(&c, collected_value_by_name(loan, "担保方式"),
-                                       collected_values_source_json(loan)));
+                                       origin_of_robot_or_scan_values_json(loan)));
     return data_conflict_add_to_screening(out, &c, remedy);
 }
 

@@ -34,7 +34,7 @@ enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct
 {
     if (json_array_size(c->values) > 1 && !c->differs_after_masking)
         TRY(buf_add_str(&c->message, "（差异在脱敏部分）"));
-    TRY(screening_results_add_text(out, c->id, buf_bytes(&c->message), remedy));
+    TRY(screening_results_add_with_reason(out, c->id, buf_bytes(&c->message), remedy));
     struct screening_result *finding = screening_results_last_added(out);
     if (c->is_warning_only) screening_result_make_warning(out, finding);
     finding->values = json_incref(c->values);
@@ -58,11 +58,11 @@ bool external_value_is_outdated(const struct loan_facts *f, const struct voucher
                                 const char *field, struct bytes external,
                                 conflict_equality_test is_same)
 {
-    const struct voucher_text                   value = loan_field_with_correction(f, r, field);
+    const struct voucher_text value = loan_field_value_and_its_correction(f, r, field);
     const struct value_before_correction_search s = {external, is_same};
     return value.by != NULL &&
-           (value.original.n == 0 ||
-            loan_corrected_field_ever_matched(f, r, field, matches_value_before_correction, &s));
+           (value.original.n == 0 || loan_field_any_version_matches_if_corrected(
+                                         f, r, field, matches_value_before_correction, &s));
 }
 
 json_t *record_as_conflict_source_json(const struct loan_facts *f, const struct voucher_record *r)

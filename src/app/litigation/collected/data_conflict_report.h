@@ -53,9 +53,8 @@ struct bytes collected_value_by_name(const json_t *value_set, const char *name);
 
 /* Compares the loan's amount, terms, guarantors, repayments, files and state with the data that
  * robots have collected from the bank's other systems. */
-enum gz_err compare_loan_with_collected_data(const struct loan_facts *f, const json_t *suit,
-                                             const json_t             *collected,
-                                             struct screening_results *out);
+enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_t *suit,
+                                         const json_t *collected, struct screening_results *out);
 /* Compares the loan notes' amounts and dates in the records with those in the bank's loan ledger,
  * and reports notes that only one of the two has. */
 enum gz_err compare_notes_with_loan_ledger(const struct loan_facts *f, const json_t *suit,

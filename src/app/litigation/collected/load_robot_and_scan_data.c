@@ -28,20 +28,20 @@ static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct vou
     return values;
 }
 
-/* Whether this OCR record was made for a suit. Images that came with the loan are older than the
- * robots' data, and do not count. This program's own OCR records count even if an earlier version
- * stored them without the field that lists all OCR values (READ_FIELDS). */
+/* Returns true if this OCR record was made while preparing a suit, and not when the loan was
+ * granted; such older images would be staler than what the robots have collected. A record
+ * qualifies if it lists all OCR values (READ_FIELDS) or names this program's OCR engine. */
 static bool is_ocr_record_made_for_suit(const struct loan_facts *f, const struct voucher_record *r)
 {
     return loan_field_value(f, r, READ_FIELDS).n > 0 ||
            bytes_eq(loan_field_value(f, r, "algorithm"), BYTES_LIT(SCAN_ALGORITHM));
 }
 
-static enum gz_err add_scanned_document_values(const struct collected_page_data_output *c,
-                                               const struct loan_facts                 *f,
-                                               const struct voucher_record             *r,
-                                               const struct identity_document_type     *kind,
-                                               json_t                                  *values)
+static enum gz_err add_scanned_document_values(const struct values_read_from_pages_and_scans *c,
+                                               const struct loan_facts                       *f,
+                                               const struct voucher_record                   *r,
+                                               const struct identity_document_type           *kind,
+                                               json_t *values)
 {
     DEFER(json_unref) json_t *system = json_of_bytes(loan_field_value(f, r, "source_system"));
     DEFER(json_unref) json_t *number = json_incref(json_object_get(values, kind->number_field));
@@ -51,17 +51,17 @@ static enum gz_err add_scanned_document_values(const struct collected_page_data_
                   json_of_bytes(loan_field_value(f, r, "occurred_at")), "picture", 0, "record",
                   json_of_bytes(r->id));
     if (number == NULL) return GZ_OK;
-    return collected_page_data_add(c, collected_item_type_name(kind->page_type),
-                                   json_string_value(number), json_string_value(system), where,
-                                   json_incref(values));
+    return add_values_read_from_page_or_scan(c, collected_item_type_name(kind->page_type),
+                                             json_string_value(number), json_string_value(system),
+                                             where, json_incref(values));
 }
 
 /* Adds one set of collected values for each scanned document that belongs to a party of the loan; a
  * stranger's document is irrelevant. The match result stored in the scan's record covers only the
  * file's first document, so this function matches any further documents to the parties. */
-static enum gz_err add_scan_to_collected_data(const struct collected_page_data_output *c,
-                                              const struct loan_facts                 *f,
-                                              const struct voucher_record             *r)
+static enum gz_err add_scan_to_collected_data(const struct values_read_from_pages_and_scans *c,
+                                              const struct loan_facts                       *f,
+                                              const struct voucher_record                   *r)
 {
     if (!is_ocr_record_made_for_suit(f, r)) return GZ_OK;
     const enum ocr_document_type of_file =
@@ -82,12 +82,12 @@ static enum gz_err add_scan_to_collected_data(const struct collected_page_data_o
     return GZ_OK;
 }
 
-enum gz_err scans_add_to_collected_data(const struct suit_vocabulary *terms,
+enum gz_err scans_add_to_collected_data(const struct suit_term_translations *terms,
                                         const struct loan_facts *f, json_t *value_sets)
 {
-    static const char *const                kinds[] = {"image.recognition", "case.scan"};
-    DEFER(json_unref) json_t               *unknown = json_array();
-    const struct collected_page_data_output c = {terms, value_sets, unknown};
+    static const char *const                      kinds[] = {"image.recognition", "case.scan"};
+    DEFER(json_unref) json_t                     *unknown = json_array();
+    const struct values_read_from_pages_and_scans c = {terms, value_sets, unknown};
     for (size_t i = 0; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
             if (scan_record_is_current(f, &f->rows.records[i], kinds[k]))

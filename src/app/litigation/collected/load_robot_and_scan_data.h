@@ -6,11 +6,12 @@
 #include "app/loan/loan_facts_from_records.h"
 
 /* Sets *collected to the data that robots and scans have supplied about the loan, as a new
- * reference, or to NULL if there is none. The data is a list of value sets ("cards"). Sets from
- * scans come last, so that they take precedence; their "record" is the scan's evidence number. */
+ * reference, or to NULL if there is none. Its array "cards" holds sets of named values. Those from
+ * scans come last, so that they take precedence, and have the scan's evidence number in
+ * "record". */
 enum gz_err loan_collected_data_read(const struct litigation_context *l, const struct loan_facts *f,
                                      json_t **collected);
 /* Appends the OCR values of the loan's recorded scans to the array, as one set of values per
  * identity card or business licence. */
-enum gz_err scans_add_to_collected_data(const struct suit_vocabulary *terms,
+enum gz_err scans_add_to_collected_data(const struct suit_term_translations *terms,
                                         const struct loan_facts *f, json_t *value_sets);

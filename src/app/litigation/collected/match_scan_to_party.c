@@ -82,8 +82,9 @@ static void match_identity_card_to_party(const struct loan_facts *f, const json_
     s->credit_code = (struct bytes){0};
 }
 
-/* Matches a business licence to a party of the loan. If that firm's record names no person, the
- * scan's subject keeps the borrower's name and number, and gets the firm's credit code. */
+/* Matches a scanned business licence to a firm among the loan's parties, and stores that firm's
+ * credit code in *s. If the firm's record names no individual, *s keeps the borrower's name and
+ * identity number. */
 static void match_licence_to_party(const struct loan_facts *f, const json_t *ocr_result,
                                    struct scan_subject *s)
 {
@@ -153,8 +154,8 @@ static enum gz_err describe_additional_document(const struct loan_facts *f, cons
         return buf_add_all(out, position, "的", label, "与登记的当事人不符，不写入起诉状。");
     TRY(buf_add_all(out, position, "是"));
     TRY(buf_add(out, loan_field_value(f, holder, "role")));
-    /* If the identity card is that of a firm's head, who is not the party itself, the sentence says
-     * that it belongs to that party's side (一方). */
+    /* A firm's head is not himself the party. For his identity card, add 一方 ("on the side of")
+     * between the party's role and his name. */
     if (!ocr_text_matches_record(loan_field_value(f, holder, "name"),
                                  scan_expected_id_holder_name(f, holder, c)))
         TRY(buf_add_str(out, "一方"));
@@ -187,7 +188,7 @@ static bool has_document_of_non_party(const struct loan_facts *f, const json_t *
     return false;
 }
 
-/* --- finding the scan's subject --------------------------------------------------------------- */
+/* --- finding the person or firm that a scan belongs to ---------------------------------------- */
 
 struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t *ocr_result)
 {
@@ -257,10 +258,10 @@ static bool image_has_identity_number(const struct loan_facts *f, const struct v
 
 /* Returns true if a further document in the scan has this number. For example, a guarantor's
  * identity card may be scanned below the borrower's, or after a licence. */
-static bool has_extra_document_with_number(const struct loan_facts             *f,
-                                           const struct voucher_record         *r,
-                                           const struct identity_document_type *c,
-                                           struct bytes                         number)
+static bool scan_has_other_id_document_with_number(const struct loan_facts             *f,
+                                                   const struct voucher_record         *r,
+                                                   const struct identity_document_type *c,
+                                                   struct bytes                         number)
 {
     const struct bytes ocr_text = loan_field_value(f, r, READ_FIELDS);
     if (ocr_text.n == 0) return false;
@@ -276,9 +277,9 @@ static bool has_extra_document_with_number(const struct loan_facts             *
     return false;
 }
 
-/* A scan's record is outdated if a later scan record corrects it, even one of another kind. The
- * kinds differ (image.recognition, then case.scan) if the customer's consent ended before the
- * correction. */
+/* A scan's record is outdated if a later record of the scan corrects it. The two records may be of
+ * different kinds, because scans are recorded under another kind once the customer's consent has
+ * ended. */
 bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
                             const char *kind)
 {
@@ -300,7 +301,7 @@ static bool image_shows_identity_document(const struct loan_facts               
 {
     return (is_image_of_kind(loan_field_value(f, r, "image_kind"), p->image_kind) &&
             image_has_identity_number(f, r, p, number)) ||
-           has_extra_document_with_number(f, r, p->document_type, number);
+           scan_has_other_id_document_with_number(f, r, p->document_type, number);
 }
 
 const struct voucher_record *find_identity_image_record(const struct loan_facts          *f,

@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/loan/collected_page_data.h"
+#include "app/loan/data_read_from_pages_and_scans.h"
 #include "app/loan/loan_facts_from_records.h"
 
 /* The person or firm that a scan is about. The texts are borrowed from the loan's facts. If no
@@ -38,8 +38,8 @@ enum identity_document_owner_kind { IMAGE_OF_PERSON, IMAGE_OF_FIRM };
 const struct voucher_record *find_identity_image_record(const struct loan_facts          *f,
                                                         enum identity_document_owner_kind owner,
                                                         struct bytes                      number);
-/* Whether an OCR error may explain a missing identity document: some party has no image of one, and
- * a recorded image matches nobody. */
+/* Returns true if an OCR error may explain a missing identity document: one party has no image of
+ * such a document, and one recorded image matches no party. */
 bool                         identity_scan_may_be_misread(const struct loan_facts          *f,
                                                           enum identity_document_owner_kind owner);
 /* Whether `r` is a scan's record of this kind that no later record has superseded. A scan is

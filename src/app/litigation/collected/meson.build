@@ -1,8 +1,8 @@
 app_sources += files(
   'data_conflict_report.c',
-  'find_collected_data_conflicts.c',
-  'fill_suit_from_collected_data.c',
-  'compare_loan_with_collected_data.c',
+  'find_conflicts_with_robot_data.c',
+  'fill_suit_from_robot_data.c',
+  'compare_loan_with_robot_data.c',
   'compare_notes_with_loan_ledger.c',
   'compare_security_with_loan_ledger.c',
   'confirm_ocr_result.c',

@@ -79,10 +79,10 @@ static const struct scan_file_type *detect_scan_file_type(struct bytes file)
     return t;
 }
 
-/* format_scan_event_number builds a record's event number: "scan-ID" for the first record, and
+/* format_event_id_for_scan builds a record's event number: "scan-ID" for the first record, and
  * "scan-ID-N" for the Nth correction. */
 enum { SCAN_EVENT_SIZE = 64 };
-static const char *format_scan_event_number(int64_t id, size_t corrections,
+static const char *format_event_id_for_scan(int64_t id, size_t corrections,
                                             char out[SCAN_EVENT_SIZE])
 {
     (void)snprintf(out, SCAN_EVENT_SIZE, corrections == 0 ? "scan-%lld" : "scan-%lld-%zu",
@@ -136,14 +136,14 @@ static json_t *scan_record_fields_json(const struct scan_record_input *x, const 
     return fields;
 }
 
-static char *scan_intake_json_text(const struct scan_record_input *x, const struct kind *kind,
-                                   struct time now)
+static char *build_record_json_for_scan(const struct scan_record_input *x, const struct kind *kind,
+                                        struct time now)
 {
     const struct scan_file_type *type = detect_scan_file_type(x->file);
     const char   *number = json_string_value(json_object_get(x->metadata, "contract_no"));
     const json_t *result = json_object_get(x->metadata, "result");
     char          event[SCAN_EVENT_SIZE], name[128];
-    (void)format_scan_event_number(x->id, scan_correction_count(x->metadata), event);
+    (void)format_event_id_for_scan(x->id, scan_correction_count(x->metadata), event);
     /* Name the file after the kind of document. An archive's own names may contain folders or wrong
      * extensions, and staff could not correct them. */
     (void)snprintf(name, sizeof name, "%s.%s", json_string_value(json_object_get(result, "label")),
@@ -158,24 +158,25 @@ static char *scan_intake_json_text(const struct scan_record_input *x, const stru
     return item == NULL ? NULL : json_dumps(item, JSON_COMPACT);
 }
 
-/* Records the scan as evidence of the record kind `kind`. answer->result is INTAKE_REFUSED if the
- * record is not valid for that kind. */
-static enum gz_err record_scan_as_kind(const struct litigation_context *l,
-                                       struct scan_record_input *x, const char *kind,
-                                       struct time now, struct intake_answer *answer)
+/* Records the scan as evidence of the record kind `record_kind`. answer->result is INTAKE_REFUSED
+ * if the record is not valid for that kind. */
+static enum gz_err try_recording_scan_as_evidence(const struct litigation_context *l,
+                                                  struct scan_record_input        *x,
+                                                  const char *record_kind, struct time now,
+                                                  struct intake_answer *answer)
 {
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
     const struct json_item_parts                    parts = {x, provide_scan_file_content, NULL};
-    const struct kind *k = catalog_kind(l->bank->catalog, bytes_str(kind));
+    const struct kind *k = catalog_kind(l->bank->catalog, bytes_str(record_kind));
     const size_t       corrections = scan_correction_count(x->metadata);
     struct intake_item item;
     char               before[SCAN_EVENT_SIZE];
-    char              *text = scan_intake_json_text(x, k, now);
+    char              *text = build_record_json_for_scan(x, k, now);
     if (text == NULL) return GZ_MEMORY;
     enum gz_err e = json_item_open(l->bank->catalog, &reader);
     if (e == GZ_OK) e = json_item_read(reader, bytes_str(text), 0, now, &parts, &item);
     if (corrections > 0)
-        item.corrects = bytes_str(format_scan_event_number(x->id, corrections - 1, before));
+        item.corrects = bytes_str(format_event_id_for_scan(x->id, corrections - 1, before));
     if (e == GZ_OK && item.defects_n > 0) {
         *answer = (struct intake_answer){.result = INTAKE_REFUSED};
         (void)snprintf(answer->hint, sizeof answer->hint, "%s", item.defects[0].hint);
@@ -188,13 +189,16 @@ static enum gz_err record_scan_as_kind(const struct litigation_context *l,
 /* Records the scan with the kind image.recognition, or with case.scan if that is refused. The first
  * kind needs the customer's consent, which has often ended by the time of a suit. The legal ground
  * for the second is the contract. */
-static enum gz_err record_scan_with_fallback_kind(const struct litigation_context *l,
-                                                  struct scan_record_input *x, struct time now,
-                                                  char record[ENTRY_ID_SIZE + 1], struct buf *why)
+static enum gz_err record_scan_as_ocr_result_or_plain_scan(const struct litigation_context *l,
+                                                           struct scan_record_input        *x,
+                                                           struct time                      now,
+                                                           char        record[ENTRY_ID_SIZE + 1],
+                                                           struct buf *why)
 {
     struct intake_answer answer;
-    TRY(record_scan_as_kind(l, x, "image.recognition", now, &answer));
-    if (answer.result == INTAKE_REFUSED) TRY(record_scan_as_kind(l, x, "case.scan", now, &answer));
+    TRY(try_recording_scan_as_evidence(l, x, "image.recognition", now, &answer));
+    if (answer.result == INTAKE_REFUSED)
+        TRY(try_recording_scan_as_evidence(l, x, "case.scan", now, &answer));
     if (answer.result != INTAKE_ACCEPTED) return refuse(why, GZ_CONFLICT, answer.hint);
     (void)snprintf(record, ENTRY_ID_SIZE + 1, "%s", answer.record.uuid);
     return GZ_OK;
@@ -238,7 +242,7 @@ enum gz_err scan_record_as_evidence(const struct litigation_context *l,
                                   .source = f.source,
                                   .file = buf_bytes(&file)};
     DB_BEGIN(l->db);
-    TRY(record_scan_with_fallback_kind(l, &x, now, record, why));
+    TRY(record_scan_as_ocr_result_or_plain_scan(l, &x, now, record, why));
     json_object_set_new(metadata, "record", json_string(record));
     json_object_set_new(metadata, "why", json_string(""));
     p->state = SCANNED_RECORDED;

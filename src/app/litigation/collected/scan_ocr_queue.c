@@ -72,7 +72,7 @@ static enum gz_err check_ocr_result_against_loan(const struct litigation_context
                                           json_member_bytes(metadata, "contract_no"), &f, &detail);
     if (detail != NULL) (void)buf_add_str(why, detail);
     TRY(e);
-    scan_confirm_unclear_ocr_fields(&f, result);
+    scan_confirm_unclear_fields_from_records(&f, result);
     TRY(scan_describe_extra_documents(&f, result, why));
     const char *doubt = scan_match_to_party(&f, result).confirmation_reason;
     if (doubt != NULL) TRY(buf_add_str(why, doubt));

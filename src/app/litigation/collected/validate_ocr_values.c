@@ -21,7 +21,7 @@ static void scanned_document_values_fini(struct scanned_document_values *p)
 
 /* Returns the page suffix of an OCR field's name, or "". The fields of further documents in a file
  * have one, as in 地址（第2页）, "address (page 2)". */
-static const char *ocr_field_page_suffix(const json_t *field)
+static const char *page_suffix_of_ocr_field_name(const json_t *field)
 {
     const char *name = json_member_str(field, "name"), *page = strstr(name, "（第");
     return page == NULL ? name + strlen(name) : page;
@@ -50,15 +50,16 @@ static enum value_format field_value_type(const json_t *field, struct bytes name
 
 /* Adds a field's value to p. Dates and amounts are normalised, since people may type them as the
  * document prints them. Identity numbers and codes are taken as typed. */
-static enum gz_err scanned_document_values_add(struct scanned_document_values *p,
-                                               const json_t                   *field)
+static enum gz_err scanned_document_values_add_field(struct scanned_document_values *p,
+                                                     const json_t                   *field)
 {
-    const char                                *name = json_member_str(field, "name");
-    const struct bytes                         text = bytes_str(json_member_str(field, "text"));
-    DEFER(value_match_fini) struct value_match found = {0};
-    struct recognised_field                   *v = &p->values[p->n];
+    const char        *name = json_member_str(field, "name");
+    const struct bytes text = bytes_str(json_member_str(field, "text"));
+    DEFER(value_found_in_text_fini) struct value_found_in_text found = {0};
+    struct recognised_field                                   *v = &p->values[p->n];
     p->names[p->n++] = name;
-    v->name = (struct bytes){(const uint8_t *)name, (size_t)(ocr_field_page_suffix(field) - name)};
+    v->name = (struct bytes){(const uint8_t *)name,
+                             (size_t)(page_suffix_of_ocr_field_name(field) - name)};
     v->format = field_value_type(field, v->name);
     const bool is_normalised =
         v->format == VALUE_DATE || v->format == VALUE_LAST_DAY || v->format == VALUE_MONEY;
@@ -78,11 +79,11 @@ static enum gz_err add_scanned_document_errors(const json_t *fields, size_t *fie
                                                struct date today, json_t *errors)
 {
     DEFER(scanned_document_values_fini) struct scanned_document_values p = {.n = 0};
-    const char *page = ocr_field_page_suffix(json_array_get(fields, *field_index));
+    const char *page = page_suffix_of_ocr_field_name(json_array_get(fields, *field_index));
     for (; *field_index < json_array_size(fields) && p.n < FAULT_VALUES_MAX; (*field_index)++) {
         const json_t *field = json_array_get(fields, *field_index);
-        if (strcmp(ocr_field_page_suffix(field), page) != 0) break;
-        TRY(scanned_document_values_add(&p, field));
+        if (strcmp(page_suffix_of_ocr_field_name(field), page) != 0) break;
+        TRY(scanned_document_values_add_field(&p, field));
     }
     TRY(recognised_fields_flag_invalid(p.values, p.n, today));
     for (size_t i = 0; i < p.n; i++) {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/correction/suit_correction_builder.h"
-#include "app/litigation/draft/shrink_oversized_original.h"
+#include "app/litigation/draft/shrink_oversized_evidence_file.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "base/beijing.h"
@@ -14,7 +14,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/suit_check_rules.h"
 
-static struct party_namesake_suffix corrected_defendant_namesake_suffix(
+static struct party_namesake_suffix name_suffix_to_distinguish_defendant(
     const struct suit_correction_builder *x)
 {
     return defendant_disambiguating_suffix(json_object_get(x->next_draft.suit, "defendants"),
@@ -24,10 +24,10 @@ static struct party_namesake_suffix corrected_defendant_namesake_suffix(
 static json_t *corrected_defendant_label(const struct suit_correction_builder *x)
 {
     return json_sprintf("%s%s", defendant_name(x->party),
-                        corrected_defendant_namesake_suffix(x).text);
+                        name_suffix_to_distinguish_defendant(x).text);
 }
 
-/* --- correcting a single fact ----------------------------------------------------------------- */
+/* --- correcting a single field of a defendant or of the suit ---------------------------------- */
 
 /* Checks an identity number or credit code. A wrong check digit sets *is_as_printed, and is
  * accepted only if the user confirms that the identity document prints the number that way. */
@@ -72,7 +72,7 @@ static enum gz_err check_corrected_id_number(const struct suit_correction_builde
 static enum gz_err correct_party_record(const struct suit_correction_builder *x,
                                         const struct voucher_record          *record)
 {
-    const struct manual_record_context entering = correction_make_manual_record_context(x);
+    const struct manual_record_context entering = correction_context_for_recording_evidence(x);
     char                               reason[CORRECTION_REASON_SIZE], id[ENTRY_ID_SIZE + 1];
 
     struct entered_correction c = {.record = record->id,
@@ -107,8 +107,9 @@ static bool should_correct_party_record(const struct suit_correction_builder *x,
                      bytes_str(value));
 }
 
-static enum gz_err store_corrected_fact(struct suit_correction_builder *x, const json_t *before,
-                                        bool is_as_printed)
+static enum gz_err store_corrected_party_or_suit_field(struct suit_correction_builder *x,
+                                                       const json_t                   *before,
+                                                       bool is_invalid_number_confirmed)
 {
     const struct correctable_party_fact *f = x->fact;
     const char                          *kind = json_member_str(x->party, "kind");
@@ -116,25 +117,27 @@ static enum gz_err store_corrected_fact(struct suit_correction_builder *x, const
     char                                 proof[ENTRY_ID_SIZE + 1];
     if (x->request->files_n > 0)
         TRY(correction_record_uploaded_file(x, "other", "", x->request->files[0], proof));
-    if (is_as_printed) TRY(correction_add_field_edit(x, "as_printed", value));
+    if (is_invalid_number_confirmed) TRY(correction_add_step_setting_field(x, "as_printed", value));
     if (f->type == TYPED_PHONE && strcmp(kind, "firm") == 0)
-        TRY(correction_add_field_edit(x, "head/phone", value));
-    TRY(correction_add_field_edit(x, f->suit_field, value));
+        TRY(correction_add_step_setting_field(x, "head/phone", value));
+    TRY(correction_add_step_setting_field(x, f->suit_field, value));
     TRY(correction_set_summary(
         x,
         (struct correction_summary){
             f->history_category, x->party == NULL ? "D1" : complaint_form_row_for_party_kind(kind),
             x->party == NULL ? json_string(f->label)
                              : json_sprintf("被告%s%s的%s", defendant_name(x->party),
-                                            corrected_defendant_namesake_suffix(x).text, f->label),
+                                            name_suffix_to_distinguish_defendant(x).text, f->label),
             correction_field_display_text(x->form.fields, before),
-            json_sprintf("%s%s", json_string_value(value), is_as_printed ? "（按原样录入）" : ""),
-            correction_subject_key_of_field(x, f->suit_field)}));
+            json_sprintf("%s%s", json_string_value(value),
+                         is_invalid_number_confirmed ? "（按原样录入）" : ""),
+            correction_history_key_for_field(x, f->suit_field)}));
     /* A defendant is identified by his identity number. If that number is corrected, the history
      * row must refer to the new one. */
     const bool  is_key = f->type == TYPED_NUMBER && strchr(f->suit_field, '/') == NULL;
     const char *key = x->party == NULL ? "" : defendant_id_number_or_name(x->party);
-    return correction_set_target_field(x, is_key ? json_string_value(value) : key, f->suit_field);
+    return correction_set_corrected_field_name(x, is_key ? json_string_value(value) : key,
+                                               f->suit_field);
 }
 
 static enum gz_err correct_party_or_suit_field(struct suit_correction_builder *x)
@@ -152,7 +155,7 @@ static enum gz_err correct_party_or_suit_field(struct suit_correction_builder *x
         x->party == NULL ? NULL : next_draft_party_record(&x->next_draft, x->party);
     if (should_correct_party_record(x, record) && !is_as_printed)
         return correct_party_record(x, record);
-    return store_corrected_fact(x, before, is_as_printed);
+    return store_corrected_party_or_suit_field(x, before, is_as_printed);
 }
 
 /* --- adding and removing defendants ----------------------------------------------------------- */
@@ -172,7 +175,8 @@ static enum gz_err build_defendant_from_form(const struct suit_correction_builde
     const char *member = is_person ? "id_number" : "credit_code";
     json_t     *number = json_object_get(x->values, "number");
     bool        is_as_printed = false;
-    TRY(correction_check_list_has_room(x, json_object_get(x->next_draft.suit, "defendants")));
+    TRY(correction_check_list_below_item_limit(x,
+                                               json_object_get(x->next_draft.suit, "defendants")));
     TRY(check_id_or_credit_code(x, member, json_string_value(number), &is_as_printed));
     if (!is_person && correction_form_value(x, "head")[0] == 0)
         return refuse(x->why, GZ_MALFORMED, "“法定代表人”未填写：请填写法定代表人或经营者的姓名");
@@ -195,7 +199,7 @@ static enum gz_err add_defendant_to_suit(struct suit_correction_builder *x, json
     DEFER(json_unref) json_t *owned = role_description;
     const char               *number = correction_form_value(x, "number");
     if (owned == NULL) return GZ_MEMORY;
-    TRY(correction_append_json_edit(x,
+    TRY(correction_append_edit_step(x,
                                     json_pack("{s:s, s:O}", "party", number, "joins", defendant)));
     json_t *after = json_sprintf("%s；%s，住所地%s%s%s", json_string_value(owned), number,
                                  correction_form_value(x, "address"),
@@ -206,7 +210,7 @@ static enum gz_err add_defendant_to_suit(struct suit_correction_builder *x, json
                "party", complaint_form_row_for_party_kind(correction_form_value(x, "kind")),
                json_sprintf("被告%s", defendant_name(defendant)), json_string(""), after,
                json_sprintf("%s/joins", number)}));
-    return correction_set_target_field(x, number, "joins");
+    return correction_set_corrected_field_name(x, number, "joins");
 }
 
 static enum gz_err add_defendant_by_hand(struct suit_correction_builder *x)
@@ -278,15 +282,15 @@ static enum gz_err check_party_removable(const struct suit_correction_builder *x
 static enum gz_err exclude_party_from_suit(struct suit_correction_builder *x)
 {
     TRY(check_party_removable(x));
-    TRY(correction_add_field_edit(x, "sued", json_false()));
+    TRY(correction_add_step_setting_field(x, "sued", json_false()));
     TRY(correction_set_summary(
         x, (struct correction_summary){
                "party", complaint_form_row_for_party_kind(json_member_str(x->party, "kind")),
                json_sprintf("%s%s%s", defendant_role_label(x->party), defendant_name(x->party),
-                            corrected_defendant_namesake_suffix(x).text),
+                            name_suffix_to_distinguish_defendant(x).text),
                json_string("列为被告"), json_string("不列为被告"),
-               correction_subject_key_of_field(x, "sued")}));
-    return correction_set_target_field(x, defendant_id_number_or_name(x->party), "sued");
+               correction_history_key_for_field(x, "sued")}));
+    return correction_set_corrected_field_name(x, defendant_id_number_or_name(x->party), "sued");
 }
 
 static enum gz_err restore_excluded_party(struct suit_correction_builder *x)
@@ -297,8 +301,8 @@ static enum gz_err restore_excluded_party(struct suit_correction_builder *x)
         if (strcmp(json_member_str(correction, "party"), key) == 0 &&
             strcmp(json_member_str(correction, "member"), "sued") == 0)
             left = correction;
-    if (left == NULL || x->party != NULL) return correction_refuse_as_stale(x);
-    TRY(correction_append_json_edit(
+    if (left == NULL || x->party != NULL) return correction_refuse_concurrent_edit(x);
+    TRY(correction_append_edit_step(
         x, json_pack("{s:s, s:s, s:b}", "party", key, "member", "sued", "value", true)));
     return correction_set_summary(
         x, (struct correction_summary){"party", json_member_str(left, "row"),
@@ -326,14 +330,15 @@ static enum gz_err correct_guarantee(struct suit_correction_builder *x)
     TRY(correction_add_files_as_evidence(
         x, json_pack("{s:s, s:s}", "kind", "guarantee", "about", name),
         correction_form_value(x, "signed_on")));
-    TRY(correction_add_field_edit(x, "guarantee", g));
+    TRY(correction_add_step_setting_field(x, "guarantee", g));
     TRY(correction_set_summary(
         x, (struct correction_summary){"guarantee", "D14", json_sprintf("%s的保证合同", name),
                                        correction_form_display_text("guarantee", before),
                                        correction_append_file_count_to_text(
                                            x, correction_form_display_text("guarantee", g)),
-                                       correction_subject_key_of_field(x, "guarantee")}));
-    return correction_set_target_field(x, defendant_id_number_or_name(x->party), "guarantee");
+                                       correction_history_key_for_field(x, "guarantee")}));
+    return correction_set_corrected_field_name(x, defendant_id_number_or_name(x->party),
+                                               "guarantee");
 }
 
 static enum gz_err check_form_names_known_party(const struct suit_correction_builder *x,
@@ -360,8 +365,8 @@ static enum gz_err correct_collateral(struct suit_correction_builder *x)
     json_t *asset =
         TYPED_MEMBERS(x, "owner", "kind", "object", "signed_on", "registered", "max", "fixed_on");
     TRY(json_object_get(x->request->body, "item") != NULL
-            ? correction_find_requested_list_item(x, list, &before)
-            : correction_check_list_has_room(x, list));
+            ? correction_find_list_item_named_in_request(x, list, &before)
+            : correction_check_list_below_item_limit(x, list));
     TRY(check_form_names_known_party(x, "owner"));
     if ((correction_form_value(x, "max")[0] == 0) != (correction_form_value(x, "fixed_on")[0] == 0))
         return refuse(x->why, GZ_MALFORMED,
@@ -371,19 +376,19 @@ static enum gz_err correct_collateral(struct suit_correction_builder *x)
     TRY(correction_add_files_as_evidence(
         x, json_pack("{s:s, s:s}", "kind", "security", "about", correction_form_value(x, "owner")),
         correction_form_value(x, "signed_on")));
-    if (before != NULL) TRY(correction_add_list_edit(x, "collateral", "drop", before));
-    TRY(correction_add_list_edit(x, "collateral", "add", asset));
+    if (before != NULL) TRY(correction_add_step_editing_list(x, "collateral", "drop", before));
+    TRY(correction_add_step_editing_list(x, "collateral", "add", asset));
     return correction_set_summary(
         x,
         (struct correction_summary){
             "security", "D11", json_string("担保物"), correction_form_display_text("thing", before),
             correction_append_file_count_to_text(x, correction_form_display_text("thing", asset)),
-            correction_subject_key_of_list_item(x, before)});
+            correction_history_key_for_list_item(x, before)});
 }
 
 /* Removes the evidence that was uploaded with any version of this collateral or cost. */
-static enum gz_err remove_evidence_uploaded_with_entry(const struct suit_correction_builder *x,
-                                                       const json_t                         *item)
+static enum gz_err remove_evidence_of_collateral_or_cost(const struct suit_correction_builder *x,
+                                                         const json_t                         *item)
 {
     const json_t *slot =
         json_object_get(suit_manual_edit_that_added_item(x->next_draft.corrections, item), "slot");
@@ -391,7 +396,8 @@ static enum gz_err remove_evidence_uploaded_with_entry(const struct suit_correct
         if (!json_equal(json_object_get(correction, "slot"), slot)) continue;
         JSON_EACH(step, json_object_get(correction, "steps"))
             if (json_is_true(json_path_get(step, "add/is_added")))
-                TRY(correction_add_list_edit(x, "evidence", "drop", json_object_get(step, "add")));
+                TRY(correction_add_step_editing_list(x, "evidence", "drop",
+                                                     json_object_get(step, "add")));
     }
     return GZ_OK;
 }
@@ -399,15 +405,15 @@ static enum gz_err remove_evidence_uploaded_with_entry(const struct suit_correct
 static enum gz_err remove_collateral_from_suit(struct suit_correction_builder *x)
 {
     json_t *asset;
-    TRY(correction_find_requested_list_item(x, json_object_get(x->next_draft.suit, "collateral"),
-                                            &asset));
-    TRY(correction_add_list_edit(x, "collateral", "drop", asset));
-    TRY(remove_evidence_uploaded_with_entry(x, asset));
+    TRY(correction_find_list_item_named_in_request(
+        x, json_object_get(x->next_draft.suit, "collateral"), &asset));
+    TRY(correction_add_step_editing_list(x, "collateral", "drop", asset));
+    TRY(remove_evidence_of_collateral_or_cost(x, asset));
     return correction_set_summary(
         x,
         (struct correction_summary){"security", "D11", json_string("担保物"),
                                     correction_form_display_text("thing", asset), json_string(""),
-                                    correction_subject_key_of_list_item(x, asset)});
+                                    correction_history_key_for_list_item(x, asset)});
 }
 
 /* Replaces a field of the suit that one form covers completely. Empty values remove the field.
@@ -419,14 +425,14 @@ static enum gz_err replace_suit_field_with_form_values(struct suit_correction_bu
     DEFER(json_unref) json_t *owned = values;
     const json_t             *before = json_object_get(x->next_draft.suit, member);
     json_t                   *after = json_object_size(owned) == 0 ? NULL : owned;
-    if (before == NULL && after == NULL) return correction_refuse_as_stale(x);
+    if (before == NULL && after == NULL) return correction_refuse_concurrent_edit(x);
     if (json_equal(before, after)) return correction_refuse_as_unchanged(x);
-    TRY(correction_add_field_edit(x, member, after));
+    TRY(correction_add_step_setting_field(x, member, after));
     return correction_set_summary(
         x, (struct correction_summary){"security", "C2", json_string(name),
                                        correction_form_display_text(form, before),
                                        correction_form_display_text(form, after),
-                                       correction_subject_key_of_field(x, member)});
+                                       correction_history_key_for_field(x, member)});
 }
 
 static enum gz_err correct_pre_suit_preservation(struct suit_correction_builder *x)
@@ -461,9 +467,8 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
                *proves = correction_form_value(x, "proves");
     for (size_t i = 0; i < COUNT_OF(of_a_party); i++)
         if (strcmp(kind, of_a_party[i]) == 0) TRY(check_form_names_known_party(x, "about"));
-    /* The evidence's title defaults to the name of its kind, but only if the user has said what it
-     * proves. One of the upload forms does not ask for that; the evidence list then generates the
-     * title. */
+    /* If the user gave a purpose of proof but no title, use the name of the evidence's kind as the
+     * title. If there is no purpose either, the title is generated later, for the evidence list. */
     if (proves[0] != 0 && json_object_get(item, "called") == NULL)
         json_object_set_new(item, "called", evidence_display_name(kind, ""));
     if (proves[0] == 0 && strcmp(kind, "other") == 0)
@@ -487,7 +492,7 @@ static enum gz_err find_original_evidence_id(const struct suit_correction_builde
     const struct voucher_record *r = loan_record_by_evidence_number(
         &x->next_draft.facts, bytes_str(correction_raw_request_value(x, "record")));
     if (r == NULL || strcmp(correction_raw_request_value(x, "kind"), "calculation") == 0)
-        return correction_refuse_as_stale(x);
+        return correction_refuse_concurrent_edit(x);
     TRY(cited_records_find(&x->next_draft.facts, r, &cited));
     const bool is_copy =
         bytes_eq(voucher_recorded(r, BYTES_LIT("title")), BYTES_LIT(SMALLER_COPY_TITLE));
@@ -507,10 +512,10 @@ static enum gz_err find_requested_evidence_item(const struct suit_correction_bui
     DEFER(json_unref)
     json_t *mark = json_pack(
         "{s:s, s:s*, s:o*, s:b}", "kind", correction_raw_request_value(x, "kind"), "about",
-        about[0] != 0 ? about : NULL, "id", json_of_bytes_if_any(id), "is_unused", true);
+        about[0] != 0 ? about : NULL, "id", json_of_bytes_unless_empty(id), "is_unused", true);
     JSON_EACH(item, json_object_get(x->next_draft.suit, "evidence")) {
-        if (json_equal(item, mark)) return correction_refuse_as_stale(x);
-        if (json_member_flag(item, "is_added") && bytes_eq(json_member_bytes(item, "id"), id))
+        if (json_equal(item, mark)) return correction_refuse_concurrent_edit(x);
+        if (json_member_bool(item, "is_added") && bytes_eq(json_member_bytes(item, "id"), id))
             return (*out = json_incref(item)) == NULL ? GZ_MEMORY : GZ_OK;
     }
     *out = json_incref(mark);
@@ -520,8 +525,8 @@ static enum gz_err find_requested_evidence_item(const struct suit_correction_bui
 static enum gz_err add_edit_excluding_evidence(const struct suit_correction_builder *x,
                                                json_t                               *item)
 {
-    const bool is_added = json_member_flag(item, "is_added");
-    return correction_add_list_edit(x, "evidence", is_added ? "drop" : "add", item);
+    const bool is_added = json_member_bool(item, "is_added");
+    return correction_add_step_editing_list(x, "evidence", is_added ? "drop" : "add", item);
 }
 
 /* Excludes an item of evidence. If an earlier correction added only this file, both corrections
@@ -533,28 +538,28 @@ static enum gz_err exclude_evidence_from_suit(struct suit_correction_builder *x)
     TRY(add_edit_excluding_evidence(x, item));
     const json_t *first = suit_manual_edit_that_added_item(x->next_draft.corrections, item);
     const bool    is_undone =
-        json_member_flag(item, "is_added") && json_array_size(json_object_get(first, "steps")) == 1;
+        json_member_bool(item, "is_added") && json_array_size(json_object_get(first, "steps")) == 1;
     return correction_set_summary(
         x, (struct correction_summary){
                "evidence", "", name_of_evidence(item), json_string("列为证据"),
                json_string(is_undone ? "" : "不予采用"),
-               is_undone ? correction_subject_key_of_list_item(x, item) : NULL});
+               is_undone ? correction_history_key_for_list_item(x, item) : NULL});
 }
 
 static enum gz_err restore_excluded_evidence(struct suit_correction_builder *x)
 {
     json_t *mark;
-    TRY(correction_find_requested_list_item(x, json_object_get(x->next_draft.suit, "evidence"),
-                                            &mark));
-    if (!json_member_flag(mark, "is_unused")) return correction_refuse_as_stale(x);
-    TRY(correction_add_list_edit(x, "evidence", "drop", mark));
+    TRY(correction_find_list_item_named_in_request(
+        x, json_object_get(x->next_draft.suit, "evidence"), &mark));
+    if (!json_member_bool(mark, "is_unused")) return correction_refuse_concurrent_edit(x);
+    TRY(correction_add_step_editing_list(x, "evidence", "drop", mark));
     const bool is_undone =
         json_array_size(json_object_get(
             suit_manual_edit_that_added_item(x->next_draft.corrections, mark), "steps")) == 1;
     return correction_set_summary(
         x, (struct correction_summary){"evidence", "", name_of_evidence(mark),
                                        json_string("不予采用"), json_string("列为证据"),
-                                       is_undone ? correction_subject_key_of_list_item(x, mark)
+                                       is_undone ? correction_history_key_for_list_item(x, mark)
                                                  : NULL});
 }
 
@@ -578,7 +583,7 @@ static enum gz_err add_cost_to_suit(struct suit_correction_builder *x)
     DEFER(buf_fini) struct buf proves = {0};
     struct money               amount;
     const char                *name = correction_form_value(x, "name");
-    TRY(correction_check_list_has_room(x, x->next_draft.costs));
+    TRY(correction_check_list_below_item_limit(x, x->next_draft.costs));
     if (suit_cost_is_court_fee(bytes_str(name)))
         return refuse(x->why, GZ_MALFORMED, "法院收取的费用不计入标的额：起诉状已请求由被告负担");
     JSON_EACH(other, x->next_draft.costs)
@@ -591,7 +596,7 @@ static enum gz_err add_cost_to_suit(struct suit_correction_builder *x)
     json_t *voucher = json_pack("{s:s, s:s+, s:s%}", "kind", "cost", "called", name, "凭证",
                                 "proves", proves.p, proves.n);
     TRY(correction_add_files_as_evidence(x, voucher, correction_form_value(x, "date")));
-    TRY(correction_add_list_edit(x, "costs", "add", cost));
+    TRY(correction_add_step_editing_list(x, "costs", "add", cost));
     return correction_set_summary(
         x, (struct correction_summary){"cost", "B5", json_string("费用"), json_string(""),
                                        correction_form_display_text("cost", cost), NULL});
@@ -600,13 +605,13 @@ static enum gz_err add_cost_to_suit(struct suit_correction_builder *x)
 static enum gz_err remove_cost_from_suit(struct suit_correction_builder *x)
 {
     json_t *cost;
-    TRY(correction_find_requested_list_item(x, x->next_draft.costs, &cost));
-    TRY(correction_add_list_edit(x, "costs", "drop", cost));
-    TRY(remove_evidence_uploaded_with_entry(x, cost));
+    TRY(correction_find_list_item_named_in_request(x, x->next_draft.costs, &cost));
+    TRY(correction_add_step_editing_list(x, "costs", "drop", cost));
+    TRY(remove_evidence_of_collateral_or_cost(x, cost));
     return correction_set_summary(
         x, (struct correction_summary){"cost", "B5", json_string("费用"),
                                        correction_form_display_text("cost", cost), json_string(""),
-                                       correction_subject_key_of_list_item(x, cost)});
+                                       correction_history_key_for_list_item(x, cost)});
 }
 
 /* --- adding staff's own sentences to the complaint -------------------------------------------- */
@@ -640,20 +645,20 @@ static enum gz_err set_custom_complaint_text(struct suit_correction_builder *x)
 {
     const struct complaint_custom_section *part =
         complaint_custom_section_find(correction_raw_request_value(x, "part"));
-    if (part == NULL) return correction_refuse_as_stale(x);
+    if (part == NULL) return correction_refuse_concurrent_edit(x);
     const json_t *before = json_object_get(x->next_draft.suit, part->suit_field);
     DEFER(json_unref)
     json_t *lines = normalise_line_end_punctuation(part, json_object_get(x->values, "text"));
     if (before == lines || json_equal(before, lines)) return correction_refuse_as_unchanged(x);
-    TRY(correction_add_field_edit(x, part->suit_field, lines));
+    TRY(correction_add_step_setting_field(x, part->suit_field, lines));
     TRY(correction_set_summary(
         x, (struct correction_summary){
-               "own", complaint_form_row_of_custom_section(part, x->next_draft.suit),
+               "own", complaint_row_name_for_custom_section(part, x->next_draft.suit),
                json_sprintf("“%s”的补充内容", part->name),
                correction_field_display_text(x->form.fields, before),
                correction_field_display_text(x->form.fields, lines),
-               correction_subject_key_of_field(x, part->suit_field)}));
-    return correction_set_target_field(x, "", part->suit_field);
+               correction_history_key_for_field(x, part->suit_field)}));
+    return correction_set_corrected_field_name(x, "", part->suit_field);
 }
 
 /* --- choosing the handler for a correction form ----------------------------------------------- */
@@ -704,11 +709,11 @@ static enum gz_err find_handler_for_correction_form(struct suit_correction_build
                                             correction_raw_request_value(x, "member"));
     if ((m->subject == CORRECTS_PARTY && x->party == NULL) ||
         !correction_form_get(m->form, x->fact, &x->form))
-        return correction_refuse_as_stale(x);
+        return correction_refuse_concurrent_edit(x);
     *out = m;
     return strcmp(x->form.event, correction_raw_request_value(x, "act")) == 0
                ? GZ_OK
-               : correction_refuse_as_stale(x);
+               : correction_refuse_concurrent_edit(x);
 }
 
 enum gz_err suit_apply_correction(const struct litigation_context *l,
@@ -721,8 +726,9 @@ enum gz_err suit_apply_correction(const struct litigation_context *l,
     TRY(next_draft_preview_open(l, r->loan, NULL, date_in_beijing(r->now), &x.next_draft));
     TRY(find_handler_for_correction_form(&x, &handler));
     const json_t *shown = json_object_get(r->body, "shown");
-    if (shown != NULL && !json_equal(shown, next_draft_value_to_overwrite(&x.next_draft, r->body)))
-        return correction_refuse_as_stale(&x);
+    if (shown != NULL &&
+        !json_equal(shown, draft_value_replaced_by_correction(&x.next_draft, r->body)))
+        return correction_refuse_concurrent_edit(&x);
     DEFER(form_fini)
     struct form typed = {.body = r->body, .today = x.next_draft.today, .fonts = l->fonts};
     TRY(form_read(&typed, x.form.fields, why));

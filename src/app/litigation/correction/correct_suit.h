@@ -10,7 +10,7 @@ struct correction_request {
     const struct account            *by;
     const struct permission_request *permit;
     struct time                      now;
-    const char                      *loan;      /* The loan's internal identifier (handle). */
+    const char                      *loan;      /* The loan's internal identifier. */
     const char                      *reference; /* the reference of the loan's suit, or "" */
     /* The JSON request body: "act", "form", the user's input, and what is being corrected. That is
      * identified by "party" (a defendant_id_number_or_name), "member" (a field), "part" (a section

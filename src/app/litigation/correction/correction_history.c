@@ -50,8 +50,8 @@ static json_t *correction_author_name(struct db *db, const struct voucher_record
     return json_of_bytes(system.n > 0 ? system : c->source);
 }
 
-/* Returns the JSON fields that link a record's correction to a fact about a defendant, or NULL if
- * it concerns no such fact. */
+/* If `c` corrects a defendant's detail, such as the address, in a party's record: returns the JSON
+ * fields that name that detail in the correction history. Otherwise returns NULL. */
 static json_t *corrected_party_fact_json(const struct loan_facts *f, const struct voucher_record *c,
                                          const struct voucher_record *party)
 {
@@ -140,7 +140,7 @@ static enum gz_err add_uploaded_file_history_rows(const json_t *corrections, jso
     if (strcmp(topic, "guarantee") != 0 && strcmp(topic, "security") != 0) return GZ_OK;
     JSON_EACH(step, json_object_get(correction, "steps")) {
         const json_t *file = json_object_get(step, "add");
-        if (!json_member_flag(file, "is_added") || is_file_removed_by_correction(corrections, file))
+        if (!json_member_bool(file, "is_added") || is_file_removed_by_correction(corrections, file))
             continue;
         DEFER(json_unref)
         json_t *shown =
@@ -196,22 +196,23 @@ enum gz_err correction_history_list(struct db *db, const struct loan_facts *f,
 
 /* Adds the JSON fields of `common` that `row` lacks, and appends the row to the correction history
  * `rows`. Takes ownership of `row`. */
-static enum gz_err add_drafter_input_row(const json_t *common, json_t *row, json_t *rows)
+static enum gz_err append_history_row_with_defaults(const json_t *common, json_t *row, json_t *rows)
 {
     DEFER(json_unref) json_t *entry = row;
     if (json_object_update_missing(entry, (json_t *)(uintptr_t)common) != 0) return GZ_MEMORY;
     return json_append(rows, correction_history_row_json(entry));
 }
 
-static bool has_row_for_member(const json_t *rows, const char *member)
+static bool history_has_row_for_field(const json_t *rows, const char *field_name)
 {
     JSON_EACH(row, rows)
-        if (strcmp(json_member_str(row, "member"), member) == 0) return true;
+        if (strcmp(json_member_str(row, "member"), field_name) == 0) return true;
     return false;
 }
 
-enum gz_err correction_history_add_drafter_input(const json_t *suit, const json_t *drafter_answers,
-                                                 const char *by, struct time now, json_t *rows)
+enum gz_err correction_history_add_draft_time_entries(const json_t *suit,
+                                                      const json_t *drafter_answers, const char *by,
+                                                      struct time now, json_t *rows)
 {
     static const struct form_field   lines = {.type = TYPED_LINES};
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -223,19 +224,20 @@ enum gz_err correction_history_add_drafter_input(const json_t *suit, const json_
     for (const struct complaint_custom_section *p = own_parts; p < own_parts + OWN_PARTS; p++) {
         const json_t *own = json_object_get(suit, p->suit_field);
         (void)json_object_del(rest, p->suit_field);
-        if (json_array_size(own) == 0 || has_row_for_member(rows, p->suit_field)) continue;
-        TRY(add_drafter_input_row(common,
-                                  json_pack("{s:s, s:s, s:o, s:o}", "topic", "own", "row",
-                                            complaint_form_row_of_custom_section(p, suit), "name",
-                                            json_sprintf("“%s”的补充内容", p->name), "after",
-                                            correction_field_display_text(&lines, own)),
-                                  rows));
+        if (json_array_size(own) == 0 || history_has_row_for_field(rows, p->suit_field)) continue;
+        TRY(append_history_row_with_defaults(
+            common,
+            json_pack("{s:s, s:s, s:o, s:o}", "topic", "own", "row",
+                      complaint_row_name_for_custom_section(p, suit), "name",
+                      json_sprintf("“%s”的补充内容", p->name), "after",
+                      correction_field_display_text(&lines, own)),
+            rows));
     }
     if (json_object_size(rest) == 0) return GZ_OK;
     TRY(json_add_text(rest, &text));
-    return add_drafter_input_row(common,
-                                 json_pack("{s:s, s:s, s:o}", "topic", "record", "name",
-                                           "起草时另行填写的内容", "after",
-                                           json_of_bytes(buf_bytes(&text))),
-                                 rows);
+    return append_history_row_with_defaults(common,
+                                            json_pack("{s:s, s:s, s:o}", "topic", "record", "name",
+                                                      "起草时另行填写的内容", "after",
+                                                      json_of_bytes(buf_bytes(&text))),
+                                            rows);
 }

@@ -16,7 +16,8 @@
  * corrections of evidence records are left out. */
 enum gz_err correction_history_list(struct db *db, const struct loan_facts *f,
                                     const json_t *corrections, int64_t since_ms, json_t **rows);
-/* Appends history rows for what a draft contains although no correction added it: custom sentences
- * from the settings, and `drafter_answers` (see compose_suit.h; may be NULL). */
-enum gz_err correction_history_add_drafter_input(const json_t *suit, const json_t *drafter_answers,
-                                                 const char *by, struct time now, json_t *rows);
+/* Adds rows to the correction history for text that entered the draft without a correction: custom
+ * sentences from the settings, and what the drafter typed in (`drafter_answers`; may be NULL). */
+enum gz_err correction_history_add_draft_time_entries(const json_t *suit,
+                                                      const json_t *drafter_answers, const char *by,
+                                                      struct time now, json_t *rows);

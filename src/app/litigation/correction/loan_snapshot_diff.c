@@ -20,7 +20,7 @@ void loan_snapshot_fini(struct loan_snapshot *s)
     buf_fini(&s->failure_reason);
 }
 
-/* --- building the rows of differences --------------------------------------------------------- */
+/* --- listing each difference as a label, an old value and a new value ------------------------- */
 
 static const char *json_text_at_path(const json_t *object, const char *path)
 {
@@ -69,7 +69,8 @@ static enum gz_err add_difference_row(json_t *rows, json_t *label, json_t *befor
     return json_array_append(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err loan_diff_add_suit_blocker_row(const char *title, struct bytes message, json_t *rows)
+enum gz_err loan_diff_add_blocking_finding_row(const char *title, struct bytes message,
+                                               json_t *rows)
 {
     return add_difference_row(rows, json_string(title), json_value_display_text(NULL),
                               text_or_none_label(message));
@@ -174,7 +175,8 @@ static enum gz_err compare_suit_versions(const json_t *then, const json_t *now, 
         TRY(add_difference_row(rows, json_string(suit_members[i].label),
                                json_value_display_text(json_path_get(then, suit_members[i].path)),
                                json_value_display_text(json_path_get(now, suit_members[i].path))));
-    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
         TRY(add_difference_row(rows, json_string(f->label),
                                text_or_none_label(bytes_str(setting_value_as_text(f, then))),
                                text_or_none_label(bytes_str(setting_value_as_text(f, now)))));
@@ -182,8 +184,8 @@ static enum gz_err compare_suit_versions(const json_t *then, const json_t *now, 
 }
 
 /* Returns, as one text, the loan's parties that the first calculation has and the second lacks. */
-static json_t *describe_parties_only_in_first(const struct loan_calc_result *first,
-                                              const struct loan_calc_result *second)
+static json_t *describe_parties_missing_from_second(const struct loan_calc_result *first,
+                                                    const struct loan_calc_result *second)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     for (const struct loan_party *p = first->parties; p < first->parties + first->parties_n; p++) {
@@ -206,13 +208,14 @@ enum gz_err loan_snapshot_diff_parties(const struct loan_snapshot *then,
 {
     const struct loan_calc_result *a = &then->claim_today.calculation,
                                   *b = &now->claim_today.calculation;
-    return add_difference_row(rows, json_string("当事人"), describe_parties_only_in_first(a, b),
-                              describe_parties_only_in_first(b, a));
+    return add_difference_row(rows, json_string("当事人"),
+                              describe_parties_missing_from_second(a, b),
+                              describe_parties_missing_from_second(b, a));
 }
 
 /* --- comparing the sums owed ------------------------------------------------------------------ */
 
-static json_t *claim_sum_display_text(const json_t *result, const char *json_path)
+static json_t *format_claimed_amount_at_path(const json_t *result, const char *json_path)
 {
     struct money sum = {0};
     (void)(money_decode(bytes_str(json_text_at_path(result, json_path)), &sum) == GZ_OK);
@@ -241,15 +244,15 @@ enum gz_err loan_snapshot_diff_sums_owed(const struct loan_snapshot *then,
     const struct loan_calc_result *a = &then->claim.calculation, *b = &now->claim.calculation;
     const size_t                   rows_before = json_array_size(rows);
     TRY(add_difference_row(rows, json_string("欠款合计"),
-                           claim_sum_display_text(then->claim_sums, "total"),
-                           claim_sum_display_text(now->claim_sums, "total")));
+                           format_claimed_amount_at_path(then->claim_sums, "total"),
+                           format_claimed_amount_at_path(now->claim_sums, "total")));
     const size_t parts_n = json_array_size(rows) == rows_before ? COUNT_OF(parts) : 1;
     TRY(add_difference_row(rows, json_string("累计还款"), total_repaid_display_text(a),
                            total_repaid_display_text(b)));
     for (size_t i = 0; i < parts_n; i++)
         TRY(add_difference_row(rows, json_string(parts[i].label),
-                               claim_sum_display_text(then->claim_sums, parts[i].path),
-                               claim_sum_display_text(now->claim_sums, parts[i].path)));
+                               format_claimed_amount_at_path(then->claim_sums, parts[i].path),
+                               format_claimed_amount_at_path(now->claim_sums, parts[i].path)));
     if (now->claim_sums == NULL) return GZ_OK;
     return add_difference_row(rows, json_string("利息算到"), last_interest_day_display_text(a),
                               last_interest_day_display_text(b));
@@ -258,8 +261,8 @@ enum gz_err loan_snapshot_diff_sums_owed(const struct loan_snapshot *then,
 /* --- comparing corrected fields of evidence records ------------------------------------------- */
 
 /* Returns the record with this id if a court document or an exhibit may show it, else NULL. */
-static const struct voucher_record *find_court_visible_record(const struct loan_facts *f,
-                                                              struct bytes             id)
+static const struct voucher_record *find_record_if_shown_to_court(const struct loan_facts *f,
+                                                                  struct bytes             id)
 {
     static const char *const kinds[] = {"loan.", "identity.check", "image.recognition",
                                         "case.scan"};
@@ -278,7 +281,7 @@ static enum gz_err compare_corrected_field(const struct loan_facts     *then,
                                            const struct voucher_record *c, json_t *rows)
 {
     DEFER(wiped_buf_fini) struct buf name = {0};
-    const struct voucher_record     *before = find_court_visible_record(then, c->corrects);
+    const struct voucher_record     *before = find_record_if_shown_to_court(then, c->corrects);
     if (before == NULL || c->corrected_name.n == 0) return GZ_OK;
     TRY(buf_add(&name, c->corrected_name));
     TRY(buf_add_byte(&name, 0));
@@ -290,7 +293,7 @@ static enum gz_err compare_corrected_field(const struct loan_facts     *then,
                      (const char *)c->corrected_label.p),
         text_or_none_label(loan_field_value(then, before, field)),
         text_or_none_label(
-            loan_field_value(now, find_court_visible_record(now, c->corrects), field)));
+            loan_field_value(now, find_record_if_shown_to_court(now, c->corrects), field)));
 }
 
 enum gz_err loan_snapshot_diff_court_documents(const struct loan_snapshot *then,

@@ -3,7 +3,8 @@
 #pragma once
 #include "app/loan/loan_claim_calculation.h"
 
-/* A loan at one moment. All members stay empty if the loan is too large. */
+/* A loan's records, claim and suit as they were at one moment. All members stay empty if the loan
+ * has too many records to load. */
 struct loan_snapshot {
     struct loan_facts facts;
     struct loan_claim claim_today; /* the claim calculated as of today */
@@ -29,8 +30,9 @@ enum gz_err loan_snapshot_diff_court_documents(const struct loan_snapshot *then,
  * defendants. */
 enum gz_err loan_snapshot_diff_parties(const struct loan_snapshot *then,
                                        const struct loan_snapshot *now, json_t *rows);
-/* Adds a row of differences for a new screening result that blocks the suit. */
-enum gz_err loan_diff_add_suit_blocker_row(const char *title, struct bytes message, json_t *rows);
+/* Appends to the list of differences a row that reports a new problem which blocks the suit. */
+enum gz_err loan_diff_add_blocking_finding_row(const char *title, struct bytes message,
+                                               json_t *rows);
 
 /* Describes the first few differences in one Chinese sentence of the form "X changed from A to B;
  * …". */

@@ -40,8 +40,8 @@ static enum gz_err compose_corrected_suit(const struct litigation_context *l, co
 {
     DEFER(buf_fini) struct buf why = {0};
     const char                *sentence;
-    TRY(loan_facts_read_with_unpublished(l->bank, l->db, false, bytes_str(handle), &m->facts,
-                                         &sentence));
+    TRY(loan_facts_read_with_unpublished_records(l->bank, l->db, false, bytes_str(handle),
+                                                 &m->facts, &sentence));
     TRY(suit_manual_edits_read(l->bank, l->db, m->facts.matter_id, &m->corrections));
     TRY(loan_collected_data_read(l, &m->facts, &m->collected));
     TRY(open_last_draft(l, loaded, m));
@@ -107,18 +107,20 @@ const struct voucher_record *next_draft_party_record(const struct next_draft_pre
     return found;
 }
 
-json_t *next_draft_value_to_overwrite(const struct next_draft_preview *m, const json_t *act)
+json_t *draft_value_replaced_by_correction(const struct next_draft_preview *m,
+                                           const json_t                    *correction_request)
 {
     static const char *const               groups[][2] = {{"preserved", "preserved"},
                                                           {"no_preserved", "preserved"},
                                                           {"property", "preserve"},
                                                           {"no_property", "preserve"},
                                                           {"guarantee", "guarantee"}};
-    const char                            *form = json_member_str(act, "form");
+    const char                            *form = json_member_str(correction_request, "form");
     const struct complaint_custom_section *part =
-        complaint_custom_section_find(json_member_str(act, "part"));
-    const json_t *party = next_draft_find_defendant(m, json_member_str(act, "party"));
-    const char   *member = strcmp(form, "own") == 0 && part != NULL ? part->suit_field : NULL;
+        complaint_custom_section_find(json_member_str(correction_request, "part"));
+    const json_t *party =
+        next_draft_find_defendant(m, json_member_str(correction_request, "party"));
+    const char *member = strcmp(form, "own") == 0 && part != NULL ? part->suit_field : NULL;
     for (size_t i = 0; i < COUNT_OF(groups); i++)
         if (strcmp(form, groups[i][0]) == 0) member = groups[i][1];
     if (member == NULL) return NULL;

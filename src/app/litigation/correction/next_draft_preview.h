@@ -16,9 +16,9 @@ struct next_draft_preview {
     json_t           *last_draft; /* the last drafted suit, or NULL */
 };
 void next_draft_preview_fini(struct next_draft_preview *m); /* Wipes and frees. Use with DEFER. */
-/* Loads the loan with this handle and composes its suit. If the loan is too large, the result has
- * neither records nor a suit. `loaded` is a suit that the caller has already loaded, to avoid
- * reading it again, or NULL. */
+/* Loads the loan whose internal identifier is `handle`, and builds the suit that would be drafted
+ * now. If the loan is too large, the result has neither records nor a suit. `loaded` is a suit that
+ * the caller has already loaded, to avoid reading it again, or NULL. */
 enum gz_err next_draft_preview_open(const struct litigation_context *l, const char *handle,
                                     struct loaded_suit *loaded, struct date today,
                                     struct next_draft_preview *out);
@@ -33,8 +33,9 @@ json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t 
 /* Returns the loan.party record from which the defendant comes, or NULL. */
 const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
                                                      const json_t                    *defendant);
-/* Returns the current value that the correction form in `act` ({"form","part"?,"party"?}) would
- * overwrite. The page sends it back, so that nobody overwrites a value they have not seen. The
- * result is borrowed. It is JSON null if there is no value yet, and NULL if the form replaces no
- * single value. */
-json_t *next_draft_value_to_overwrite(const struct next_draft_preview *m, const json_t *act);
+/* Returns the current value that the correction form in `correction_request`
+ * ({"form","part"?,"party"?}) would overwrite. The page sends it back, so that nobody overwrites a
+ * value they have not seen. The result is borrowed. It is JSON null if there is no value yet, and
+ * NULL if the form replaces no single value. */
+json_t                      *draft_value_replaced_by_correction(const struct next_draft_preview *m,
+                                                                const json_t                    *correction_request);

@@ -5,7 +5,7 @@
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/correction/loan_snapshot_diff.h"
-#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
@@ -44,7 +44,7 @@ void suit_changes_fini(struct suit_changes *c)
 
 /* The inputs for finding what has changed since a suit was drafted. The suit is composed from them
  * twice: as it was then, and as it is now. */
-struct suit_change_search {
+struct suit_change_detection_context {
     const struct litigation_context *l;
     struct loaded_suit              *suit;
     struct matter                    matter;
@@ -53,16 +53,16 @@ struct suit_change_search {
     json_t                          *draft, *stored_calculation;
     json_t                          *corrections;
     bool                             is_since_draft;
-    /* The draft must be checked against the whole loan, even if no record is new. */
+    /* True if the draft must be checked against all of the loan's records, even if none is new. */
     bool                             needs_full_recheck;
-    /* An older release made the draft, without checking for failed identity checks and undelivered
-     * notices. */
+    /* True if an older software release made the draft, without looking for failed identity checks
+     * and undelivered notices. */
     bool                             is_unscreened;
     /* The settings under which the suit was drafted, if their change since then may outdate the
      * draft. Otherwise NULL. */
     const json_t                    *older_settings;
 };
-static void suit_change_search_fini(struct suit_change_search *x)
+static void suit_change_detection_context_fini(struct suit_change_detection_context *x)
 {
     json_decref(x->stored_calculation);
     json_decref(x->corrections);
@@ -93,8 +93,9 @@ static struct date day_after_last_repayment(const struct loan_calc_result *calcu
 
 /* Loads the loan as it was at the record `seq`, and composes its suit. Parties and contract are
  * composed even if there is no claim. GZ_LIMIT: the loan is too large. */
-static enum gz_err read_loan_state_at_seq(const struct suit_change_search *x, uint64_t seq,
-                                          const json_t *settings, struct loan_snapshot *out)
+static enum gz_err load_loan_snapshot_as_of_record(const struct suit_change_detection_context *x,
+                                                   uint64_t seq, const json_t *settings,
+                                                   struct loan_snapshot *out)
 {
     const struct litigation_context *l = x->l;
     DEFER(json_unref) json_t        *collected = NULL;
@@ -102,7 +103,7 @@ static enum gz_err read_loan_state_at_seq(const struct suit_change_search *x, ui
                                      &out->facts));
     const json_t *terms = suit_settings_interest_rules(l->settings, &out->facts);
     TRY(loan_claim_calculate(&out->facts, terms, x->today, &out->claim_today));
-    enum gz_err e = loan_claim_calculate_with_json(
+    enum gz_err e = loan_claim_calculate_and_encode_json(
         &out->facts, terms, day_after_last_repayment(&out->claim_today.calculation, x->cutoff),
         json_path_get(x->draft, "claim/costs"), &out->claim, &out->failure_reason);
     out->claim_sums = json_incref(out->claim.result_json);
@@ -116,8 +117,8 @@ static enum gz_err read_loan_state_at_seq(const struct suit_change_search *x, ui
 
 /* --- finding why the draft is outdated -------------------------------------------------------- */
 
-static enum gz_err add_suit_blocker_row(const struct loan_screening_result *f,
-                                        struct suit_changes                *out)
+static enum gz_err add_row_for_finding_blocking_suit(const struct loan_screening_result *f,
+                                                     struct suit_changes                *out)
 {
     DEFER(wiped_buf_fini) struct buf message = {0};
     out->reasons |= CHANGE_NEWLY_BLOCKED;
@@ -126,26 +127,26 @@ static enum gz_err add_suit_blocker_row(const struct loan_screening_result *f,
     if (f->code == SCREENING_LOAN_BANKRUPTCY || f->code == SCREENING_LOAN_PARTY_BANKRUPT)
         out->reasons |= CHANGE_BANKRUPT;
     TRY(screening_finding_append_message(f->code, f->message_args, &message));
-    return loan_diff_add_suit_blocker_row(screening_finding_definition_of(f->code)->title,
-                                          buf_bytes(&message), out->rows);
+    return loan_diff_add_blocking_finding_row(screening_finding_definition_of(f->code)->title,
+                                              buf_bytes(&message), out->rows);
 }
 
-/* Adds a row for each screening result that blocks the suit today but was not in the earlier
- * calculation. */
-static enum gz_err add_new_suit_blocker_rows(const struct loan_claim *now,
-                                             const json_t            *earlier_calculation,
-                                             struct suit_changes     *out)
+/* Adds a row to the list of changes for each problem that blocks the suit today but did not when it
+ * was drafted. */
+static enum gz_err add_rows_for_new_blocking_findings(const struct loan_claim *now,
+                                                      const json_t            *earlier_calculation,
+                                                      struct suit_changes     *out)
 {
     DEFER(free_pointer_at) bool *is_new = calloc(now->calculation.findings_n + 1, sizeof *is_new);
-    struct loan_changes_since_draft since;
+    struct loan_changes_since_suit_draft since;
     if (is_new == NULL) return GZ_MEMORY;
     TRY(loan_claim_changes_since_snapshot(now, earlier_calculation, &since, is_new));
     for (size_t i = 0; !since.are_records_unchanged && i < now->calculation.findings_n; i++)
-        if (is_new[i]) TRY(add_suit_blocker_row(&now->calculation.findings[i], out));
+        if (is_new[i]) TRY(add_row_for_finding_blocking_suit(&now->calculation.findings[i], out));
     return GZ_OK;
 }
 
-static unsigned suit_change_reasons_from_claim_changes(unsigned claim_change_bits)
+static unsigned map_claim_changes_to_outdated_reasons(unsigned claim_change_bits)
 {
     static const unsigned same[][2] = {{LOAN_CHANGE_SETTLED, CHANGE_SETTLED},
                                        {LOAN_CHANGE_PARTIES, CHANGE_PARTY},
@@ -161,24 +162,24 @@ static enum gz_err compare_with_stored_calculation(const json_t               *s
                                                    const struct loan_snapshot *now,
                                                    struct suit_changes        *out)
 {
-    struct loan_changes_since_draft since;
+    struct loan_changes_since_suit_draft since;
     TRY(loan_claim_changes_since_snapshot(&now->claim_today, stored_calculation, &since, NULL));
-    out->reasons |= suit_change_reasons_from_claim_changes(since.change_kinds);
+    out->reasons |= map_claim_changes_to_outdated_reasons(since.change_kinds);
     return (since.change_kinds & LOAN_CHANGE_NEWLY_BLOCKED) == 0
                ? GZ_OK
-               : add_new_suit_blocker_rows(&now->claim_today, stored_calculation, out);
+               : add_rows_for_new_blocking_findings(&now->claim_today, stored_calculation, out);
 }
 
-/* Finds out why a draft without a stored calculation is outdated, by recalculating it from the
- * earlier records. A reason that already applied to those records was dealt with at drafting, and
- * is not reported. */
-static enum gz_err find_outdated_reasons_by_recalculation(const struct suit_change_search *x,
-                                                          const struct loan_snapshot      *then,
-                                                          const struct loan_snapshot      *now,
-                                                          struct suit_changes             *out)
+/* Finds out why a draft is outdated if the draft's loan calculation was not stored. It repeats that
+ * calculation from the records that existed at drafting. Problems that existed even then are not
+ * reported. */
+static enum gz_err recalculate_why_draft_is_outdated(const struct suit_change_detection_context *x,
+                                                     const struct loan_snapshot *then,
+                                                     const struct loan_snapshot *now,
+                                                     struct suit_changes        *out)
 {
     DEFER(loan_claim_fini) struct loan_claim first = {0};
-    struct loan_changes_since_draft          before, since;
+    struct loan_changes_since_suit_draft     before, since;
     TRY(loan_claim_calculate(&then->facts,
                              suit_settings_interest_rules(x->l->settings, &then->facts), x->cutoff,
                              &first));
@@ -194,8 +195,8 @@ static enum gz_err find_outdated_reasons_by_recalculation(const struct suit_chan
         new_reasons &= ~(unsigned)LOAN_CHANGE_SETTLED;
     if (first.notes_n == 0 && !since.has_recalculated)
         new_reasons &= ~(unsigned)LOAN_CHANGE_AMOUNTS;
-    out->reasons |= suit_change_reasons_from_claim_changes(new_reasons);
-    return add_new_suit_blocker_rows(&now->claim_today, known, out);
+    out->reasons |= map_claim_changes_to_outdated_reasons(new_reasons);
+    return add_rows_for_new_blocking_findings(&now->claim_today, known, out);
 }
 
 static bool is_screening_result_overridden(const struct screening_results *results,
@@ -207,22 +208,23 @@ static bool is_screening_result_overridden(const struct screening_results *resul
 
 /* For a draft that was calculated under other rules than today's, adds the screening results that
  * would block a new draft and that nobody has overridden. */
-static enum gz_err add_suit_blockers_not_overridden(const struct suit_change_search *x,
-                                                    const struct loan_calc_result   *calculation,
-                                                    struct suit_changes             *out)
+static enum gz_err add_unresolved_findings_blocking_suit(
+    const struct suit_change_detection_context *x, const struct loan_calc_result *calculation,
+    struct suit_changes *out)
 {
     DEFER(screening_results_fini) struct screening_results decided = {0};
-    TRY(loaded_suit_read_pre_suit_checks(x->suit, &decided));
+    TRY(loaded_suit_read_pre_filing_checks(x->suit, &decided));
     for (const struct loan_screening_result *f = calculation->findings;
          f < calculation->findings + calculation->findings_n; f++)
-        if (loan_screening_result_is_new_blocker(f, &(struct loan_result_at_drafting){0}) &&
+        if (loan_problem_newly_blocks_filing(f, &(struct loan_claim_snapshot_in_draft_suit){0}) &&
             !is_screening_result_overridden(&decided, f->code))
-            TRY(add_suit_blocker_row(f, out));
+            TRY(add_row_for_finding_blocking_suit(f, out));
     return GZ_OK;
 }
 
-/* Adds a blocking row for each adverse record, such as a failed identity check, unless it is among
- * the records in `screened` (may be NULL). */
+/* Adds to the list of changes a row that blocks the suit for each record that speaks against the
+ * bank, such as a failed identity check. Records in `screened` (may be NULL) were already checked,
+ * and are skipped. */
 static enum gz_err add_new_adverse_records(const struct loan_facts    *screened,
                                            const struct loan_snapshot *now,
                                            struct suit_changes        *out)
@@ -236,8 +238,8 @@ static enum gz_err add_new_adverse_records(const struct loan_facts    *screened,
                                loan_record_by_evidence_number(screened, bytes_str(record)) != NULL))
             continue;
         out->reasons |= CHANGE_NEWLY_BLOCKED;
-        TRY(loan_diff_add_suit_blocker_row(screening_finding_definition_of(one->id)->title,
-                                           bytes_str(one->reason), out->rows));
+        TRY(loan_diff_add_blocking_finding_row(screening_finding_definition_of(one->id)->title,
+                                               bytes_str(one->reason), out->rows));
     }
     return GZ_OK;
 }
@@ -259,7 +261,7 @@ static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then
     const struct loan_calc_result *a = &now->claim_today.calculation;
     for (size_t i = then->facts.rows.records_n; i < a->entries_n; i++) {
         const struct loan_entry     *e = &a->entries[i];
-        const struct voucher_record *r = loan_claim_record_of_entry(&now->claim_today, e);
+        const struct voucher_record *r = loan_claim_source_record_of_entry(&now->claim_today, e);
         struct date                  day;
         if ((!bytes_starts(r->kind, BYTES_LIT("loan.")) && r->corrects.n == 0) ||
             loan_parse_beijing_date(loan_field_value(&now->facts, r, "occurred_at"), &day) != GZ_OK)
@@ -285,7 +287,7 @@ static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then
     return GZ_OK;
 }
 
-static enum gz_err add_text_change_row(struct suit_changes *out, json_t *row)
+static enum gz_err add_changed_document_text_row(struct suit_changes *out, json_t *row)
 {
     if (out->text_changes == NULL) out->text_changes = json_array();
     return json_array_append(out->text_changes, row) == 0 ? GZ_OK : GZ_MEMORY;
@@ -294,14 +296,14 @@ static enum gz_err add_text_change_row(struct suit_changes *out, json_t *row)
 /* Adds a row for each difference between the loan as it was and as it is now. A corrected sum is
  * reported through its effect on the claim, so it does not also count as a change of the documents'
  * text. */
-static enum gz_err add_all_difference_rows(const struct loan_snapshot *then,
-                                           const struct loan_snapshot *now,
-                                           struct suit_changes        *out)
+static enum gz_err list_differences_between_loan_snapshots(const struct loan_snapshot *then,
+                                                           const struct loan_snapshot *now,
+                                                           struct suit_changes        *out)
 {
     const size_t before = json_array_size(out->rows);
     TRY(loan_snapshot_diff_court_documents(then, now, out->rows));
     for (size_t i = before; i < json_array_size(out->rows); i++)
-        TRY(add_text_change_row(out, json_array_get(out->rows, i)));
+        TRY(add_changed_document_text_row(out, json_array_get(out->rows, i)));
     const bool has_rows = json_array_size(out->rows) > before;
     if (has_rows && (out->reasons & (CHANGE_SETTLED | CHANGE_PARTY | CHANGE_AMOUNTS)) == 0)
         out->reasons |= CHANGE_DOCUMENTS;
@@ -310,38 +312,39 @@ static enum gz_err add_all_difference_rows(const struct loan_snapshot *then,
     if (now->failure_reason.n > 0 &&
         !bytes_eq(buf_bytes(&now->failure_reason), buf_bytes(&then->failure_reason))) {
         out->reasons |= CHANGE_NEWLY_BLOCKED;
-        TRY(loan_diff_add_suit_blocker_row("不能起草", buf_bytes(&now->failure_reason), out->rows));
+        TRY(loan_diff_add_blocking_finding_row("不能起草", buf_bytes(&now->failure_reason),
+                                               out->rows));
     }
     if ((out->reasons & (CHANGE_SETTLED | CHANGE_AMOUNTS | CHANGE_PAID)) == 0) return GZ_OK;
     return loan_snapshot_diff_sums_owed(then, now, out->rows);
 }
 
-static enum gz_err compare_loan_then_and_now(const struct suit_change_search *x, uint64_t seq,
-                                             struct suit_changes *out)
+static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_context *x,
+                                             uint64_t seq, struct suit_changes *out)
 {
     DEFER(loan_snapshot_fini) struct loan_snapshot then = {0}, now = {0};
     DEFER(json_unref) json_t                      *summary = json_object();
-    TRY(read_loan_state_at_seq(
+    TRY(load_loan_snapshot_as_of_record(
         x, seq, x->older_settings != NULL ? x->older_settings : x->l->settings, &then));
-    TRY(read_loan_state_at_seq(x, out->seq, x->l->settings, &now));
+    TRY(load_loan_snapshot_as_of_record(x, out->seq, x->l->settings, &now));
     if (x->is_since_draft) {
         json_decref(then.claim_sums);
         then.claim_sums = json_incref(json_object_get(x->draft, "result"));
     }
     TRY(x->stored_calculation != NULL
             ? compare_with_stored_calculation(x->stored_calculation, &now, out)
-            : find_outdated_reasons_by_recalculation(x, &then, &now, out));
+            : recalculate_why_draft_is_outdated(x, &then, &now, out));
     if (x->needs_full_recheck && draft_claims_more_than_owed(then.claim_sums, now.claim_sums))
         out->reasons |= CHANGE_AMOUNTS;
     if (x->needs_full_recheck)
-        TRY(add_suit_blockers_not_overridden(x, &now.claim_today.calculation, out));
+        TRY(add_unresolved_findings_blocking_suit(x, &now.claim_today.calculation, out));
     TRY(add_new_adverse_records(x->is_unscreened ? NULL : &then.facts, &now, out));
-    /* Repayments count only from the next day, but a loan that was brought up to date today is
-     * reported as settled at once. */
+    /* A repayment normally affects the claim only from the next day. But if today's repayment has
+     * cleared all arrears, report the loan as settled at once. */
     if (out->reasons != 0 && now.claim.calculation.default_status == LOAN_IN_ORDER &&
         (x->is_since_draft || then.claim.calculation.default_status != LOAN_IN_ORDER))
         out->reasons |= CHANGE_SETTLED;
-    TRY(add_all_difference_rows(&then, &now, out));
+    TRY(list_differences_between_loan_snapshots(&then, &now, out));
     suit_copy_summary_fields(summary, now.suit);
     out->borrower = json_incref(json_object_get(summary, "borrower"));
     out->is_settled = (out->reasons & CHANGE_SETTLED) != 0;
@@ -349,17 +352,16 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_search *x,
 }
 
 /* Decides whether to recheck the draft against the whole loan although no record is new. That is
- * needed if the lender's interest rules have changed, or if an earlier release made the draft and
- * may have overlooked records. Rechecks normally stop once the suit is sent to a court. They go on
- * for an earlier release's draft whose loan is split over several joined matters (series of
- * records). */
-static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_search       *x,
-                                                      const struct newest_loan_record *newest)
+ * needed if the bank's interest rules have changed, or if an earlier software release made the
+ * draft and may have overlooked records. Rechecks stop once the suit is sent to a court, except for
+ * such an old draft whose loan was merged from several series of records. */
+static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_detection_context *x,
+                                                      const struct newest_loan_record      *newest)
 {
     const struct suit_filings *filings;
     const bool                 has_same_terms =
         x->stored_calculation != NULL &&
-        suit_settings_pop_rules_and_check_same(x->l->settings, x->stored_calculation);
+        claim_snapshot_pop_and_match_interest_rules(x->l->settings, x->stored_calculation);
     if (has_same_terms || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
     TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
     x->needs_full_recheck = filing_is_unsent(&filings->first_instance->row) ||
@@ -369,7 +371,8 @@ static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_search 
 
 /* Flags a draft that an earlier version of the program made without looking for failed identity
  * checks and returned notices. Such a draft is screened for them until it is sent to a court. */
-static enum gz_err flag_draft_lacking_adverse_screening(struct suit_change_search *x)
+static enum gz_err flag_draft_unscreened_for_adverse_records(
+    struct suit_change_detection_context *x)
 {
     const struct suit_filings *filings;
     const bool is_screened = json_object_del(x->stored_calculation, ADVERSE_SCREENED_MEMBER) == 0;
@@ -379,21 +382,21 @@ static enum gz_err flag_draft_lacking_adverse_screening(struct suit_change_searc
     return GZ_OK;
 }
 
-static enum gz_err screen_old_draft_for_adverse_records(const struct suit_change_search *x,
-                                                        struct suit_changes             *out)
+static enum gz_err screen_old_draft_for_adverse_records(
+    const struct suit_change_detection_context *x, struct suit_changes *out)
 {
     DEFER(loan_snapshot_fini) struct loan_snapshot now = {0};
-    TRY(read_loan_state_at_seq(x, out->seq, x->l->settings, &now));
+    TRY(load_loan_snapshot_as_of_record(x, out->seq, x->l->settings, &now));
     return add_new_adverse_records(NULL, &now, out);
 }
 
 /* Finds the settings under which the suit was drafted, if they have changed since. Changed
  * settings, such as a new agent or address, outdate only a suit that is not sent yet, or for which
  * the court has requested a supplement. */
-static enum gz_err find_settings_used_for_draft(struct suit_change_search *x)
+static enum gz_err find_settings_used_for_draft(struct suit_change_detection_context *x)
 {
     const struct suit_filings *filings;
-    const size_t number = suit_settings_pop_version_from_snapshot(x->stored_calculation);
+    const size_t               number = claim_snapshot_pop_settings_version(x->stored_calculation);
     if (number >= settings_version_number(x->l->settings) || x->suit->row->state == SUIT_DROPPED)
         return GZ_OK;
     TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
@@ -403,7 +406,8 @@ static enum gz_err find_settings_used_for_draft(struct suit_change_search *x)
     return GZ_OK;
 }
 
-static enum gz_err load_draft_for_change_search(const struct suit *s, struct suit_change_search *x)
+static enum gz_err load_draft_for_change_detection(const struct suit                    *s,
+                                                   struct suit_change_detection_context *x)
 {
     TRY(loaded_suit_get_json(x->suit, &x->draft));
     const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
@@ -418,8 +422,8 @@ static enum gz_err load_draft_for_change_search(const struct suit *s, struct sui
 static enum gz_err find_suit_changes(const struct litigation_context *l, struct loaded_suit *s,
                                      uint64_t seq, bool is_since_draft, struct suit_changes *out)
 {
-    DEFER(suit_change_search_fini)
-    struct suit_change_search x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
+    DEFER(suit_change_detection_context_fini)
+    struct suit_change_detection_context x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     struct newest_loan_record                    newest;
     TRY(newest_suit_relevant_record_after(l->db, s->row->matter_id, seq, &newest));
@@ -427,10 +431,10 @@ static enum gz_err find_suit_changes(const struct litigation_context *l, struct 
     if (is_since_draft) TRY(loaded_suit_read_claim_calculation(s, &x.stored_calculation));
     if (is_since_draft) TRY(decide_if_draft_needs_full_recheck(&x, &newest));
     if (is_since_draft) TRY(find_settings_used_for_draft(&x));
-    if (is_since_draft) TRY(flag_draft_lacking_adverse_screening(&x));
+    if (is_since_draft) TRY(flag_draft_unscreened_for_adverse_records(&x));
     const bool may_differ = newest.seq != 0 || x.needs_full_recheck || x.older_settings != NULL;
     if (seq == 0 || (!may_differ && !x.is_unscreened)) return GZ_OK;
-    enum gz_err e = load_draft_for_change_search(s->row, &x);
+    enum gz_err e = load_draft_for_change_detection(s->row, &x);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     c = (struct suit_changes){
         .rows = json_array(), .records = json_array(), .repayments = json_array(), .seq = out->seq};
@@ -438,8 +442,8 @@ static enum gz_err find_suit_changes(const struct litigation_context *l, struct 
                    : screen_old_draft_for_adverse_records(&x, &c);
     if (e == GZ_LIMIT) {
         c.reasons = CHANGE_NEWLY_BLOCKED;
-        e = loan_diff_add_suit_blocker_row("不能起草", bytes_str("记录或借据过多，无法核对"),
-                                           c.rows);
+        e = loan_diff_add_blocking_finding_row("不能起草", bytes_str("记录或借据过多，无法核对"),
+                                               c.rows);
     }
     if (e != GZ_OK || json_array_size(c.rows) == 0) return e;
     *out = c;
@@ -453,9 +457,9 @@ static enum gz_err find_suit_changes(const struct litigation_context *l, struct 
 static enum gz_err read_corrections_since_draft(const struct litigation_context *l,
                                                 struct loaded_suit *s, json_t **rows)
 {
-    DEFER(suit_edits_fini) struct suit_edits kept = {0};
-    DEFER(json_unref) json_t                *corrections = NULL;
-    int64_t                                  last = 0;
+    DEFER(suit_edits_fini) struct suit_manual_edits_and_court_replies kept = {0};
+    DEFER(json_unref) json_t                                         *corrections = NULL;
+    int64_t                                                           last = 0;
     TRY(manual_suit_edit_newest_id(l->db, s->row->matter_id, &last));
     if (last != 0) TRY(loaded_suit_read_manual_edits(s, &kept));
     if (last <= kept.last_edit_id) return GZ_OK;
@@ -485,7 +489,7 @@ static enum gz_err add_corrections_since_draft(const struct litigation_context *
                                 display_text_or_none(entry, "before"), "after",
                                 display_text_or_none(entry, "after"));
         TRY(json_append(out->rows, row));
-        TRY(add_text_change_row(out, row));
+        TRY(add_changed_document_text_row(out, row));
         out->reasons |= CHANGE_DOCUMENTS;
         out->is_corrected = true;
     }
@@ -509,8 +513,8 @@ static enum gz_err clear_changes_if_suit_decided(const struct litigation_context
 
 /* If a settlement plan would stop this unfiled draft today, sets *out to the explanation. Otherwise
  * leaves *out unchanged. */
-static enum gz_err find_blocking_settlement_plan(const struct litigation_context *l,
-                                                 struct loaded_suit *s, const char **out)
+static enum gz_err explain_if_settlement_plan_blocks_suit(const struct litigation_context *l,
+                                                          struct loaded_suit *s, const char **out)
 {
     DEFER(loan_history_free) struct loan_history          *history = NULL;
     DEFER(screening_results_fini) struct screening_results decided = {0};
@@ -525,24 +529,25 @@ static enum gz_err find_blocking_settlement_plan(const struct litigation_context
     if (history->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         *out = "和解方案履行中，借款人违约后方可起诉";
     if (history->plan.standing.state != INSTALMENT_PLAN_FULFILLED) return GZ_OK;
-    TRY(loaded_suit_read_pre_suit_checks(s, &decided));
+    TRY(loaded_suit_read_pre_filing_checks(s, &decided));
     if (!is_screening_result_overridden(&decided, SCREENING_SCREEN_SETTLEMENT_KEPT))
         *out = "和解方案已履行完毕";
     return GZ_OK;
 }
 
-/* Adds a result that stops the suit if a settlement plan stands in its way. A draft that was made
+/* Adds a row to the list of changes if a settlement plan now blocks the suit. A draft that was made
  * while the plan seemed broken is outdated once the plan is running again or fulfilled. */
-static enum gz_err add_blocking_settlement_row(const struct litigation_context *l,
-                                               struct loaded_suit *s, struct suit_changes *out)
+static enum gz_err add_row_if_settlement_blocks_suit(const struct litigation_context *l,
+                                                     struct loaded_suit              *s,
+                                                     struct suit_changes             *out)
 {
     const char *message = NULL;
-    TRY(find_blocking_settlement_plan(l, s, &message));
+    TRY(explain_if_settlement_plan_blocks_suit(l, s, &message));
     if (message == NULL) return GZ_OK;
     if (out->rows == NULL) out->rows = json_array();
     if (out->records == NULL) out->records = json_array();
     out->reasons |= CHANGE_NEWLY_BLOCKED;
-    return loan_diff_add_suit_blocker_row("和解方案", bytes_str(message), out->rows);
+    return loan_diff_add_blocking_finding_row("和解方案", bytes_str(message), out->rows);
 }
 
 enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
@@ -552,7 +557,7 @@ enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, st
     TRY(loaded_suit_get_last_record_seq(s, &seen));
     TRY(find_suit_changes(l, s, seen, true, out));
     TRY(add_corrections_since_draft(l, s, out));
-    TRY(add_blocking_settlement_row(l, s, out));
+    TRY(add_row_if_settlement_blocks_suit(l, s, out));
     return clear_changes_if_suit_decided(l, s, out);
 }
 

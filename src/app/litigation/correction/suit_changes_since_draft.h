@@ -9,14 +9,15 @@
 #include "store/litigation/suit_table.h"
 
 struct suit_changes {
-    json_t     *rows;          /* the differences (loan_snapshot_diff.h); NULL: no change */
+    /* How the loan differs from the draft, as old and new values; NULL if it does not */
+    json_t     *rows;
     json_t     *text_changes;  /* the differences in the documents' text, without those in sums */
     unsigned    reasons;       /* why the draft is outdated: bits of enum suit_outdated_reason */
     json_t     *records;       /* the newest records since the draft, as JSON for the web page */
     json_t     *repayments;    /* ids of the latest new repayments and repayment plans */
     json_t     *borrower;      /* the borrower's current name; NULL if nothing has changed */
     bool        is_settled;    /* nothing is overdue any more */
-    bool        is_corrected;  /* some rows come from staff's corrections (suit_manual_edits.h) */
+    bool        is_corrected;  /* some of the changes are staff's manual corrections to the suit */
     struct date first_paid_on; /* date of the earliest new repayment; year 0: none */
     uint64_t    seq;           /* sequence number of the newest record examined */
 };

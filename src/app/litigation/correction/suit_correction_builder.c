@@ -17,7 +17,7 @@ void suit_correction_builder_fini(struct suit_correction_builder *x)
     json_decref(x->edit_steps);
 }
 
-enum gz_err correction_refuse_as_stale(const struct suit_correction_builder *x)
+enum gz_err correction_refuse_concurrent_edit(const struct suit_correction_builder *x)
 {
     return refuse(x->why, GZ_CONFLICT, "本项刚被他人修改：请刷新页面，查看当前内容");
 }
@@ -66,14 +66,14 @@ enum gz_err correction_set_summary(struct suit_correction_builder *x, struct cor
     return x->correction == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err correction_set_target_field(const struct suit_correction_builder *x, const char *party,
-                                        const char *member)
+enum gz_err correction_set_corrected_field_name(const struct suit_correction_builder *x,
+                                                const char *party, const char *field_name)
 {
-    DEFER(json_unref) json_t *place = json_pack("{s:s, s:s}", "party", party, "member", member);
+    DEFER(json_unref) json_t *place = json_pack("{s:s, s:s}", "party", party, "member", field_name);
     return json_object_update(x->correction, place) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err correction_append_json_edit(const struct suit_correction_builder *x, json_t *step)
+enum gz_err correction_append_edit_step(const struct suit_correction_builder *x, json_t *step)
 {
     return json_append(x->edit_steps, step);
 }
@@ -83,49 +83,51 @@ static const char *defendant_key_or_null(const json_t *party)
     return party == NULL ? NULL : defendant_id_number_or_name(party);
 }
 
-enum gz_err correction_add_field_edit(const struct suit_correction_builder *x, const char *member,
-                                      json_t *value)
+enum gz_err correction_add_step_setting_field(const struct suit_correction_builder *x,
+                                              const char *field_name, json_t *value)
 {
-    return correction_append_json_edit(x, json_pack("{s:s*, s:s, s:O*}", "party",
+    return correction_append_edit_step(x, json_pack("{s:s*, s:s, s:O*}", "party",
                                                     defendant_key_or_null(x->party), "member",
-                                                    member, "value", value));
+                                                    field_name, "value", value));
 }
 
-enum gz_err correction_add_list_edit(const struct suit_correction_builder *x, const char *list_name,
-                                     const char *add_or_drop, json_t *item)
+enum gz_err correction_add_step_editing_list(const struct suit_correction_builder *x,
+                                             const char *list_name, const char *add_or_drop,
+                                             json_t *item)
 {
     const char *name =
         json_member_str(item, strcmp(list_name, "collateral") == 0 ? "owner" : "about");
     const json_t *party = next_draft_find_defendant(&x->next_draft, name);
-    return correction_append_json_edit(x,
+    return correction_append_edit_step(x,
                                        json_pack("{s:s, s:s*, s:O}", "list", list_name, "party",
                                                  defendant_key_or_null(party), add_or_drop, item));
 }
 
-json_t *correction_subject_key_of_field(const struct suit_correction_builder *x, const char *member)
+json_t *correction_history_key_for_field(const struct suit_correction_builder *x,
+                                         const char                           *field_name)
 {
     return json_sprintf("%s/%s", x->party == NULL ? "" : defendant_id_number_or_name(x->party),
-                        member);
+                        field_name);
 }
 
-json_t *correction_subject_key_of_list_item(const struct suit_correction_builder *x,
-                                            const json_t                         *item)
+json_t *correction_history_key_for_list_item(const struct suit_correction_builder *x,
+                                             const json_t                         *item)
 {
     return json_incref(
         json_object_get(suit_manual_edit_that_added_item(x->next_draft.corrections, item), "slot"));
 }
 
-enum gz_err correction_find_requested_list_item(const struct suit_correction_builder *x,
-                                                const json_t *list, json_t **out)
+enum gz_err correction_find_list_item_named_in_request(const struct suit_correction_builder *x,
+                                                       const json_t *list, json_t **out)
 {
     size_t i;
     json_array_foreach(list, i, *out)
         if (json_equal(*out, json_object_get(x->request->body, "item"))) return GZ_OK;
-    return correction_refuse_as_stale(x);
+    return correction_refuse_concurrent_edit(x);
 }
 
-enum gz_err correction_check_list_has_room(const struct suit_correction_builder *x,
-                                           const json_t                         *list)
+enum gz_err correction_check_list_below_item_limit(const struct suit_correction_builder *x,
+                                                   const json_t                         *list)
 {
     return json_array_size(list) < CORRECTION_ITEMS_MAX
                ? GZ_OK
@@ -134,7 +136,7 @@ enum gz_err correction_check_list_has_room(const struct suit_correction_builder 
 
 /* --- recording uploaded files as evidence ----------------------------------------------------- */
 
-struct manual_record_context correction_make_manual_record_context(
+struct manual_record_context correction_context_for_recording_evidence(
     const struct suit_correction_builder *x)
 {
     return (struct manual_record_context){x->litigation->bank, x->litigation->db, x->request->by,
@@ -159,7 +161,7 @@ enum gz_err correction_record_uploaded_file(const struct suit_correction_builder
                                             const char *kind, const char *day, struct bytes file,
                                             char id[ENTRY_ID_SIZE + 1])
 {
-    const struct manual_record_context entering = correction_make_manual_record_context(x);
+    const struct manual_record_context entering = correction_context_for_recording_evidence(x);
     const char                        *reference = x->request->reference;
     DEFER(json_unref)
     json_t *fields = json_pack(
@@ -182,7 +184,8 @@ enum gz_err correction_add_files_as_evidence(const struct suit_correction_builde
 {
     DEFER(json_unref) json_t *owned = item_template;
     if (x->request->files_n > 0)
-        TRY(correction_check_list_has_room(x, json_object_get(x->next_draft.suit, "evidence")));
+        TRY(correction_check_list_below_item_limit(
+            x, json_object_get(x->next_draft.suit, "evidence")));
     for (size_t i = 0; i < x->request->files_n; i++) {
         DEFER(json_unref) json_t *item = json_copy(owned);
         char                      id[ENTRY_ID_SIZE + 1];
@@ -190,7 +193,7 @@ enum gz_err correction_add_files_as_evidence(const struct suit_correction_builde
                                             x->request->files[i], id));
         json_object_set_new(item, "id", json_string(id));
         json_object_set_new(item, "is_added", json_true());
-        TRY(correction_add_list_edit(x, "evidence", "add", item));
+        TRY(correction_add_step_editing_list(x, "evidence", "add", item));
     }
     return GZ_OK;
 }

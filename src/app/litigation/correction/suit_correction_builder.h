@@ -18,7 +18,8 @@ struct suit_correction_builder {
     struct correction_form               form;
     const struct correctable_party_fact *fact;
     const json_t                        *party; /* The defendant that the request names, or NULL. */
-    json_t                              *values; /* the typed values, by field key */
+    /* The values that the user typed into the form, by field key */
+    json_t                              *values;
     json_t                              *correction, *edit_steps;
 };
 
@@ -33,7 +34,7 @@ struct correction_summary {
 };
 
 void        suit_correction_builder_fini(struct suit_correction_builder *x);
-enum gz_err correction_refuse_as_stale(const struct suit_correction_builder *x);
+enum gz_err correction_refuse_concurrent_edit(const struct suit_correction_builder *x);
 enum gz_err correction_refuse_as_unchanged(const struct suit_correction_builder *x);
 /* correction_form_value returns a validated answer, and correction_raw_request_value an unvalidated
  * field of the request body. Both return "" if there is none. */
@@ -49,28 +50,29 @@ json_t *correction_form_values(const struct suit_correction_builder *x, const ch
 enum gz_err correction_set_summary(struct suit_correction_builder *x, struct correction_summary t);
 /* Stores which fact a correction concerns, so that the page shows the correction beside it. An
  * empty party means a fact of the suit itself. Call it after correction_set_summary. */
-enum gz_err correction_set_target_field(const struct suit_correction_builder *x, const char *party,
-                                        const char *member);
-enum gz_err correction_append_json_edit(const struct suit_correction_builder *x, json_t *step);
-/* Adds to the correction a step that sets a JSON field of the defendant concerned, or of the suit
- * if there is none. A NULL value removes the field. */
-enum gz_err correction_add_field_edit(const struct suit_correction_builder *x, const char *member,
-                                      json_t *value);
+enum gz_err correction_set_corrected_field_name(const struct suit_correction_builder *x,
+                                                const char *party, const char *field_name);
+enum gz_err correction_append_edit_step(const struct suit_correction_builder *x, json_t *step);
+/* Adds to the correction a step that sets one JSON field: of the defendant whom the request names,
+ * or else of the suit. A NULL value removes the field. */
+enum gz_err correction_add_step_setting_field(const struct suit_correction_builder *x,
+                                              const char *field_name, json_t *value);
 /* Adds to the correction a step that adds an item to one of the suit's lists, or removes one.
  * `add_or_drop` is "add" or "drop". */
-enum gz_err correction_add_list_edit(const struct suit_correction_builder *x, const char *list_name,
-                                     const char *add_or_drop, json_t *item);
-json_t     *correction_subject_key_of_field(const struct suit_correction_builder *x,
-                                            const char                           *member);
-json_t     *correction_subject_key_of_list_item(const struct suit_correction_builder *x,
-                                                const json_t                         *item);
+enum gz_err correction_add_step_editing_list(const struct suit_correction_builder *x,
+                                             const char *list_name, const char *add_or_drop,
+                                             json_t *item);
+json_t     *correction_history_key_for_field(const struct suit_correction_builder *x,
+                                             const char                           *field_name);
+json_t     *correction_history_key_for_list_item(const struct suit_correction_builder *x,
+                                                 const json_t                         *item);
 /* Finds in `list` the element that the request body quotes as "item". GZ_CONFLICT: the list no
  * longer has it. */
-enum gz_err correction_find_requested_list_item(const struct suit_correction_builder *x,
-                                                const json_t *list, json_t **out);
-enum gz_err correction_check_list_has_room(const struct suit_correction_builder *x,
-                                           const json_t                         *list);
-struct manual_record_context correction_make_manual_record_context(
+enum gz_err correction_find_list_item_named_in_request(const struct suit_correction_builder *x,
+                                                       const json_t *list, json_t **out);
+enum gz_err correction_check_list_below_item_limit(const struct suit_correction_builder *x,
+                                                   const json_t                         *list);
+struct manual_record_context correction_context_for_recording_evidence(
     const struct suit_correction_builder *x);
 enum gz_err correction_check_uploaded_files(const struct suit_correction_builder *x);
 

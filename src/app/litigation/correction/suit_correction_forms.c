@@ -24,7 +24,7 @@ enum { MONTHS_MAX = 600 };
 
 /* Converts the guarantee period that was typed in months to its form in the suit: a number, or null
  * if no period was agreed. */
-static enum gz_err convert_guarantee_months(struct form_value *v)
+static enum gz_err guarantee_months_to_json_value(struct form_value *v)
 {
     return form_set_value(v, v->number == 0 ? json_null() : json_integer(v->number));
 }
@@ -109,7 +109,7 @@ static const struct correction_form forms[] = {
         FIELD("title", "合同名称", TEXT, OPTIONAL, .hint = "保证条款载于借款合同的，无需填写。"),
         FIELD("signed_on", "签订日", DAY),
         FIELD("months", "保证期间（月）", WHOLE, .hint = "三年填 36；未约定的填 0。",
-              .max = MONTHS_MAX, .check = convert_guarantee_months),
+              .max = MONTHS_MAX, .check = guarantee_months_to_json_value),
         FIELD("max", "最高债权额", MONEY, OPTIONAL),
         FIELD("demanded_on", "请求日", DAY, OPTIONAL, .hint = "在保证期间内要求保证人还款的日期。"),
         SOURCE, REMARK,
@@ -168,26 +168,29 @@ static const struct correction_form forms[] = {
 };
 // clang-format on
 
-bool party_fact_applies_to_kind(const struct correctable_party_fact *f, const char *kind)
+bool party_fact_applies_to_party_kind(const struct correctable_party_fact *f,
+                                      const char                          *party_kind)
 {
-    return kind[0] == 0 ? f->party_kinds[0] == 0
-                        : spaced_list_contains_word(bytes_str(f->party_kinds), bytes_str(kind));
+    return party_kind[0] == 0
+               ? f->party_kinds[0] == 0
+               : spaced_list_contains_word(bytes_str(f->party_kinds), bytes_str(party_kind));
 }
 
 const struct correctable_party_fact *party_fact_find_by_suit_field(const char *party_kind,
                                                                    const char *suit_field)
 {
     for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
-        if (party_fact_applies_to_kind(f, party_kind) && strcmp(f->suit_field, suit_field) == 0)
+        if (party_fact_applies_to_party_kind(f, party_kind) &&
+            strcmp(f->suit_field, suit_field) == 0)
             return f;
     return NULL;
 }
 
-const struct correctable_party_fact *party_fact_find_by_record_field(const char  *kind,
+const struct correctable_party_fact *party_fact_find_by_record_field(const char  *party_kind,
                                                                      struct bytes field)
 {
     for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
-        if (party_fact_applies_to_kind(f, kind) && f->record_field != NULL &&
+        if (party_fact_applies_to_party_kind(f, party_kind) && f->record_field != NULL &&
             bytes_eq(bytes_str(f->record_field), field))
             return f;
     return NULL;
@@ -205,21 +208,22 @@ const struct complaint_custom_section *complaint_custom_section_find(const char 
     return NULL;
 }
 
-const char *complaint_form_row_of_custom_section(const struct complaint_custom_section *p,
-                                                 const json_t                          *suit)
+const char *complaint_row_name_for_custom_section(const struct complaint_custom_section *p,
+                                                  const json_t                          *suit)
 {
     return strcmp(json_member_str(suit, "form"), "2024-03") == 0 ? p->form_row_2024 : p->form_row;
 }
 
-static void adapt_form_field_to_fact(const struct correctable_party_fact *fact,
-                                     struct correction_form              *form)
+static void configure_form_for_party_field(const struct correctable_party_fact *fact,
+                                           struct correction_form              *form)
 {
     struct form_field *f = form->fields;
     f->label = fact->label;
     f->type = fact->type;
     f->choices = fact->choices;
     while (f[1].key != NULL) f++;
-    /* Removes the last field, which confirms a wrong check digit */
+    /* The form's last field lets the user confirm an identity number whose check digit is wrong.
+     * Remove that field unless such a number is being corrected. */
     if (fact->type != TYPED_NUMBER) f->key = NULL;
 }
 
@@ -231,7 +235,7 @@ bool correction_form_get(const char *key, const struct correctable_party_fact *f
     const bool is_of_fact = strcmp(key, "fact") == 0;
     if (at == COUNT_OF(forms) || (is_of_fact && fact == NULL)) return false;
     *out = forms[at];
-    if (is_of_fact) adapt_form_field_to_fact(fact, out);
+    if (is_of_fact) configure_form_for_party_field(fact, out);
     return true;
 }
 

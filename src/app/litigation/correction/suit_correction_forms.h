@@ -27,13 +27,14 @@ struct correctable_party_fact {
 };
 extern const struct correctable_party_fact party_facts[];
 extern const size_t                        party_facts_n;
-bool party_fact_applies_to_kind(const struct correctable_party_fact *f, const char *kind);
+bool party_fact_applies_to_party_kind(const struct correctable_party_fact *f,
+                                      const char                          *party_kind);
 /* party_fact_find_by_suit_field looks up a correctable fact by its JSON field in the suit, and
  * party_fact_find_by_record_field by its field in the party's record. Both return NULL if there is
  * none. `party_role_and_type` is the kind of defendant, or empty for a fact of the suit itself. */
 const struct correctable_party_fact *party_fact_find_by_suit_field(const char *party_kind,
                                                                    const char *suit_field);
-const struct correctable_party_fact *party_fact_find_by_record_field(const char  *kind,
+const struct correctable_party_fact *party_fact_find_by_record_field(const char  *party_kind,
                                                                      struct bytes field);
 /* Returns the complaint form's row for this kind of defendant, such as "A4". */
 const char                          *complaint_form_row_for_party_kind(const char *kind);
@@ -48,8 +49,8 @@ enum { OWN_PARTS = 3 };
 extern const struct complaint_custom_section own_parts[OWN_PARTS];
 const struct complaint_custom_section       *complaint_custom_section_find(
           const char *key); /* Returns NULL if no section has this key. */
-const char *complaint_form_row_of_custom_section(const struct complaint_custom_section *p,
-                                                 const json_t                          *suit);
+const char *complaint_row_name_for_custom_section(const struct complaint_custom_section *p,
+                                                  const json_t                          *suit);
 
 /* Copies the correction form with this key; returns false if there is none. The form for correcting
  * a single fact is adapted to `fact`, which the other forms ignore. */

@@ -15,7 +15,8 @@ const char *enforcement_case_number(const struct loan_history *h, const char *su
     return newest == NULL ? "" : loan_event_text_as_c_string(newest->code);
 }
 
-static const char *party_of_measure(const struct loan_history *h, const struct loan_event *e)
+static const char *party_targeted_by_enforcement(const struct loan_history *h,
+                                                 const struct loan_event   *e)
 {
     const char *borrower = loan_history_borrower_key(h);
     return e->party.n > 0 || borrower == NULL ? loan_event_text_as_c_string(e->party) : borrower;
@@ -28,7 +29,8 @@ bool enforcement_measure_is_lifted_by(const struct loan_history *h,
     return measure->kind == EVENT_MEASURE && lifting->kind == EVENT_MEASURE_LIFTED &&
            measure->choice == lifting->choice && bytes_eq(measure->suit, lifting->suit) &&
            loan_event_days_since_1970(measure) <= loan_event_days_since_1970(lifting) &&
-           strcmp(party_of_measure(h, measure), party_of_measure(h, lifting)) == 0 &&
+           strcmp(party_targeted_by_enforcement(h, measure),
+                  party_targeted_by_enforcement(h, lifting)) == 0 &&
            (lifting->asset.n == 0 || bytes_eq(measure->asset, lifting->asset));
 }
 
@@ -107,8 +109,8 @@ static void add_manually_entered_measure(struct enforcement_measure_list_builder
     /* Skip a kind of measure that this version does not know; a newer version has stored it. */
     if (labels[e->choice] == NULL) return;
     const bool  is_personal = e->choice >= MEASURE_SPENDING && e->choice <= MEASURE_DETENTION;
-    const char *party =
-        is_personal ? party_of_measure(x->h, e) : loan_event_text_as_c_string(e->party);
+    const char *party = is_personal ? party_targeted_by_enforcement(x->h, e)
+                                    : loan_event_text_as_c_string(e->party);
     struct enforcement_measure_row m = {labels[e->choice],
                                         loan_history_party_by_key(x->h, party)->label,
                                         name_of_asset(x->h, e->asset),

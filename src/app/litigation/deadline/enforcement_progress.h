@@ -2,7 +2,7 @@
  * court has taken. These functions read only the loan's history, so callers may pass a cached
  * one. */
 #pragma once
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* Returns the case number (执行案号) of the suit's newest enforcement, or "" if none is entered. */
 const char *enforcement_case_number(const struct loan_history *h, const char *suit);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/deadline/validate_manual_event.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -19,7 +19,7 @@
 
 #define DECIDED_MEANWHILE "本项已由他人办理：请刷新页面"
 
-void deadline_action_request_fini(struct deadline_action_request *x)
+void staff_action_on_deadline_request_fini(struct staff_action_on_deadline_request *x)
 {
     json_decref(x->entry);
     x->entry = NULL;
@@ -27,24 +27,24 @@ void deadline_action_request_fini(struct deadline_action_request *x)
 
 /* --- recording a staff action on a deadline as evidence --------------------------------------- */
 
-struct deadline_action_to_record {
-    const struct deadline_action_request *request;
-    const char                           *audit_action, *title;
+struct staff_action_to_record {
+    const struct staff_action_on_deadline_request *request;
+    const char                                    *audit_action, *title;
     /* The waiver request that the action concerns; its state is 0 for a new request. */
-    struct waiver_request                 waiver;
+    struct waiver_request                          waiver;
     /* The state that this action gives to the waiver request; 0 if the action concerns no
      * waiver. */
-    enum waiver_state                     next_waiver_state;
+    enum waiver_state                              next_waiver_state;
     const struct manual_loan_record
-               *extra_record; /* a second record for the same transaction, or NULL */
+        *extra_record; /* a further evidence record to store in the same transaction, or NULL */
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
     const char *overruled_court_dates;
 };
 
 static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
 {
-    const struct deadline_action_to_record *s = ctx;
-    const struct deadline_action_request   *x = s->request;
+    const struct staff_action_to_record           *s = ctx;
+    const struct staff_action_on_deadline_request *x = s->request;
     struct waiver_request made = {"", x->deadlines->facts.matter_id, x->context.who->id,
                                   WAIVER_PENDING};
     char                  detail[2 * ENTRY_ID_SIZE + 64];
@@ -66,8 +66,8 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
                                                     .detail = bytes_str(detail)});
 }
 
-static enum gz_err record_deadline_action(struct deadline_action_request  *x,
-                                          struct deadline_action_to_record action_to_record)
+static enum gz_err record_staff_action_on_deadline(struct staff_action_on_deadline_request *x,
+                                                   struct staff_action_to_record action_to_record)
 {
     DEFER(json_unref)
     json_t *fields =
@@ -100,7 +100,7 @@ static enum gz_err record_deadline_action(struct deadline_action_request  *x,
     return enter_loan_record(&x->context, &a, x->record, x->why);
 }
 
-static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
+static enum gz_err require_reason_in_entry(const struct staff_action_on_deadline_request *x)
 {
     return json_object_get(x->entry, "reason") != NULL
                ? GZ_OK
@@ -122,7 +122,7 @@ json_t *unfiled_draft_suit_reference(struct db *db, const struct loan_deadlines 
 /* Makes a reference for a suit that was not drafted with this program, by counting the loan's
  * manually entered filings. Revoked ones count too, so that a new suit never reuses an old
  * reference and inherits that suit's entries. */
-static json_t *new_external_suit_reference(const struct loan_deadlines *loan)
+static json_t *new_reference_for_externally_filed_suit(const struct loan_deadlines *loan)
 {
     size_t n = 1;
     POOL_EACH(e, loan->manual_entries) n += e->kind == EVENT_FILED;
@@ -131,7 +131,8 @@ static json_t *new_external_suit_reference(const struct loan_deadlines *loan)
 
 /* The web UI identifies a suit by its case number. Replaces that number with the suit's
  * reference. */
-static void resolve_suit_reference(const struct loan_history *history, json_t *typed)
+static void replace_case_number_with_suit_reference(const struct loan_history *history,
+                                                    json_t                    *typed)
 {
     if (json_member_is(typed, "suit", ENTERED_BEFORE_SUIT)) json_object_del(typed, "suit");
     POOL_EACH(suit, history->suits)
@@ -139,19 +140,18 @@ static void resolve_suit_reference(const struct loan_history *history, json_t *t
             json_object_set_new(typed, "suit", json_string(suit->reference));
 }
 
-static enum gz_err fill_filing_event_defaults(const struct deadline_action_request *x,
+static enum gz_err fill_filing_event_defaults(const struct staff_action_on_deadline_request *x,
                                               const struct manual_entry *old, json_t *typed)
 {
     const char               *suit_name = json_member_str(typed, "suit");
     DEFER(json_unref) json_t *unfiled = unfiled_draft_suit_reference(x->context.db, x->deadlines);
     if (json_object_get(typed, "parties") == NULL)
-        json_object_set_new(
-            typed, "parties",
-            manual_entry_choice_labels_joined(x->deadlines->history, ENTERED_PARTY));
+        json_object_set_new(typed, "parties",
+                            join_party_note_or_asset_names(x->deadlines->history, ENTERED_PARTY));
     if (old != NULL) json_member_set(typed, "suit", bytes_str(old->suit));
     else if (suit_name[0] == 0 && unfiled != NULL) json_object_set(typed, "suit", unfiled);
     else if (suit_name[0] == 0 || strcmp(suit_name, ENTERED_OTHER_SUIT) == 0)
-        json_object_set_new(typed, "suit", new_external_suit_reference(x->deadlines));
+        json_object_set_new(typed, "suit", new_reference_for_externally_filed_suit(x->deadlines));
     else if (!json_equal(unfiled, json_object_get(typed, "suit")) &&
              suit_last_event_of_kinds(x->deadlines->history, suit_name, ON(FILED)) == NULL)
         return refuse(x->why, GZ_MALFORMED, "“所属案件”不属于该笔贷款：请从列表中选择");
@@ -168,16 +168,16 @@ static enum gz_err copy_events_except_entry(const struct loan_history *history,
     DEFER(json_unref) json_t  *read = NULL;
     struct loan_event          own = {.kind = EVENT_UNKNOWN};
     if (entry != NULL &&
-        manual_entry_parse_stored(history, entry->field_values, &read, &why) == GZ_OK)
+        parse_stored_manual_entry(history, entry->field_values, &read, &why) == GZ_OK)
         own = manual_entry_to_event(read, &out->pool);
     POOL_EACH(e, history->events) {
         if (loan_events_are_equal(e, &own)) own.kind = EVENT_UNKNOWN;
         else loan_event_list_add(out, *e);
     }
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
-static enum gz_err find_active_manual_entry(const struct deadline_action_request *x,
+static enum gz_err find_active_manual_entry(const struct staff_action_on_deadline_request *x,
                                             const char *input_key, const struct manual_entry **out)
 {
     *out = loan_deadlines_find_manual_entry(x->deadlines, json_member_str(x->input, input_key));
@@ -187,9 +187,9 @@ static enum gz_err find_active_manual_entry(const struct deadline_action_request
                : refuse(x->why, GZ_CONFLICT, "该条记录已更正、撤销或退回：请刷新页面");
 }
 
-static enum gz_err require_scan_or_reason(const struct deadline_action_request *x,
-                                          const struct manual_entry_form       *form,
-                                          const struct manual_entry            *old)
+static enum gz_err require_scan_or_reason(const struct staff_action_on_deadline_request *x,
+                                          const struct manual_entry_form                *form,
+                                          const struct manual_entry                     *old)
 {
     if (old != NULL) TRY(require_reason_in_entry(x));
     if (x->scan.n > 0 || (old != NULL && old->scan_record[0] != 0)) return GZ_OK;
@@ -202,9 +202,9 @@ static enum gz_err require_scan_or_reason(const struct deadline_action_request *
 
 /* Whether the event repeats a manual entry that the court's docket has overruled. The loan's
  * history omits such entries, so the usual search for duplicates misses them. */
-static bool event_repeats_overruled_entry(const struct loan_deadlines *loan,
-                                          const struct manual_entry   *old,
-                                          const struct loan_event     *event)
+static bool duplicates_entry_overruled_by_court(const struct loan_deadlines *loan,
+                                                const struct manual_entry   *old,
+                                                const struct loan_event     *event)
 {
     DEFER(pool_fini) struct memory_pool texts = {0};
     POOL_EACH(e, loan->manual_entries) {
@@ -217,10 +217,10 @@ static bool event_repeats_overruled_entry(const struct loan_deadlines *loan,
     return false;
 }
 
-static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
-                                               const struct manual_entry            *old,
-                                               const struct loan_event              *event,
-                                               struct money                          overpayment)
+static enum gz_err check_fee_overpayment_entry(const struct staff_action_on_deadline_request *x,
+                                               const struct manual_entry                     *old,
+                                               const struct loan_event                       *event,
+                                               struct money overpayment)
 {
     const struct loan_history    *history = x->deadlines->history;
     const struct suit_in_history *suit =
@@ -237,10 +237,10 @@ static enum gz_err check_fee_overpayment_entry(const struct deadline_action_requ
     return GZ_OK;
 }
 
-static enum gz_err check_event_is_not_duplicate(const struct deadline_action_request *x,
-                                                const struct loan_history            *history,
-                                                const struct manual_entry            *old,
-                                                const struct loan_event              *event)
+static enum gz_err check_event_is_not_duplicate(const struct staff_action_on_deadline_request *x,
+                                                const struct loan_history *history,
+                                                const struct manual_entry *old,
+                                                const struct loan_event   *event)
 {
     POOL_EACH(known, history->enforcement_steps)
         if (loan_events_are_equal(known, event) &&
@@ -258,15 +258,15 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
         return sent->is_whole && sent->amount > 0 && old == NULL
                    ? refuse(x->why, GZ_CONFLICT, "该记录已存在：诉讼费已付待到账，以法院确认为准")
                    : GZ_OK;
-    bool is_known = event_repeats_overruled_entry(x->deadlines, old, event);
+    bool is_known = duplicates_entry_overruled_by_court(x->deadlines, old, event);
     POOL_EACH(known, history->events) is_known |= loan_events_are_equal(known, event);
     return is_known ? refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记") : GZ_OK;
 }
 
 /* Refuses an entry after which the loan's deadlines could no longer be calculated. */
-static enum gz_err check_deadlines_calculable(const struct deadline_action_request *x,
-                                              const struct loan_history            *history,
-                                              const struct loan_event              *event)
+static enum gz_err check_deadlines_calculable(const struct staff_action_on_deadline_request *x,
+                                              const struct loan_history *history,
+                                              const struct loan_event   *event)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     if (loan_event_kind_is_in(event, ON_ENFORCEMENT_STEPS)) return GZ_OK;
@@ -293,7 +293,7 @@ bool event_kind_may_be_entered_by_hand(enum loan_event_kind kind)
     return kind < EVENT_KINDS ? kind != EVENT_WAIVED : (ON_ENFORCEMENT_STEPS >> kind & 1) != 0;
 }
 
-enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
+enum gz_err enter_manual_loan_event(struct staff_action_on_deadline_request *x)
 {
     DEFER(json_unref) json_t  *typed = json_deep_copy(x->input);
     const struct manual_entry *old = NULL;
@@ -309,29 +309,29 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     struct loan_history without_old = *x->deadlines->history;
     without_old.events = others;
     const struct loan_history *history = &without_old;
-    resolve_suit_reference(history, typed);
+    replace_case_number_with_suit_reference(history, typed);
     if (kind == EVENT_FILED) TRY(fill_filing_event_defaults(x, old, typed));
     TRY(manual_entry_parse(history, typed, &x->entry, x->why));
     const struct manual_entry_form *form = manual_entry_form_of_event(event_shapes[kind].name);
     const struct loan_event         event = manual_entry_to_event(x->entry, &others.pool);
-    TRY(pool_check_allocations(&others.pool));
+    TRY(pool_check_for_failed_allocation(&others.pool));
     TRY(entered_event_validate(history, &event, x->deadlines->today, x->why));
     TRY(check_event_is_not_duplicate(x, history, old, &event));
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_deadlines_calculable(x, history, &event));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
     if (kind == EVENT_FEE_PAID) store_requested_fee_in_entry(history, old, x->entry);
-    return record_deadline_action(
-        x, (struct deadline_action_to_record){.audit_action = old == NULL ? "suit_event_entered"
-                                                                          : "suit_event_corrected",
-                                              .title = form->title});
+    return record_staff_action_on_deadline(
+        x, (struct staff_action_to_record){.audit_action = old == NULL ? "suit_event_entered"
+                                                                       : "suit_event_corrected",
+                                           .title = form->title});
 }
 
-/* --- revoking and reviewing entries ----------------------------------------------------------- */
+/* --- revoking and reviewing the events that staff have entered -------------------------------- */
 
-static enum gz_err begin_review_or_revocation_entry(struct deadline_action_request *x,
-                                                    const char                     *event,
-                                                    const struct manual_entry     **target_entry)
+static enum gz_err start_record_reviewing_or_revoking_entry(
+    struct staff_action_on_deadline_request *x, const char *event,
+    const struct manual_entry **target_entry)
 {
     TRY(find_active_manual_entry(x, "record", target_entry));
     x->entry = json_pack("{s:s, s:s}", "event", event, "about", (*target_entry)->record);
@@ -349,12 +349,12 @@ static bool has_other_entries_for_filed_suit(const struct loan_deadlines *loan,
     return false;
 }
 
-enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
+enum gz_err revoke_manual_loan_event(struct staff_action_on_deadline_request *x)
 {
-    struct deadline_action_to_record step = {.audit_action = "suit_event_taken_back",
-                                             .title = "撤销登记"};
-    const struct manual_entry       *old;
-    TRY(begin_review_or_revocation_entry(x, "taken_back", &old));
+    struct staff_action_to_record step = {.audit_action = "suit_event_taken_back",
+                                          .title = "撤销登记"};
+    const struct manual_entry    *old;
+    TRY(start_record_reviewing_or_revoking_entry(x, "taken_back", &old));
     TRY(require_reason_in_entry(x));
     if (old->kind == EVENT_FILED && has_other_entries_for_filed_suit(x->deadlines, old))
         return refuse(x->why, GZ_CONFLICT,
@@ -363,17 +363,17 @@ enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
         return refuse(x->why, GZ_CONFLICT,
                       "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
     if (old->kind != EVENT_WAIVED && old->loan_status == NULL)
-        return record_deadline_action(x, step);
+        return record_staff_action_on_deadline(x, step);
     TRY(waiver_request_get(x->context.db, bytes_str(old->record), &step.waiver));
     step.next_waiver_state = WAIVER_WITHDRAWN;
-    return record_deadline_action(x, step);
+    return record_staff_action_on_deadline(x, step);
 }
 
 /* Confirms or rejects staff's report that a loan was sold or written off. The loan.status record is
  * created only on confirmation, so code that reads a loan need not know about reviews. */
-static enum gz_err review_sale_or_write_off(struct deadline_action_request  *x,
-                                            const struct manual_entry       *asked,
-                                            struct deadline_action_to_record step)
+static enum gz_err review_loan_sale_or_write_off(struct staff_action_on_deadline_request *x,
+                                                 const struct manual_entry               *asked,
+                                                 struct staff_action_to_record            step)
 {
     const bool is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
     DEFER(json_unref)
@@ -387,15 +387,15 @@ static enum gz_err review_sale_or_write_off(struct deadline_action_request  *x,
     step.audit_action = is_confirmed ? "loan_status_confirmed" : "loan_status_sent_back";
     step.title = is_confirmed ? "复核同意变更贷款状态" : "复核不同意变更贷款状态";
     step.extra_record = is_confirmed ? &status : NULL;
-    return record_deadline_action(x, step);
+    return record_staff_action_on_deadline(x, step);
 }
 
-static enum gz_err review_waiver_or_status_change(struct deadline_action_request  *x,
-                                                  const char                      *event,
-                                                  struct deadline_action_to_record action_to_record)
+static enum gz_err review_waiver_or_loan_status_change(
+    struct staff_action_on_deadline_request *x, const char *event,
+    struct staff_action_to_record action_to_record)
 {
     const struct manual_entry *asked;
-    TRY(begin_review_or_revocation_entry(x, event, &asked));
+    TRY(start_record_reviewing_or_revoking_entry(x, event, &asked));
     if (asked->state != ENTERED_AWAITS_REVIEW)
         return refuse(x->why, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
     TRY(waiver_request_get(x->context.db, bytes_str(asked->record), &action_to_record.waiver));
@@ -405,33 +405,33 @@ static enum gz_err review_waiver_or_status_change(struct deadline_action_request
         return refuse(x->why, GZ_DENIED, "本人提出的申请须由另一人复核");
     if (action_to_record.next_waiver_state == WAIVER_RETURNED) TRY(require_reason_in_entry(x));
     action_to_record.waiver.state = WAIVER_PENDING;
-    return asked->loan_status != NULL ? review_sale_or_write_off(x, asked, action_to_record)
-                                      : record_deadline_action(x, action_to_record);
+    return asked->loan_status != NULL ? review_loan_sale_or_write_off(x, asked, action_to_record)
+                                      : record_staff_action_on_deadline(x, action_to_record);
 }
 
-enum gz_err confirm_waiver_or_status_change(struct deadline_action_request *x)
+enum gz_err approve_waiver_or_loan_status_change(struct staff_action_on_deadline_request *x)
 {
-    return review_waiver_or_status_change(
+    return review_waiver_or_loan_status_change(
         x, "confirmed",
-        (struct deadline_action_to_record){.audit_action = "suit_waiver_confirmed",
-                                           .title = "复核同意放弃办理",
-                                           .next_waiver_state = WAIVER_CONFIRMED});
+        (struct staff_action_to_record){.audit_action = "suit_waiver_confirmed",
+                                        .title = "复核同意放弃办理",
+                                        .next_waiver_state = WAIVER_CONFIRMED});
 }
 
-enum gz_err reject_waiver_or_status_change(struct deadline_action_request *x)
+enum gz_err reject_waiver_or_loan_status_change(struct staff_action_on_deadline_request *x)
 {
-    return review_waiver_or_status_change(
+    return review_waiver_or_loan_status_change(
         x, "sent_back",
-        (struct deadline_action_to_record){.audit_action = "suit_waiver_sent_back",
-                                           .title = "复核不同意放弃办理",
-                                           .next_waiver_state = WAIVER_RETURNED});
+        (struct staff_action_to_record){.audit_action = "suit_waiver_sent_back",
+                                        .title = "复核不同意放弃办理",
+                                        .next_waiver_state = WAIVER_RETURNED});
 }
 
-enum gz_err request_loan_status_change(struct deadline_action_request *x)
+enum gz_err request_loan_status_change(struct staff_action_on_deadline_request *x)
 {
     const int32_t today = days_since_1970_or_zero(x->deadlines->today);
     TRY(manual_entry_parse(x->deadlines->history, x->input, &x->entry, x->why));
-    const char *status = manual_entry_requested_loan_status(x->entry);
+    const char *status = manual_entry_sold_or_written_off_status(x->entry);
     assert(status != NULL);
     if (days_since_1970_or_zero(json_member_date(x->entry, "on")) > today)
         return refuse(x->why, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
@@ -440,10 +440,10 @@ enum gz_err request_loan_status_change(struct deadline_action_request *x)
     POOL_EACH(other, x->deadlines->manual_entries)
         if (other->loan_status == status && other->state == ENTERED_AWAITS_REVIEW)
             return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
-    return record_deadline_action(
-        x, (struct deadline_action_to_record){.audit_action = "loan_status_asked",
-                                              .title = status,
-                                              .next_waiver_state = WAIVER_PENDING});
+    return record_staff_action_on_deadline(
+        x, (struct staff_action_to_record){.audit_action = "loan_status_asked",
+                                           .title = status,
+                                           .next_waiver_state = WAIVER_PENDING});
 }
 
 /* --- recording a reviewer's decisions on manual entries --------------------------------------- */
@@ -464,14 +464,14 @@ const char *why_user_cannot_review_entry(const struct loan_deadlines        *loa
                : "差额不明：请先登记裁判结果和判项";
 }
 
-static enum gz_err begin_reviewer_decision_entry(struct deadline_action_request     *x,
-                                                 enum discrepancy_resolution_kind    review,
-                                                 const struct discrepancy_to_verify *item)
+static enum gz_err start_record_of_reviewer_decision(struct staff_action_on_deadline_request *x,
+                                                     enum discrepancy_resolution_kind    review,
+                                                     const struct discrepancy_to_verify *item)
 {
     if (item == NULL) return refuse(x->why, GZ_CONFLICT, "本项已无需复核：请刷新页面");
     const char *obstacle = why_user_cannot_review_entry(x->deadlines, item, x->context.who);
     if (obstacle != NULL) return refuse(x->why, GZ_DENIED, obstacle);
-    x->entry = JSON_OBJECT_OF(PUT("event", manual_entry_form_for_resolution(review)->event),
+    x->entry = JSON_OBJECT_OF(PUT("event", manual_entry_form_to_resolve_discrepancy(review)->event),
                               PUT("on", x->deadlines->today),
                               PUT_IF(item->suit[0] != 0, "suit", item->suit),
                               PUT_IF(review != REVIEW_CONFIRMS_SHORTFALL, "about", item->record),
@@ -480,48 +480,51 @@ static enum gz_err begin_reviewer_decision_entry(struct deadline_action_request 
     return x->entry == NULL ? GZ_MEMORY : manual_entry_parse_reason(x->input, x->entry, x->why);
 }
 
-static enum gz_err record_reviewer_decision(struct deadline_action_request     *x,
-                                            enum discrepancy_resolution_kind    review,
-                                            const struct discrepancy_to_verify *item,
-                                            const char                         *action)
+static enum gz_err record_reviewer_decision(struct staff_action_on_deadline_request *x,
+                                            enum discrepancy_resolution_kind         review,
+                                            const struct discrepancy_to_verify      *item,
+                                            const char                              *action)
 {
-    return record_deadline_action(x, (struct deadline_action_to_record){
-                                         .audit_action = action,
-                                         .overruled_court_dates = item->court_dates,
-                                         .title = manual_entry_form_for_resolution(review)->title});
+    return record_staff_action_on_deadline(
+        x, (struct staff_action_to_record){
+               .audit_action = action,
+               .overruled_court_dates = item->court_dates,
+               .title = manual_entry_form_to_resolve_discrepancy(review)->title});
 }
 
-static const struct discrepancy_to_verify *find_item_awaiting_review(
-    const struct deadline_action_request *x, enum discrepancy_kind kind)
+static const struct discrepancy_to_verify *find_discrepancy_awaiting_review(
+    const struct staff_action_on_deadline_request *x, enum discrepancy_kind kind)
 {
     return discrepancy_find_in_history(
         x->deadlines->history, kind,
         json_member_str(x->input, kind == CHECK_MONEY_AWAITED ? "suit" : "record"));
 }
 
-enum gz_err prefer_manual_entry_over_docket(struct deadline_action_request *x)
+enum gz_err let_manual_entry_override_court_docket(struct staff_action_on_deadline_request *x)
 {
-    const struct discrepancy_to_verify *c = find_item_awaiting_review(x, CHECK_DATE_CONFLICT);
-    TRY(begin_reviewer_decision_entry(x, REVIEW_PREFERS_MANUAL_ENTRY, c));
+    const struct discrepancy_to_verify *c =
+        find_discrepancy_awaiting_review(x, CHECK_DATE_CONFLICT);
+    TRY(start_record_of_reviewer_decision(x, REVIEW_PREFERS_MANUAL_ENTRY, c));
     TRY(require_reason_in_entry(x));
     if (x->scan.n == 0)
         return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：请上传载明该日期的文书");
     return record_reviewer_decision(x, REVIEW_PREFERS_MANUAL_ENTRY, c, "suit_entry_preferred");
 }
 
-enum gz_err confirm_manual_entry(struct deadline_action_request *x)
+enum gz_err confirm_manual_entry(struct staff_action_on_deadline_request *x)
 {
-    const struct discrepancy_to_verify *c = find_item_awaiting_review(x, CHECK_SETTLED);
-    if (c == NULL) c = find_item_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
-    if (c == NULL) c = find_item_awaiting_review(x, CHECK_OPERATIVE_PART);
-    TRY(begin_reviewer_decision_entry(x, REVIEW_VERIFIED, c));
+    const struct discrepancy_to_verify *c = find_discrepancy_awaiting_review(x, CHECK_SETTLED);
+    if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
+    if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OPERATIVE_PART);
+    TRY(start_record_of_reviewer_decision(x, REVIEW_VERIFIED, c));
     return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }
 
-enum gz_err confirm_enforcement_shortfall(struct deadline_action_request *x)
+enum gz_err confirm_debt_unrecovered_by_enforcement(struct staff_action_on_deadline_request *x)
 {
-    const struct discrepancy_to_verify *c = find_item_awaiting_review(x, CHECK_MONEY_AWAITED);
-    TRY(begin_reviewer_decision_entry(x, REVIEW_CONFIRMS_SHORTFALL, c));
+    const struct discrepancy_to_verify *c =
+        find_discrepancy_awaiting_review(x, CHECK_MONEY_AWAITED);
+    TRY(start_record_of_reviewer_decision(x, REVIEW_CONFIRMS_SHORTFALL, c));
     TRY(require_reason_in_entry(x));
     const char *seen = json_member_str(x->input, "difference");
     if (seen[0] != 0 && !json_member_is(x->entry, "difference", seen))
@@ -534,7 +537,7 @@ enum gz_err confirm_enforcement_shortfall(struct deadline_action_request *x)
 
 /* Parses a manual entry about a deadline and finds that deadline. All fields that identify the
  * deadline are copied into the entry, so that the entry can never match a different deadline. */
-static enum gz_err parse_entry_and_find_deadline(struct deadline_action_request *x,
+static enum gz_err parse_entry_and_find_deadline(struct staff_action_on_deadline_request *x,
                                                  const char *event, const struct deadline **row)
 {
     DEFER(json_unref) json_t *typed = json_deep_copy(x->input);
@@ -546,7 +549,7 @@ static enum gz_err parse_entry_and_find_deadline(struct deadline_action_request 
     TRY(manual_entry_parse(x->deadlines->history, typed, &x->entry, x->why));
     DEFER(pool_fini) struct memory_pool texts = {0};
     const struct loan_event             names = manual_entry_to_event(x->entry, &texts);
-    TRY(pool_check_allocations(&texts));
+    TRY(pool_check_for_failed_allocation(&texts));
     POOL_EACH(one, x->deadlines->rows) {
         if (!deadline_matches_event(one, &names)) continue;
         *row = one;
@@ -554,18 +557,20 @@ static enum gz_err parse_entry_and_find_deadline(struct deadline_action_request 
     }
     if (n == 0) return refuse(x->why, GZ_CONFLICT, "该笔贷款当前无此期限：请刷新页面");
     if (n > 1) return refuse(x->why, GZ_MALFORMED, "存在多项同类期限：请指定借据、当事人或财产");
-    return json_object_update_new(x->entry, deadline_key_fields(*row)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_object_update_new(x->entry, deadline_identifying_fields_json(*row)) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
 }
 
-enum gz_err record_deadline_inquiry_to_court(struct deadline_action_request *x)
+enum gz_err record_deadline_inquiry_to_court(struct staff_action_on_deadline_request *x)
 {
     const struct deadline *row = NULL;
     TRY(parse_entry_and_find_deadline(x, "asked", &row));
     if (row->who != DEADLINE_OF_COURT)
         return refuse(x->why, GZ_CONFLICT, "该期限不是法院的期限，询问不会使其中止：请办理或放弃");
-    return record_deadline_action(
-        x, (struct deadline_action_to_record){.audit_action = "suit_court_asked",
-                                              .title = manual_entry_form_of_event("asked")->title});
+    return record_staff_action_on_deadline(
+        x, (struct staff_action_to_record){.audit_action = "suit_court_asked",
+                                           .title = manual_entry_form_of_event("asked")->title});
 }
 
 const char *why_right_cannot_be_waived(const struct loan_history *history,
@@ -574,8 +579,8 @@ const char *why_right_cannot_be_waived(const struct loan_history *history,
     if (row->who == DEADLINE_OF_PARTY || row->code == LAST_DAY_KEEP)
         return "该项不属于本行可放弃的权利";
     if (row->waits_for_review) return "本项已有人申请放弃：请等待复核";
-    /* The two-year enforcement period starts at a settlement's last instalment. But a missed
-     * instalment can be enforced earlier, and so that right can be waived earlier too. */
+    /* The two years for enforcing a settlement start at its last instalment. But the bank may
+     * enforce a missed instalment before then, and so may also waive enforcement before then. */
     const struct date due = loan_history_suit_by_reference(history, row->suit)->enforce_from;
     if (row->code == LAST_DAY_ENFORCE && due.year != 0 &&
         days_since_1970_or_zero(due) <= days_since_1970_or_zero(today))
@@ -585,7 +590,7 @@ const char *why_right_cannot_be_waived(const struct loan_history *history,
                : NULL;
 }
 
-enum gz_err request_waiver_of_right(struct deadline_action_request *x)
+enum gz_err request_waiver_of_right(struct staff_action_on_deadline_request *x)
 {
     const struct deadline *row = NULL;
     TRY(parse_entry_and_find_deadline(x, "waived", &row));
@@ -593,15 +598,15 @@ enum gz_err request_waiver_of_right(struct deadline_action_request *x)
         why_right_cannot_be_waived(x->deadlines->history, row, x->deadlines->today);
     if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
     TRY(require_reason_in_entry(x));
-    return record_deadline_action(
-        x, (struct deadline_action_to_record){.audit_action = "suit_waiver_asked",
-                                              .title = manual_entry_form_of_event("waived")->title,
-                                              .next_waiver_state = WAIVER_PENDING});
+    return record_staff_action_on_deadline(
+        x, (struct staff_action_to_record){.audit_action = "suit_waiver_asked",
+                                           .title = manual_entry_form_of_event("waived")->title,
+                                           .next_waiver_state = WAIVER_PENDING});
 }
 
 /* --- correcting which party a record concerns ------------------------------------------------- */
 
-enum gz_err resolve_unclear_record_party(struct deadline_action_request *x)
+enum gz_err assign_party_to_ambiguous_record(struct staff_action_on_deadline_request *x)
 {
     const struct loan_history *history = x->deadlines->history;
     struct entered_correction  c = {.record = json_member_bytes(x->input, "record"),

@@ -3,10 +3,10 @@
  * dismissal or a final judgment. The bank also tracks fees paid for a suit that ended in another
  * way or before the payment, and overpayments. This module does no I/O. */
 #pragma once
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
-/* Adds the missing deadlines for refunds of court fees, and removes that of a suit that the court
- * has reopened. `rows` must have capacity for one more deadline per suit. New ones borrow from the
- * history. */
+/* Adds the missing deadlines for refunds of court fees, and removes the refund deadline of a suit
+ * that the court has reopened. `rows` must have room for one more deadline per suit. The new
+ * deadlines point to strings in `history`. */
 enum gz_err fee_refund_deadlines_add(const struct loan_history *history, struct date day,
                                      struct deadline_rows *rows);

@@ -5,7 +5,7 @@
 #include "app/litigation/litigation_context.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "compliance/permission_table.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 struct loan_deadlines {
     struct loan_facts     facts;

@@ -1,10 +1,10 @@
 app_sources += files(
-  'new_business_suspension.c',
+  'loan_work_during_business_suspension.c',
   'validate_manual_event.c',
-  'calculate_deadline_rows.c',
+  'calculate_loan_deadlines.c',
   'enforcement_progress.c',
   'enter_deadline_event.c',
   'loan_deadlines.c',
   'fee_refund_deadlines.c',
-  'screen_expired_rights.c',
+  'screen_suit_for_expired_rights.c',
 )

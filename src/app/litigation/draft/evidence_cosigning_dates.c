@@ -36,7 +36,7 @@ enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const st
         .fixed = out->fixed, .is_made = true, .basis.is_checked = cited.is_complete};
     for (size_t i = 0; i < cited.n; i++) {
         const struct fixing days = event_and_cosigning_dates(bank, f, cited.rows[i]);
-        recording_delay_merge_source_record(out, &days);
+        add_source_record_to_delay_statistics(out, &days);
     }
     return GZ_OK;
 }

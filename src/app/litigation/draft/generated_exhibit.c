@@ -33,9 +33,9 @@ static bool supply_exhibit_pdf(void *ctx, struct bytes name, struct json_item_pa
     return true;
 }
 
-static char *build_exhibit_intake_json(const struct loan_facts *f, const char *reference,
-                                       size_t number, const struct generated_exhibit *e,
-                                       struct time now)
+static char *build_record_json_for_exhibit(const struct loan_facts *f, const char *reference,
+                                           size_t number, const struct generated_exhibit *e,
+                                           struct time now)
 {
     const struct voucher_record *contract = loan_newest_record_of_kind(f, "loan.contract", 0);
     /* An exhibit's record names its loan by the contract number as first recorded, even if that
@@ -79,8 +79,8 @@ static void exhibit_batch_fini(struct exhibit_batch *x)
     json_item_close(&x->reader);
 }
 
-static enum gz_err record_one_exhibit(struct exhibit_batch *x, const char *text,
-                                      struct generated_exhibit *e, struct buf *why)
+static enum gz_err record_exhibit_as_evidence(struct exhibit_batch *x, const char *record_json,
+                                              struct generated_exhibit *e, struct buf *why)
 {
     DEFER(item_disclosures_fini) struct item_disclosures made = {0};
     DEFER(matter_session_fini) struct matter_session     matter = {0};
@@ -89,7 +89,7 @@ static enum gz_err record_one_exhibit(struct exhibit_batch *x, const char *text,
     const struct time            now = clock_now();
     struct intake_item           item;
     struct intake_answer         answer;
-    TRY(json_item_read(x->reader, bytes_str(text), 0, now, &parts, &item));
+    TRY(json_item_read(x->reader, bytes_str(record_json), 0, now, &parts, &item));
     if (item.defects_n > 0)
         return refusef(why, GZ_MALFORMED, "%s：%s", e->title, item.defects[0].hint);
     TRY(record_make_of(x->bank, x->db, &item, &help, 0, now, &answer));
@@ -109,9 +109,9 @@ enum gz_err exhibits_record_as_evidence(const struct bank *bank, struct db *db,
     TRY(json_item_open(bank->catalog, &x.reader));
     DB_BEGIN(db);
     for (size_t i = 0; i < n; i++) {
-        char *text = build_exhibit_intake_json(f, reference, i + 1, &list[i], clock_now());
+        char *text = build_record_json_for_exhibit(f, reference, i + 1, &list[i], clock_now());
         if (text == NULL) return GZ_MEMORY;
-        const enum gz_err e = record_one_exhibit(&x, text, &list[i], why);
+        const enum gz_err e = record_exhibit_as_evidence(&x, text, &list[i], why);
         free(text);
         TRY(e);
     }

@@ -5,7 +5,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/prefiling_screening_rules.h"
 
-static unsigned available_loan_note_input_bits(const struct screened_loan *s)
+static unsigned loan_note_screening_inputs_bitmask(const struct screened_loan *s)
 {
     unsigned basis = s->claim.notes_n > 0 ? BASIS_BALANCES : 0;
     for (size_t i = 0; i < s->claim.calculation.notes_n; i++) {
@@ -17,11 +17,11 @@ static unsigned available_loan_note_input_bits(const struct screened_loan *s)
     return basis;
 }
 
-static unsigned available_screening_input_bits(const struct screened_loan *s)
+static unsigned available_screening_inputs_bitmask(const struct screened_loan *s)
 {
     const struct voucher_record *contract = loan_first_contract(&s->facts);
     const json_t *clauses = json_object_get(json_object_get(s->suit, "contract"), "clauses");
-    unsigned      basis = BASIS_SUIT | available_loan_note_input_bits(s);
+    unsigned      basis = BASIS_SUIT | loan_note_screening_inputs_bitmask(s);
     if (s->facts.rows.unpublished == 0) basis |= BASIS_RECORDS;
     if (bytes_eq(loan_field_value(&s->facts, contract, "signature.result"),
                  bytes_str(pdf_signature_word(PDF_SIGNATURE_VALID))))
@@ -38,7 +38,8 @@ static bool suit_has_guarantor(const json_t *suit)
     return false;
 }
 
-static bool rule_has_result(const struct screening_rule *g, const struct screening_results *f)
+static bool has_rule_reported_problem(const struct screening_rule    *g,
+                                      const struct screening_results *f)
 {
     POOL_EACH(one, *f)
         if (screening_finding_definition_of(one->id)->group == g->group) return true;
@@ -51,10 +52,11 @@ enum gz_err list_passed_and_unchecked_rules(const struct screened_loan *s,
     DEFER(json_unref) json_t    *passed = json_array(), *unchecked = json_array();
     size_t                       n;
     const struct screening_rule *groups = screening_get_all_rules(&n);
-    const unsigned basis = extent == SCREENED_WHOLE ? available_screening_input_bits(s) : 0;
+    const unsigned basis = extent == SCREENED_WHOLE ? available_screening_inputs_bitmask(s) : 0;
     const bool     may_have_guarantor = s->suit == NULL || suit_has_guarantor(s->suit);
     for (const struct screening_rule *g = groups; g < groups + n; g++) {
-        if ((g->is_for_guarantors && !may_have_guarantor) || rule_has_result(g, &s->findings))
+        if ((g->is_for_guarantors && !may_have_guarantor) ||
+            has_rule_reported_problem(g, &s->findings))
             continue;
         const char *lacks = screening_rule_missing_input_message(g, basis);
         json_t     *rule = json_pack("{s:s, s:s}", "name", g->name, "says",

@@ -47,7 +47,7 @@ static void add_field_row(struct record_printout_table *x, const struct voucher_
     char name[128];
     if (is_technical_field(field) || field.n >= sizeof name) return;
     (void)snprintf(name, sizeof name, "%.*s", (int)field.n, (const char *)field.p);
-    struct voucher_text value = loan_field_with_correction(x->f, r, name);
+    struct voucher_text value = loan_field_value_and_its_correction(x->f, r, name);
     /* Every defendant reads this printout, so it shows only enough of the identity number to tell
      * apart people of the same name. */
     if (strcmp(name, PARTY_NUMBER_FIELD) == 0) {
@@ -111,7 +111,7 @@ enum gz_err record_printout_pdf(const struct loan_facts *f, const char *title,
         .columns = {.cells_n = 5,
                     .cells = {BYTES_LIT("序号"), BYTES_LIT("项目"), BYTES_LIT("内容"),
                               BYTES_LIT("来源"), BYTES_LIT("备注")}}};
-    if (e == GZ_OK) e = pool_check_allocations(&labels);
+    if (e == GZ_OK) e = pool_check_for_failed_allocation(&labels);
     if (e == GZ_OK) e = court_document_render_pdf(fonts, &p, out);
     free(x.rows);
     free(x.numbers);

@@ -18,7 +18,8 @@ static enum gz_err add_signature_problem(const char *document_name, enum pdf_sig
         detail.n -= stop.n;
     TRY(buf_add_all(&message, doubt, document_name, problem));
     if (detail.n > 0) TRY(buf_addf(&message, "（%.*s）", (int)detail.n, (const char *)detail.p));
-    return screening_results_add_text(out, SCREENING_SCREEN_SIGNATURE, buf_bytes(&message), NULL);
+    return screening_results_add_with_reason(out, SCREENING_SCREEN_SIGNATURE, buf_bytes(&message),
+                                             NULL);
 }
 
 static bool has_recorded_signature_state(const struct loan_facts *f, const struct voucher_record *r,
@@ -53,8 +54,8 @@ enum gz_err screen_contract_signatures(const struct loan_facts *f, const struct 
         loan_find_screening_result(&claim->calculation, SCREENING_LOAN_SUPPLEMENT);
     TRY(screen_recorded_signature(f, loan_first_contract(f), "借款合同", out));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
-        TRY(screen_recorded_signature(f, loan_claim_record_of_entry(claim, agreed->records[i]),
-                                      "补充协议", out));
+        TRY(screen_recorded_signature(
+            f, loan_claim_source_record_of_entry(claim, agreed->records[i]), "补充协议", out));
     return GZ_OK;
 }
 

@@ -3,18 +3,18 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/collected/find_collected_data_conflicts.h"
+#include "app/litigation/collected/find_conflicts_with_robot_data.h"
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/collected/match_scan_to_party.h"
-#include "app/litigation/deadline/screen_expired_rights.h"
-#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
+#include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/screen_contract_signature.h"
 #include "app/litigation/draft/earlier_suits_in_complaint.h"
-#include "app/litigation/draft/loan_screening_results.h"
+#include "app/litigation/draft/add_loan_problems_to_screening.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/suit/draft_problem_answers.h"
+#include "app/litigation/suit/answers_to_suit_draft_problems.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -35,11 +35,11 @@ void screened_loan_fini(struct screened_loan *s)
 
 /* Adds a blocking screening result if staff have recorded that the loan is pursued by another
  * route, such as arbitration. */
-static enum gz_err screen_recovery_outside_this_suit(const struct litigation_context *l,
-                                                     struct screened_loan            *s)
+static enum gz_err screen_for_other_debt_recovery_route(const struct litigation_context *l,
+                                                        struct screened_loan            *s)
 {
     DEFER(json_unref) json_t *answers = NULL;
-    TRY(draft_problem_answers_read(l, s->facts.matter_id, &answers));
+    TRY(read_answers_to_suit_draft_problems(l, s->facts.matter_id, &answers));
     const struct bytes action = json_member_bytes(json_object_get(answers, OPEN_ITEM_END), "did");
     return action.n == 0 ? GZ_OK
                          : screening_results_add(&s->findings, SCREENING_SCREEN_ENDED, &action);
@@ -70,7 +70,7 @@ static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
     if (e != GZ_MISSING) TRY(e);
     TRY(screen_repayment_plan(s, in_hand.reference));
     TRY(earlier_suits_add_to_complaint(s->history, in_hand.reference, s->suit));
-    bool is_sued = loan_has_other_counter_filed_suit(s->history, in_hand.reference);
+    bool is_sued = loan_has_other_suit_filed_on_paper(s->history, in_hand.reference);
     for (size_t i = 0; i < COUNT_OF(filed); i++)
         is_sued |= loan_newest_record_of_kind(&s->facts, filed[i], 0) != NULL;
     return is_sued ? screening_results_add(&s->findings, SCREENING_SCREEN_EARLIER_SUIT, NULL)
@@ -91,9 +91,9 @@ static enum gz_err add_screening_result_with_count(struct screened_loan       *s
  * because the suit's documents would lack that data. */
 static enum gz_err screen_unfinished_robot_tasks(struct screened_loan *s, struct db *db)
 {
-    DEFER(robot_loan_data_fini) struct robot_loan_data c = {0};
-    bool                                               is_open = false;
-    const enum gz_err e = robot_loan_data_get(db, s->facts.matter_id, &c);
+    DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
+    bool                                                                           is_open = false;
+    const enum gz_err e = loan_data_collected_by_robots_get(db, s->facts.matter_id, &c);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(robot_task_group_is_unfinished(db, c.task_group_id, &is_open));
     return is_open ? screening_results_add(&s->findings, SCREENING_SCREEN_COLLECTING, NULL) : GZ_OK;
@@ -116,7 +116,7 @@ static enum gz_err screen_pending_scans(struct screened_loan *s, struct db *db)
 
 /* Adds a screening result for each outside system that the RPA robots could not read. Otherwise the
  * absence of conflicts with that system's data would look like a pass. */
-static enum gz_err screen_systems_robots_failed_to_read(struct screened_loan *s,
+static enum gz_err report_systems_robots_could_not_read(struct screened_loan *s,
                                                         const json_t         *collected)
 {
     JSON_EACH(run, json_object_get(collected, "runs")) {
@@ -124,9 +124,9 @@ static enum gz_err screen_systems_robots_failed_to_read(struct screened_loan *s,
         if (strcmp(json_string_value(json_object_get(run, "state")), "done") == 0) continue;
         (void)snprintf(message, sizeof message, "机器人未读取到%s",
                        json_string_value(json_object_get(run, "system")));
-        TRY(screening_results_add_text(&s->findings, SCREENING_SCREEN_COLLECTING,
-                                       bytes_str(message),
-                                       "请查看该任务的停止原因，处理后重新采集"));
+        TRY(screening_results_add_with_reason(&s->findings, SCREENING_SCREEN_COLLECTING,
+                                              bytes_str(message),
+                                              "请查看该任务的停止原因，处理后重新采集"));
     }
     return GZ_OK;
 }
@@ -136,7 +136,7 @@ static enum gz_err screen_systems_robots_failed_to_read(struct screened_loan *s,
 static enum gz_err add_error_as_screening_result(struct screened_loan       *s,
                                                  enum screening_finding_code id, struct buf *why)
 {
-    const enum gz_err e = screening_results_add_text(&s->findings, id, buf_bytes(why), "");
+    const enum gz_err e = screening_results_add_with_reason(&s->findings, id, buf_bytes(why), "");
     why->n = 0;
     return e;
 }
@@ -154,22 +154,23 @@ static enum gz_err screen_oversized_loan(const struct litigation_context     *l,
 {
     DEFER(screened_loan_fini) struct screened_loan s = {.is_too_large = true};
     TRY(loan_facts_read_contract(l->bank, l->db, asked->is_contract_number, asked->loan, &s.facts));
-    TRY(screening_results_add_text(&s.findings, SCREENING_SCREEN_TOO_LARGE, bytes_str(sentence),
-                                   ""));
+    TRY(screening_results_add_with_reason(&s.findings, SCREENING_SCREEN_TOO_LARGE,
+                                          bytes_str(sentence), ""));
     *out = s;
     s = (struct screened_loan){0};
     return GZ_OK;
 }
 
-static enum gz_err screen_claim(const struct litigation_context *l, const json_t *answers,
-                                struct date today, struct screened_loan *s, struct buf *why)
+static enum gz_err calculate_claim_for_screening(const struct litigation_context *l,
+                                                 const json_t *answers, struct date today,
+                                                 struct screened_loan *s, struct buf *why)
 {
     const json_t *answered = json_object_get(answers, "costs");
     if (answered == NULL)
         answered = json_object_get(suit_settings_for_loan(l->settings, &s->facts), "costs");
     DEFER(json_unref) json_t *costs = suit_manual_edits_apply_to_costs(s->manual_edits, answered);
     if (costs == NULL) return GZ_MEMORY;
-    const enum gz_err e = loan_claim_calculate_with_json(
+    const enum gz_err e = loan_claim_calculate_and_encode_json(
         &s->facts, suit_settings_interest_rules(l->settings, &s->facts), today, costs, &s->claim,
         why);
     s->is_too_large = e == GZ_LIMIT;
@@ -198,11 +199,11 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
     if (e == GZ_LIMIT) return screen_oversized_loan(l, asked, sentence, out);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
-    TRY(screen_recovery_outside_this_suit(l, &s));
+    TRY(screen_for_other_debt_recovery_route(l, &s));
     TRY(add_screening_result_with_count(&s, SCREENING_SCREEN_UNPUBLISHED,
                                         s.facts.rows.unpublished));
     TRY(suit_manual_edits_read(l->bank, l->db, s.facts.matter_id, &s.manual_edits));
-    TRY(screen_claim(l, asked->typed_fields, asked->today, &s, why));
+    TRY(calculate_claim_for_screening(l, asked->typed_fields, asked->today, &s, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected_data_read(l, &s.facts, &collected));
     if (s.claim.notes_n > 0) {
@@ -217,10 +218,10 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
         TRY(screen_earlier_suits_and_expiry(l, asked, &s));
         TRY(screen_contract_signatures(&s.facts, &s.claim, &s.findings));
         TRY(screen_adverse_records(&s.facts, &s.claim, s.suit, &s.findings));
-        TRY(find_collected_data_conflicts(&s.facts, s.suit, collected, &s.findings));
+        TRY(find_conflicts_with_robot_data(&s.facts, s.suit, collected, &s.findings));
         TRY(screen_unfinished_robot_tasks(&s, l->db));
         TRY(screen_pending_scans(&s, l->db));
-        TRY(screen_systems_robots_failed_to_read(&s, collected));
+        TRY(report_systems_robots_could_not_read(&s, collected));
     }
     *out = s;
     s = (struct screened_loan){0};
@@ -237,7 +238,7 @@ bool screened_loan_is_in_default(const struct screened_loan *s)
            loan_newest_record_of_kind(&s->facts, "loan.notice", 0) != NULL;
 }
 
-void screened_loan_set_contract_and_borrower(const struct screened_loan *s, json_t *row)
+void screened_loan_add_contract_and_borrower_json(const struct screened_loan *s, json_t *row)
 {
     static const char *const     members[][2] = {{"contract_no", "contract_no"},
                                                  {"borrower", "borrower.name"}};

@@ -12,7 +12,7 @@ struct screened_loan {
     struct loan_claim claim;
     /* The composed suit, without evidence; NULL if none can be composed. */
     json_t           *suit;
-    json_t           *manual_edits;   /* the manual edits that were applied (suit_manual_edits.h) */
+    json_t           *manual_edits;   /* staff's manual corrections that were applied to the suit */
     struct loan_history     *history; /* the loan's history; NULL if no suit could be composed */
     struct screening_results findings;
     bool is_too_large; /* the loan has too much data; `facts` may hold only the contract */
@@ -21,8 +21,7 @@ struct screened_loan {
 void screened_loan_fini(struct screened_loan *s);
 
 struct loan_screening_request {
-    /* The loan's internal identifier (handle), or its contract number if is_contract_number is
-     * set. */
+    /* The loan's internal identifier, or its contract number if is_contract_number is set. */
     struct bytes        loan;
     struct date         today;
     bool                is_contract_number;
@@ -41,4 +40,4 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
 bool        screened_loan_is_in_default(const struct screened_loan *s);
 /* Sets "contract_no" and "borrower" in `row` from the contract, unless a suit has already supplied
  * them. */
-void        screened_loan_set_contract_and_borrower(const struct screened_loan *s, json_t *row);
+void screened_loan_add_contract_and_borrower_json(const struct screened_loan *s, json_t *row);

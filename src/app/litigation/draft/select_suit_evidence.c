@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "app/litigation/collected/match_scan_to_party.h"
-#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
-#include "app/litigation/draft/consent_bundle_pdf.h"
+#include "app/litigation/draft/customer_consents_pdf.h"
 #include "app/litigation/draft/evidence_cosigning_dates.h"
 #include "app/litigation/draft/record_printout.h"
-#include "app/litigation/draft/shrink_oversized_original.h"
+#include "app/litigation/draft/shrink_oversized_evidence_file.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -58,7 +58,7 @@ static bool is_evidence_excluded_by_staff(const struct evidence_selection_contex
         spaced_list_contains_word(BYTES_LIT(SUIT_ADVERSE_ANNEXES), bytes_str(item->annex_kind)))
         return false;
     JSON_EACH(mark, json_object_get(x->suit, "evidence"))
-        if (json_member_flag(mark, "is_unused") &&
+        if (json_member_bool(mark, "is_unused") &&
             strcmp(json_member_str(mark, "kind"), item->kind) == 0 &&
             bytes_eq(json_member_bytes(mark, "about"), item->subject) &&
             bytes_eq(json_member_bytes(mark, "id"), item->id))
@@ -110,13 +110,13 @@ static enum gz_err add_record_file_to_evidence(struct evidence_selection_context
     return add_evidence_item(x, item_template);
 }
 
-struct record_file_numbers {
+struct file_numbers_of_record {
     unsigned min_number, n, numbers[CATALOG_FIELDS_MAX];
 };
 
 static enum gz_err collect_file_number(void *ctx, const struct record_file *file)
 {
-    struct record_file_numbers *files = ctx;
+    struct file_numbers_of_record *files = ctx;
     if (file->n < files->min_number) return GZ_OK;
     if (files->n == COUNT_OF(files->numbers)) return GZ_LIMIT;
     files->numbers[files->n++] = file->n;
@@ -144,7 +144,7 @@ static enum gz_err add_record_files_as_annexes(struct evidence_selection_context
                                                unsigned                           first_file_number)
 {
     DEFER(record_fini) struct record whole = {0};
-    struct record_file_numbers       files = {.min_number = first_file_number};
+    struct file_numbers_of_record    files = {.min_number = first_file_number};
     TRY(record_get(x->l->db, r->id, &whole));
     TRY(record_list_files(x->l->db, whole.id, collect_file_number, &files));
     for (size_t i = 0; i < files.n; i++) {
@@ -154,9 +154,9 @@ static enum gz_err add_record_files_as_annexes(struct evidence_selection_context
     return GZ_OK;
 }
 
-static enum gz_err add_further_record_files_as_annexes(struct evidence_selection_context *x,
-                                                       const char                        *kind,
-                                                       const struct voucher_record       *r)
+static enum gz_err add_remaining_files_of_record_as_annexes(struct evidence_selection_context *x,
+                                                            const char                        *kind,
+                                                            const struct voucher_record       *r)
 {
     return add_record_files_as_annexes(
         x, (struct suit_evidence_item){.kind = kind, .annex_kind = "original"}, r, 2);
@@ -168,21 +168,22 @@ static enum gz_err add_record_to_evidence(struct evidence_selection_context *x, 
     if (r == NULL) return GZ_OK;
     TRY(add_record_file_to_evidence(x, (struct suit_evidence_item){.kind = kind, .subject = about},
                                     r, 1));
-    return add_further_record_files_as_annexes(x, kind, r);
+    return add_remaining_files_of_record_as_annexes(x, kind, r);
 }
 
 /* --- generating exhibits ---------------------------------------------------------------------- */
 
 /* Starts a new exhibit (a PDF generated as evidence) that cites these records. The caller renders
  * the PDF. */
-static enum gz_err begin_exhibit(struct evidence_selection_context *x, const char *title,
-                                 const struct voucher_record *const *records, size_t n,
-                                 struct generated_exhibit **out)
+static enum gz_err add_empty_exhibit_citing_records(struct evidence_selection_context  *x,
+                                                    const char                         *title,
+                                                    const struct voucher_record *const *records,
+                                                    size_t n, struct generated_exhibit **out)
 {
     if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
     struct buf *text = &x->out->exhibit_citations[x->out->exhibits_n];
     *out = &x->out->exhibits[x->out->exhibits_n++];
-    TRY(cited_records_write_citation(x->f, records, n, text, &(*out)->records_n));
+    TRY(write_citation_of_records(x->f, records, n, text, &(*out)->records_n));
     (*out)->title = title;
     (*out)->cited_records = buf_bytes(text);
     return GZ_OK;
@@ -207,7 +208,7 @@ static enum gz_err add_record_printout_to_evidence(struct evidence_selection_con
 {
     struct generated_exhibit *e;
     if (n == 0) return GZ_OK;
-    TRY(begin_exhibit(x, title, records, n, &e));
+    TRY(add_empty_exhibit_citing_records(x, title, records, n, &e));
     if (x->l->fonts != NULL)
         TRY(record_printout_pdf(x->f, title, records, n, x->l->fonts, &e->pdf));
     item_template.source_system = loan_field_value(x->f, records[0], "source_system");
@@ -216,9 +217,10 @@ static enum gz_err add_record_printout_to_evidence(struct evidence_selection_con
 }
 
 /* Starts a new exhibit that cites all records of `kinds`, a NULL-terminated list. */
-static enum gz_err begin_exhibit_from_record_kinds(struct evidence_selection_context *x,
-                                                   const char *title, const char *const *kinds,
-                                                   struct generated_exhibit **out)
+static enum gz_err add_empty_exhibit_citing_record_kinds(struct evidence_selection_context *x,
+                                                         const char                        *title,
+                                                         const char *const                 *kinds,
+                                                         struct generated_exhibit         **out)
 {
     DEFER(free_pointer_at)
     const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
@@ -226,7 +228,7 @@ static enum gz_err begin_exhibit_from_record_kinds(struct evidence_selection_con
     if (rows == NULL) return GZ_MEMORY;
     for (; *kinds != NULL; kinds++)
         n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
-    return begin_exhibit(x, title, rows, n, out);
+    return add_empty_exhibit_citing_records(x, title, rows, n, out);
 }
 
 /* Prepares a record for a printed statement by assigning the record to the loan note for which the
@@ -278,14 +280,14 @@ static enum gz_err add_loan_statement_to_evidence(struct evidence_selection_cont
         form == VOUCHER_NOTE ? NULL : loan_newest_record_of_kind(x->f, table, 0);
     struct generated_exhibit *e;
     if (drawdown == NULL) return GZ_OK;
-    TRY(begin_exhibit_from_record_kinds(x, title, kinds, &e));
+    TRY(add_empty_exhibit_citing_record_kinds(x, title, kinds, &e));
     if (x->l->fonts != NULL) TRY(render_loan_statement(x, form, &e->pdf));
     return add_exhibit_to_evidence(
         x, kind, (struct bytes){NULL, 0},
         loan_field_value(x->f, row != NULL ? row : drawdown, "source_system"), e);
 }
 
-/* --- selecting the evidence for each fact ----------------------------------------------------- */
+/* --- selecting the evidence for each fact that the complaint states --------------------------- */
 
 /* Returns a new array of the records of this kind that are not superseded, in order of event time.
  * Returns NULL if out of memory. */
@@ -320,7 +322,7 @@ static enum gz_err add_identity_documents_to_evidence(struct evidence_selection_
                                                         json_member_bytes(d, "credit_code"));
         TRY(add_record_to_evidence(x, "identity", bytes_str(about), r));
     }
-    return pool_check_allocations(&x->out->labels);
+    return pool_check_for_failed_allocation(&x->out->labels);
 }
 
 /* LAW 最高人民法院关于适用民事诉讼法的解释#59
@@ -374,7 +376,7 @@ static enum gz_err add_identity_checks_to_evidence(struct evidence_selection_con
 {
     const struct voucher *all = &x->f->rows;
     for (size_t i = 0; i < all->records_n; i++)
-        if (identity_check_is_first_for_person(all, &all->records[i]))
+        if (identity_check_is_first_of_its_person(all, &all->records[i]))
             TRY(add_signer_identity_check_to_evidence(x, &all->records[i]));
     return GZ_OK;
 }
@@ -391,7 +393,7 @@ static enum gz_err add_consents_to_evidence(struct evidence_selection_context *x
                                       .source_system =
                                           loan_field_value(x->f, b.records[0], "source_system")};
     if (is_evidence_excluded_by_staff(x, &link)) return GZ_OK;
-    TRY(begin_exhibit(x, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
+    TRY(add_empty_exhibit_citing_records(x, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
     if (x->l->fonts != NULL) TRY(consent_bundle_write_pdf(x->l, x->f, &b, &e->pdf));
     x->out->doubtful_consents_n = b.doubtful_n;
     link.exhibit = e;
@@ -404,8 +406,9 @@ static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *
         loan_find_screening_result(&x->claim->calculation, SCREENING_LOAN_SUPPLEMENT);
     TRY(add_record_to_evidence(x, "contract", (struct bytes){NULL, 0}, loan_first_contract(x->f)));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
-        TRY(add_record_to_evidence(x, "contract", BYTES_LIT("补充协议"),
-                                   loan_claim_record_of_entry(x->claim, agreed->records[i])));
+        TRY(add_record_to_evidence(
+            x, "contract", BYTES_LIT("补充协议"),
+            loan_claim_source_record_of_entry(x->claim, agreed->records[i])));
     return GZ_OK;
 }
 
@@ -435,7 +438,7 @@ static enum gz_err add_notice_to_evidence(struct evidence_selection_context *x, 
     TRY(evidence_file_size(x, (struct evidence_file){r->id, 1}, &size));
     TRY(size > 0 ? add_record_file_to_evidence(x, like, r, 1)
                  : add_record_printout_to_evidence(x, like, title, &r, 1));
-    TRY(add_further_record_files_as_annexes(x, kind, r));
+    TRY(add_remaining_files_of_record_as_annexes(x, kind, r));
     return add_related_notice_files_to_evidence(x, kind, r, size > 0 ? 2 : 1);
 }
 
@@ -491,8 +494,8 @@ static enum gz_err add_guarantor_notices_to_evidence(struct evidence_selection_c
     return GZ_OK;
 }
 
-static bool is_first_loan_note_accelerated_by_notice(const struct loan_calc_result *a,
-                                                     const struct loan_note        *n)
+static bool is_first_sued_note_of_acceleration_notice(const struct loan_calc_result *a,
+                                                      const struct loan_note        *n)
 {
     for (const struct loan_note *before = a->notes; before < n; before++)
         if (before->is_sued && before->acceleration == n->acceleration) return false;
@@ -507,12 +510,12 @@ static enum gz_err add_delivered_notices_to_evidence(struct evidence_selection_c
     const struct loan_entry       *reminder = loan_latest_payment_reminder(a);
     if (reminder != NULL)
         TRY(add_notice_to_evidence(x, "reminder", "催收记录",
-                                   loan_claim_record_of_entry(x->claim, reminder)));
+                                   loan_claim_source_record_of_entry(x->claim, reminder)));
     for (size_t i = 0; i < a->notes_n; i++)
-        if (is_first_loan_note_accelerated_by_notice(a, &a->notes[i]))
+        if (is_first_sued_note_of_acceleration_notice(a, &a->notes[i]))
             TRY(add_notice_to_evidence(
                 x, "acceleration", "提前到期通知记录",
-                loan_claim_record_of_entry(x->claim, a->notes[i].acceleration)));
+                loan_claim_source_record_of_entry(x->claim, a->notes[i].acceleration)));
     return GZ_OK;
 }
 
@@ -535,7 +538,7 @@ static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_contex
     JSON_EACH(item, json_object_get(x->suit, "evidence")) {
         const struct voucher_record *r =
             loan_record_by_evidence_number(x->f, json_member_bytes(item, "id"));
-        const bool is_added = json_member_flag(item, "is_added");
+        const bool is_added = json_member_bool(item, "is_added");
         if (r == NULL || json_object_get(item, "is_unused") != NULL ||
             (is_added ? is_about_unsued_party(x, item)
                       : !spaced_list_contains_word(BYTES_LIT("cost security succession guarantee"),
@@ -550,7 +553,7 @@ static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_contex
                    .title = json_member_bytes(item, "called"),
                    .purpose = json_member_bytes(item, "proves"),
                    .id = r->id}));
-        TRY(add_further_record_files_as_annexes(x, json_member_str(item, "kind"), r));
+        TRY(add_remaining_files_of_record_as_annexes(x, json_member_str(item, "kind"), r));
     }
     return GZ_OK;
 }
@@ -582,8 +585,8 @@ static enum gz_err add_interest_calculation_to_evidence(struct evidence_selectio
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
-    TRY(begin_exhibit_from_record_kinds(x, CALCULATION_TITLE, kinds, &e));
-    TRY(loan_claim_describe_settings_used(x->claim, &e->interest_terms));
+    TRY(add_empty_exhibit_citing_record_kinds(x, CALCULATION_TITLE, kinds, &e));
+    TRY(loan_claim_list_default_interest_terms_used(x->claim, &e->interest_terms));
     e->pdf = pdf;
     pdf = (struct buf){0};
     return add_exhibit_to_evidence(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
@@ -648,9 +651,9 @@ enum gz_err evidence_warn_doubtful_consents(const struct suit_evidence_list *l,
 
 /* Renders a smaller copy of an oversized evidence file. The original is first verified against its
  * record, because a copy would hide an alteration. */
-static enum gz_err render_shrunken_original(const struct litigation_context *l,
-                                            struct evidence_file file, uint64_t file_max,
-                                            struct buf *pdf)
+static enum gz_err render_smaller_copy_of_evidence(const struct litigation_context *l,
+                                                   struct evidence_file file, uint64_t file_max,
+                                                   struct buf *pdf)
 {
     DEFER(buf_fini) struct buf original = {0}, certificate = {0};
     TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
@@ -666,7 +669,7 @@ static enum gz_err replace_file_with_smaller_copy(struct evidence_selection_cont
                                                   unsigned file_number, struct buf *pdf)
 {
     struct generated_exhibit *e;
-    TRY(begin_exhibit(x, SMALLER_COPY_TITLE, &r, 1, &e));
+    TRY(add_empty_exhibit_citing_records(x, SMALLER_COPY_TITLE, &r, 1, &e));
     e->pdf = *pdf;
     *pdf = (struct buf){0};
     for (struct suit_evidence_item *l = x->out->list; l < x->out->list + x->out->n; l++) {
@@ -690,7 +693,7 @@ static enum gz_err report_oversized_file(const struct voucher_record *r, uint64_
                                  has_copy ? SCREENING_DRAFT_COPY : SCREENING_DRAFT_TOO_LARGE, fill);
 }
 
-static bool is_first_item_showing_file(const struct suit_evidence_list *l, size_t index)
+static bool is_first_evidence_item_with_this_file(const struct suit_evidence_list *l, size_t index)
 {
     size_t first = 0;
     while (first < index && !evidence_items_show_same_file(&l->list[first], &l->list[index]))
@@ -707,12 +710,12 @@ enum gz_err evidence_shrink_oversized_files(const struct litigation_context *lit
     for (size_t i = 0; i < l->n; i++) {
         DEFER(buf_fini) struct buf pdf = {0};
         uint64_t                   size = 0;
-        if (l->list[i].exhibit != NULL || !is_first_item_showing_file(l, i)) continue;
+        if (l->list[i].exhibit != NULL || !is_first_evidence_item_with_this_file(l, i)) continue;
         const struct evidence_file file = {l->list[i].id, l->list[i].file_number};
         TRY(evidence_file_size(&x, file, &size));
         if (size <= file_max) continue;
         const struct voucher_record *r = loan_record_by_evidence_number(f, l->list[i].id);
-        const enum gz_err drawn = render_shrunken_original(litigation, file, file_max, &pdf);
+        const enum gz_err drawn = render_smaller_copy_of_evidence(litigation, file, file_max, &pdf);
         if (drawn == GZ_MEMORY) return drawn;
         if (drawn == GZ_OK) TRY(replace_file_with_smaller_copy(&x, r, file.file_number, &pdf));
         TRY(report_oversized_file(r, size, file_max, drawn == GZ_OK, findings));

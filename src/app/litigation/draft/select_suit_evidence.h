@@ -47,7 +47,7 @@ enum gz_err evidence_select_for_suit(const struct litigation_context *l, const s
                                      const struct loan_claim *claim, const json_t *suit,
                                      struct suit_evidence_list **out);
 /* Replaces each original of more than file_max bytes with a smaller copy
- * (shrink_oversized_original.h), an exhibit that cites its record. If no copy can be made, the
+ * (shrink_oversized_evidence_file.h), an exhibit that cites its record. If no copy can be made, the
  * original stays and must be filed at the court's counter. Both cases are reported in *findings. */
 enum gz_err evidence_shrink_oversized_files(const struct litigation_context *litigation,
                                             const struct loan_facts *f, uint64_t file_max,
@@ -57,9 +57,9 @@ enum gz_err evidence_shrink_oversized_files(const struct litigation_context *lit
  * was left out of the evidence. */
 enum gz_err evidence_warn_doubtful_consents(const struct suit_evidence_list *l,
                                             struct screening_results        *findings);
-/* Returns the suit's evidence list as a new reference. Each item is verified (verify_evidence.h)
- * and has its event date and cosigning date. The exhibits must be recorded and cosigned by the
- * courts. `matter` is the loan's handle. */
+/* Returns the suit's evidence list as a new reference. Each item is verified and has its event date
+ * and cosigning date. The generated exhibits must already be recorded, and cosigned by the courts.
+ * `matter` is the loan's internal identifier. */
 enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct db *db,
                                                 const char                      *matter,
                                                 const struct suit_evidence_list *l, json_t **out);

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/evidence_cosigning_dates.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_to_record_field_map.h"
@@ -23,24 +23,25 @@ enum { POINTER_MAX = 128 };
 
 /* --- finding the record that each field of the suit came from --------------------------------- */
 
-static const struct suit_to_record_field note_origins[] = {
+static const struct suit_path_and_record_field note_origins[] = {
     {"no", "note_no"}, {"drawn_on", "occurred_at"}, {"amount", "amount"}};
-static const struct suit_to_record_field rate_origins[] = {{"annual_rate", "rate"},
-                                                           {"penalty_rate", "penalty_rate"},
-                                                           {"penalty_surcharge", "penalty_rate"},
-                                                           {"day_base", "day_base"},
-                                                           {"compound_mode", "compound_rule"},
-                                                           {"maturity", "term.end"}};
+static const struct suit_path_and_record_field rate_origins[] = {
+    {"annual_rate", "rate"},
+    {"penalty_rate", "penalty_rate"},
+    {"penalty_surcharge", "penalty_rate"},
+    {"day_base", "day_base"},
+    {"compound_mode", "compound_rule"},
+    {"maturity", "term.end"}};
 
-struct field_source_collector {
+struct suit_field_provenance_builder {
     const struct loan_facts *f;
     json_t                  *out;
 };
 
-static enum gz_err add_field_source(const struct field_source_collector *x,
-                                    const char                          *parent_pointer,
-                                    const struct suit_to_record_field   *o,
-                                    const struct voucher_record         *r)
+static enum gz_err add_provenance_of_suit_field(const struct suit_field_provenance_builder *x,
+                                                const char *parent_pointer,
+                                                const struct suit_path_and_record_field *o,
+                                                const struct voucher_record             *r)
 {
     const struct bytes value = loan_field_value(x->f, r, o->record_field);
     char               pointer[POINTER_MAX];
@@ -56,12 +57,13 @@ static enum gz_err add_field_source(const struct field_source_collector *x,
     return json_put(x->out, pointer, source);
 }
 
-static enum gz_err add_field_sources(const struct field_source_collector *x,
-                                     const char                          *parent_pointer,
-                                     const struct suit_to_record_field *list, size_t n,
-                                     const struct voucher_record *r)
+static enum gz_err add_provenance_of_suit_fields(const struct suit_field_provenance_builder *x,
+                                                 const char *parent_pointer,
+                                                 const struct suit_path_and_record_field *list,
+                                                 size_t n, const struct voucher_record *r)
 {
-    for (size_t i = 0; i < n; i++) TRY(add_field_source(x, parent_pointer, &list[i], r));
+    for (size_t i = 0; i < n; i++)
+        TRY(add_provenance_of_suit_field(x, parent_pointer, &list[i], r));
     return GZ_OK;
 }
 
@@ -102,7 +104,8 @@ static const struct voucher_record *find_source_record_of_rate(
     return drawdown;
 }
 
-static enum gz_err add_loan_note_sources(const struct field_source_collector *x, const json_t *suit)
+static enum gz_err add_provenance_of_loan_notes(const struct suit_field_provenance_builder *x,
+                                                const json_t                               *suit)
 {
     const json_t                *notes = json_object_get(suit, "notes");
     const json_t                *asked = json_object_get(json_object_get(suit, "claim"), "notes");
@@ -113,13 +116,14 @@ static enum gz_err add_loan_note_sources(const struct field_source_collector *x,
         TRY(find_record_by_field_value(x->f, "loan.drawdown", "note_no",
                                        json_member_bytes(json_array_get(notes, i), "no"), &r));
         (void)snprintf(at, sizeof at, "/notes/%zu", i);
-        TRY(add_field_sources(x, at, note_origins, COUNT_OF(note_origins), r));
+        TRY(add_provenance_of_suit_fields(x, at, note_origins, COUNT_OF(note_origins), r));
         (void)snprintf(at, sizeof at, "/claim/notes/%zu", i);
-        TRY(add_field_sources(x, at, rate_origins, COUNT_OF(rate_origins), contract));
+        TRY(add_provenance_of_suit_fields(x, at, rate_origins, COUNT_OF(rate_origins), contract));
         /* A loan note's own rate and maturity override the contract's. */
         const struct bytes rate = json_member_bytes(json_array_get(asked, i), "annual_rate");
-        TRY(add_field_source(x, at, &rate_origins[0], find_source_record_of_rate(x->f, r, rate)));
-        TRY(add_field_source(x, at, &rate_origins[COUNT_OF(rate_origins) - 1], r));
+        TRY(add_provenance_of_suit_field(x, at, &rate_origins[0],
+                                         find_source_record_of_rate(x->f, r, rate)));
+        TRY(add_provenance_of_suit_field(x, at, &rate_origins[COUNT_OF(rate_origins) - 1], r));
     }
     return GZ_OK;
 }
@@ -141,8 +145,8 @@ static enum gz_err find_defendant_record(const struct loan_facts *f, const json_
     return GZ_OK;
 }
 
-static enum gz_err add_defendant_sources(const struct field_source_collector *x,
-                                         const json_t                        *defendants)
+static enum gz_err add_provenance_of_defendants(const struct suit_field_provenance_builder *x,
+                                                const json_t *defendants)
 {
     for (size_t i = 0; i < json_array_size(defendants); i++) {
         const json_t                *d = json_array_get(defendants, i);
@@ -150,7 +154,7 @@ static enum gz_err add_defendant_sources(const struct field_source_collector *x,
         char                         at[POINTER_MAX / 2];
         TRY(find_defendant_record(x->f, d, &r));
         (void)snprintf(at, sizeof at, "/defendants/%zu", i);
-        TRY(add_field_sources(x, at, party_origins, COUNT_OF(party_origins), r));
+        TRY(add_provenance_of_suit_fields(x, at, party_origins, COUNT_OF(party_origins), r));
     }
     return GZ_OK;
 }
@@ -158,12 +162,12 @@ static enum gz_err add_defendant_sources(const struct field_source_collector *x,
 enum gz_err suit_field_source_records_json(const struct loan_facts *f, const json_t *suit,
                                            json_t **out)
 {
-    DEFER(json_unref) json_t           *sources = json_object();
-    const struct field_source_collector x = {f, sources};
-    TRY(add_field_sources(&x, "/contract", contract_origins, COUNT_OF(contract_origins),
-                          loan_first_contract(f)));
-    TRY(add_loan_note_sources(&x, suit));
-    TRY(add_defendant_sources(&x, json_object_get(suit, "defendants")));
+    DEFER(json_unref) json_t                  *sources = json_object();
+    const struct suit_field_provenance_builder x = {f, sources};
+    TRY(add_provenance_of_suit_fields(&x, "/contract", contract_origins, COUNT_OF(contract_origins),
+                                      loan_first_contract(f)));
+    TRY(add_provenance_of_loan_notes(&x, suit));
+    TRY(add_provenance_of_defendants(&x, json_object_get(suit, "defendants")));
     *out = json_incref(sources);
     return GZ_OK;
 }
@@ -177,8 +181,8 @@ struct evidence_recording_lag {
     bool                             is_late;
 };
 
-static enum gz_err include_record_in_recording_lag(struct evidence_recording_lag *t,
-                                                   const struct voucher_record   *r)
+static enum gz_err update_max_recording_lag(struct evidence_recording_lag *t,
+                                            const struct voucher_record   *r)
 {
     DEFER(record_fini) struct record stored = {0};
     const struct bytes               at = voucher_recorded(r, BYTES_LIT("occurred_at"));
@@ -196,8 +200,8 @@ static enum gz_err include_record_in_recording_lag(struct evidence_recording_lag
     return GZ_OK;
 }
 
-static enum gz_err add_evidence_item_times(const struct litigation_context *l,
-                                           const struct loan_facts *f, json_t *item)
+static enum gz_err add_event_time_and_lag_to_evidence_item(const struct litigation_context *l,
+                                                           const struct loan_facts *f, json_t *item)
 {
     DEFER(cited_records_fini) struct cited_records cited = {0};
     const struct voucher_record                   *r =
@@ -208,8 +212,8 @@ static enum gz_err add_evidence_item_times(const struct litigation_context *l,
     TRY(evidence_event_and_cosigning_dates(l->bank, f, r, &dates));
     json_object_set_new(item, "fixing", recording_delay_to_json(&dates));
     TRY(cited_records_find(f, r, &cited));
-    for (size_t i = 0; i < cited.n; i++) TRY(include_record_in_recording_lag(&t, cited.rows[i]));
-    if (cited.n == 0) TRY(include_record_in_recording_lag(&t, r));
+    for (size_t i = 0; i < cited.n; i++) TRY(update_max_recording_lag(&t, cited.rows[i]));
+    if (cited.n == 0) TRY(update_max_recording_lag(&t, r));
     if (t.records_n == 0) return GZ_OK;
     json_object_set_new(item, "happened", json_of_bytes(t.occurred_at));
     json_object_set_new(item, "lag_s", json_integer(t.max_lag_s));
@@ -226,7 +230,7 @@ enum gz_err suit_evidence_list_with_times(const struct litigation_context *l,
     JSON_EACH(item, list) {
         json_object_set_new(item, "is_intact",
                             json_boolean(json_member_is(item, "check", EVIDENCE_INTACT)));
-        TRY(add_evidence_item_times(l, f, item));
+        TRY(add_event_time_and_lag_to_evidence_item(l, f, item));
     }
     *out = list == NULL ? json_array() : json_incref(list);
     return GZ_OK;
@@ -245,10 +249,10 @@ static enum gz_err add_timeline_event(json_t *list, struct bytes occurred_at, co
 /* Adds an event such as "放款 300,000.00 元" (drawdown of 300,000 yuan) to the loan's timeline.
  * labels[0] names the event. If the record has an amount in `field`, labels[1] and the amount
  * follow. */
-static enum gz_err add_amount_timeline_event(const struct loan_facts     *f,
-                                             const struct voucher_record *r,
-                                             const char *const labels[2], const char *field,
-                                             json_t *list)
+static enum gz_err add_timeline_event_with_amount(const struct loan_facts     *f,
+                                                  const struct voucher_record *r,
+                                                  const char *const labels[2], const char *field,
+                                                  json_t *list)
 {
     DEFER(buf_fini) struct buf description = {0};
     struct money               amount;
@@ -300,7 +304,7 @@ static enum gz_err add_drawdowns_to_timeline(const struct loan_facts *f, json_t 
     const size_t             n = voucher_list(&f->rows, "loan.drawdown", 0, "occurred_at", rows);
     static const char *const drawn[] = {"放款", " "};
     for (size_t i = 0; i < n; i++)
-        TRY(add_amount_timeline_event(f, rows[i], drawn, "amount", list));
+        TRY(add_timeline_event_with_amount(f, rows[i], drawn, "amount", list));
     return GZ_OK;
 }
 
@@ -311,10 +315,10 @@ enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *su
     const struct bytes         since = json_member_bytes(suit, "overdue_since");
     static const char *const   agreed[] = {"签订借款合同", "，"};
     static const char *const   repaid[] = {"最近一次还款", "，剩余本金 "};
-    TRY(add_amount_timeline_event(f, loan_first_contract(f), agreed, "amount", list));
+    TRY(add_timeline_event_with_amount(f, loan_first_contract(f), agreed, "amount", list));
     TRY(add_drawdowns_to_timeline(f, list));
-    TRY(add_amount_timeline_event(f, loan_newest_record_of_kind(f, "loan.repayment", 0), repaid,
-                                  "balance", list));
+    TRY(add_timeline_event_with_amount(f, loan_newest_record_of_kind(f, "loan.repayment", 0),
+                                       repaid, "balance", list));
     TRY(add_notices_to_timeline(f, list));
     TRY(buf_add_str(&missed, "自该日起未按期还款"));
     if (since.n > 0) TRY(add_timeline_event(list, since, "warn", &missed));
@@ -350,7 +354,7 @@ static json_t *balance_comparison_json(const struct loan_facts *f, const struct 
         else since++, repaid_fen += loan_sums_of_repayment(e).principal;
     }
     if (known == NULL || (since > 0 && n->bank_balances.repayment == NULL)) return json_null();
-    const struct voucher_record *r = loan_claim_record_of_entry(c, known);
+    const struct voucher_record *r = loan_claim_source_record_of_entry(c, known);
     const struct bytes           as_of = loan_field_value(f, r, "balance.as_of");
     const struct bytes           principal = json_member_bytes(claimed, "principal");
     struct money                 left;
@@ -364,15 +368,15 @@ static json_t *balance_comparison_json(const struct loan_facts *f, const struct 
                      "repaid_since", since > 0 ? json_integer(since) : NULL);
 }
 
-enum gz_err suit_compare_booked_balances(const struct loan_facts *f, const json_t *suit,
-                                         json_t **out)
+enum gz_err suit_compare_principal_with_bank_books(const struct loan_facts *f, const json_t *suit,
+                                                   json_t **out)
 {
     DEFER(json_unref) json_t                *list = json_array();
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     const json_t                            *notes = json_object_get(suit, "notes");
     const json_t     *results = json_object_get(json_object_get(suit, "result"), "notes");
     const struct date cutoff = json_member_date(json_object_get(suit, "claim"), "cutoff");
-    const enum gz_err e = loan_claim_classify_records(f, &claim);
+    const enum gz_err e = loan_claim_classify_records_by_loan_note(f, &claim);
     if (e != GZ_LIMIT) TRY(e);
     for (size_t i = 0; i < json_array_size(notes); i++) {
         const struct loan_note *n =

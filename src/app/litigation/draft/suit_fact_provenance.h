@@ -26,5 +26,5 @@ enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *su
  * principal in the bank's books ("own") with the calculated one ("ours"). "repaid_since" counts
  * later repayments that state no balance. Notes without a balance before the claim's cutoff are
  * omitted. */
-enum gz_err suit_compare_booked_balances(const struct loan_facts *f, const json_t *suit,
-                                         json_t **out);
+enum gz_err suit_compare_principal_with_bank_books(const struct loan_facts *f, const json_t *suit,
+                                                   json_t **out);

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/suit/rebuild_suit_from_filing.h"
 #include "host/json_ref.h"
@@ -37,7 +37,7 @@ static enum gz_err validate_documents_of_suit_json(struct bytes text, bool skip_
         if ((skip_evidence_rules && is_error_about_evidence(d)) ||
             is_error_already_reported(d, f) || rule_is_superseded_by_deadline_check(d->rule))
             continue;
-        TRY(screening_results_add_text(f, d->rule, d->message, NULL));
+        TRY(screening_results_add_with_reason(f, d->rule, d->message, NULL));
         struct screening_result *one = screening_results_last_added(f);
         if (d->location.n > 0) one->place = pool_copy_string(&f->pool, d->location);
         one->missing_field_label = pool_copy_string(&f->pool, d->missing_field_label);
@@ -45,7 +45,7 @@ static enum gz_err validate_documents_of_suit_json(struct bytes text, bool skip_
         one->evidence_about = pool_copy_string(&f->pool, d->party_label);
         one->evidence_id = pool_copy_string(&f->pool, d->evidence_number);
     }
-    return pool_check_allocations(&f->pool);
+    return pool_check_for_failed_allocation(&f->pool);
 }
 
 json_t *suit_copy_with_placeholder_evidence(const json_t *suit)

@@ -172,7 +172,7 @@ static enum gz_err update_status_from_website(json_t *status, const json_t *resu
     return GZ_OK;
 }
 
-/* --- applying the outcome of a robot's task to its filing ------------------------------------- */
+/* --- updating a filing with the outcome of the robot that submits it -------------------------- */
 
 /* Stores the receipt numbers of any duplicates of this filing that the robot saw on the website, so
  * that no other suit mistakes one for its own. */
@@ -269,9 +269,9 @@ static enum gz_err apply_website_receipt(struct db                              
 /* Handles a robot's task that stopped before the court's website showed a receipt. If the robot had
  * pressed "submit" and not checked the result, the filing's outcome is unknown; otherwise the
  * filing counts as rejected. */
-static enum gz_err handle_stopped_robot_task(struct db                              *db,
-                                             const struct website_robot_task_report *update,
-                                             struct filing                          *f)
+static enum gz_err update_filing_after_robot_stopped(struct db                              *db,
+                                                     const struct website_robot_task_report *update,
+                                                     struct filing                          *f)
 {
     const json_t *begun = json_object_get(json_object_get(update->report, "saved"), "begun");
     const bool    may_be_there = json_object_size(begun) > 0;
@@ -293,7 +293,7 @@ static enum gz_err handle_stopped_robot_task(struct db                          
 
 /* Handles a stopped robot task that a person has resumed. The filing, with unchanged documents,
  * counts as being in transit to the court again. */
-static enum gz_err handle_resumed_robot_task(struct db *db, struct filing *f)
+static enum gz_err mark_filing_in_transit_on_robot_resume(struct db *db, struct filing *f)
 {
     enum filing_action_kind act;
     if (f->context.state != FILING_HELD || f->context.in_flight_until_s != 0) return GZ_OK;
@@ -357,8 +357,8 @@ enum gz_err website_robot_report_apply(struct db                              *d
     if (s->receipt_number[0] != 0) {
         if (is_over) TRY(apply_website_poll_result(db, update, &f, s));
     } else if (state == ROBOT_DONE) TRY(apply_website_receipt(db, update, &f, s));
-    else if (is_over) TRY(handle_stopped_robot_task(db, update, &f));
-    else if (state != ROBOT_VOID) TRY(handle_resumed_robot_task(db, &f));
+    else if (is_over) TRY(update_filing_after_robot_stopped(db, update, &f));
+    else if (state != ROBOT_VOID) TRY(mark_filing_in_transit_on_robot_resume(db, &f));
     return website_filing_put(db, s);
 }
 

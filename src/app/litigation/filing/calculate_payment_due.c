@@ -57,7 +57,7 @@ static struct payment_due next_instalment_due(const struct payer_liability      
 
 /* Returns what a person must pay under a mediated settlement (调解书), and by when. After a
  * default, the settlement's later instalments may keep their due dates. */
-static struct payment_due payment_due_under_mediation(const struct amount_due_case_facts *c,
+static struct payment_due payment_due_under_mediation(const struct facts_for_payment_due *c,
                                                       struct payment_due full_payment,
                                                       struct date        today)
 {
@@ -84,7 +84,7 @@ static struct payment_due payment_due_under_mediation(const struct amount_due_ca
 }
 
 static struct payment_due payment_due_under_decision(const struct payer_liability       *payer,
-                                                     const struct amount_due_case_facts *c)
+                                                     const struct facts_for_payment_due *c)
 {
     const struct loan_debt *own = &c->party_share;
     if (!c->is_decision_served) return (struct payment_due){.kind = PAY_UNKNOWN};
@@ -123,8 +123,8 @@ static struct payment_due payment_due_under_decision(const struct payer_liabilit
 
 /* Returns what a person must pay as if there were no settlement plan. A suit's costs are included
  * only after the person is served, because the costs would reveal the suit. */
-static struct payment_due payment_due_without_plan(const struct payer_liability       *payer,
-                                                   const struct amount_due_case_facts *c)
+static struct payment_due payment_due_ignoring_settlement_plan(
+    const struct payer_liability *payer, const struct facts_for_payment_due *c)
 {
     if (c->is_decided) return payment_due_under_decision(payer, c);
     const bool is_known = c->are_records_complete && c->debt.basis == DEBT_CONTRACT &&
@@ -139,7 +139,7 @@ static struct payment_due payment_due_without_plan(const struct payer_liability 
 }
 
 struct payment_due payment_due_under_plan_or_suit(const struct payer_liability       *payer,
-                                                  const struct amount_due_case_facts *c)
+                                                  const struct facts_for_payment_due *c)
 {
     if (c->party_share.liability == LIABLE_NONE) return no_payment_due(GROUND_FREED);
     if (c->debt.is_enforced_with_shortfall)
@@ -149,7 +149,7 @@ struct payment_due payment_due_under_plan_or_suit(const struct payer_liability  
         return no_payment_due(GROUND_PLAN_KEPT);
     if (c->is_decided && c->debt.sums.paid_on != OWED_NEVER) return no_payment_due(GROUND_SETTLED);
     if (c->debt.is_all_sold) return (struct payment_due){.kind = PAY_UNKNOWN, GROUND_SOLD};
-    struct payment_due due = payment_due_without_plan(payer, c);
+    struct payment_due due = payment_due_ignoring_settlement_plan(payer, c);
     if (c->plan.state == INSTALMENT_PLAN_RUNNING && due.ground != GROUND_FREED) {
         struct payment_due next = next_instalment_due(payer, &c->plan, GROUND_PLAN);
         next.debt_if_plan_broken = due.amount;
@@ -163,7 +163,7 @@ struct payment_due payment_due_under_plan_or_suit(const struct payer_liability  
 }
 
 struct date payment_deadline_under_decision(const struct payment_due           *due,
-                                            const struct amount_due_case_facts *c)
+                                            const struct facts_for_payment_due *c)
 {
     if (!c->is_decision_served || !c->debt.is_in_force) return (struct date){0};
     if (due->ground == GROUND_JUDGMENT || due->ground == GROUND_MEDIATION) return due->by;

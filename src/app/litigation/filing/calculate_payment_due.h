@@ -24,11 +24,12 @@ enum payment_due_basis {
     GROUND_JUDGMENT,
     GROUND_MEDIATION,
     GROUND_MEDIATION_BROKEN,
-    GROUND_ENFORCED,  /* enforcement is complete, even if the bank has no money yet */
+    /* The court has collected the debt, even if the bank still awaits the money */
+    GROUND_ENFORCED,
     GROUND_SETTLED,   /* the debt, or this person's maximum liability, is paid */
     GROUND_FREED,     /* the decision asks nothing of this person */
     GROUND_SECONDARY, /* a general guarantor need not pay until enforcement fails */
-    GROUND_ASSET,     /* liable only with the mortgaged or pledged asset */
+    GROUND_ASSET,     /* this person is liable only up to the asset that he mortgaged or pledged */
     GROUND_SOLD,      /* the debt is sold, and the bank does not see payments to the buyer */
 };
 
@@ -41,7 +42,7 @@ struct payment_due {
      * 0: unknown. */
     int64_t                debt_if_plan_broken;
     bool                   is_estimate;
-    bool is_capped;           /* the amount is a guarantor's maximum, and the debt is higher */
+    bool is_capped;           /* the debt exceeds the guarantor's cap, so `amount` is that cap */
     bool has_other_notes_due; /* money is also due on other notes of the loan */
 };
 
@@ -56,7 +57,7 @@ struct payment_due payment_due_under_contract(const struct payer_liability      
                                               const struct customer_loan_summary *loan,
                                               int64_t                             arrears);
 
-struct amount_due_case_facts {
+struct facts_for_payment_due {
     struct instalment_plan_status plan;
     struct loan_debt debt; /* the debt on the suit's loan notes, or on all if there is no suit */
     bool             are_records_complete; /* true if the loan's records are complete up to today */
@@ -74,8 +75,8 @@ struct amount_due_case_facts {
 /* Returns what a person must pay, and by when, under a settlement plan, a suit or a decision.
  * PAY_NOTHING with GROUND_CONTRACT means that none of the three applies. */
 struct payment_due payment_due_under_plan_or_suit(const struct payer_liability       *payer,
-                                                  const struct amount_due_case_facts *c);
+                                                  const struct facts_for_payment_due *c);
 /* Returns the deadline for paying under the decision. There is none (year 0) if the decision does
  * not bind this person, or the payment is deferred or done. */
 struct date        payment_deadline_under_decision(const struct payment_due           *due,
-                                                   const struct amount_due_case_facts *c);
+                                                   const struct facts_for_payment_due *c);

@@ -1,16 +1,15 @@
 #include "app/litigation/filing/court_api_capabilities.h"
 
 #include "app/litigation/filing/court_filing_rules.h"
-#include "app/plaintiff_responses.h"
+#include "app/plaintiff_response_to_defendant.h"
 #include "host/alarm.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Returns true if the court's server has the capability COURT_CAN_READ_DAY_FIELDS although its
- * filing rules have no `capabilities` list. That is so for one release of the server. That release
- * is recognised by the filing kind `settlement` or by one of three fields in the rules that earlier
- * releases lack. A court can switch each of those off, so finding any one of them suffices. */
-static bool rules_imply_day_field_capability(const json_t *rules)
+/* Returns true if the court's server can read date-only fields although its filing rules do not
+ * list any capabilities. One release of that server behaves so. It is recognised by features that
+ * older releases lack: the filing kind `settlement`, or any of three fields in the rules. */
+static bool rules_imply_date_only_field_support(const json_t *rules)
 {
     static const char *const members[] = {"party_page", "verify_page", "member_names"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
@@ -25,7 +24,7 @@ struct court_capabilities court_api_capabilities_decode(const json_t *rules)
     JSON_EACH(name, names)
         if (json_is_string(name))
             court_capabilities_add_named(&set, bytes_str(json_string_value(name)));
-    if (names == NULL && rules_imply_day_field_capability(rules))
+    if (names == NULL && rules_imply_date_only_field_support(rules))
         court_capabilities_add(&set, COURT_CAN_READ_DAY_FIELDS);
     return set;
 }
@@ -53,7 +52,7 @@ enum gz_err court_api_has_capability(struct db *db, enum court_capability c, boo
 bool court_api_accepts_filing_kind(const json_t *rules, const char *filing_kind)
 {
     if (!court_accepts_filing_kind(rules, filing_kind)) return false;
-    return plaintiff_response_kind_of(bytes_str(filing_kind)) == RESPONSE_KINDS ||
+    return plaintiff_response_kind_from_code(bytes_str(filing_kind)) == RESPONSE_KINDS ||
            court_capabilities_have(court_api_capabilities_decode(rules), COURT_CAN_TAKE_RESPONSES);
 }
 
@@ -69,7 +68,7 @@ bool alarm_on_missing_court_capabilities(struct court_capabilities known)
     size_t      n = 0;
     for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
         if (lacks_capability_needing_warning(known, c)) lacking[n++] = court_capability_api_name(c);
-    alarm_replace_active_subjects(ALARM_COURT_OUTDATED, lacking, n);
+    alarm_raise_for_subjects_and_clear_others(ALARM_COURT_OUTDATED, lacking, n);
     return n > 0;
 }
 

@@ -162,7 +162,7 @@ bool court_gateway_rejects_size(const struct court_answer *a)
     return a->status == 413 && a->error_code[0] == 0;
 }
 
-const char *court_error_needing_operator(const struct court_answer *a)
+const char *court_error_message_for_operator(const struct court_answer *a)
 {
     if (court_gateway_rejects_size(a))
         return "请求大小超过通往法院平台的网关上限 (413)，材料无需修改："
@@ -174,7 +174,7 @@ const char *court_error_needing_operator(const struct court_answer *a)
     if (strcmp(a->error_code, "signature_time") == 0)
         return "本机与法院的时钟相差超过 5 分钟 (signature_time)：请运维人员校准时钟";
     if (strcmp(a->error_code, "nonce_reused") == 0)
-        return NULL; /* a gateway sent the request twice */
+        return NULL; /* Just a repeated request from a gateway; no operator is needed. */
     return "法院平台或其网关不接受本行的请求签名 (401)："
            "请运维人员核对 court_base 是否为与法院约定的地址，以及网关是否改动了请求";
 }

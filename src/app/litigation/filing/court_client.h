@@ -9,7 +9,8 @@
 
 enum {
     COURT_KEYS_MAX = 4,
-    COURT_SEND_MS = 120 * 1000, /* timeout of POST and PUT; the court answers a batch in 60 s */
+    /* Timeout of POST and PUT. The court may take 60 s for a batch of filings. */
+    COURT_SEND_MS = 120 * 1000,
     COURT_ASK_MS = 30 * 1000,
     COURT_ANSWER_MAX = 64 * 1024 * 1024,
 };
@@ -83,4 +84,4 @@ struct filing_event filing_event_of_court_answer(const struct court_answer *a);
 bool                court_gateway_rejects_size(const struct court_answer *a);
 /* If retrying cannot succeed until an operator acts, returns a static message of the form
  * "cause：remedy". Otherwise returns NULL. */
-const char         *court_error_needing_operator(const struct court_answer *a);
+const char         *court_error_message_for_operator(const struct court_answer *a);

@@ -71,9 +71,10 @@ static json_t *get_or_create_child(json_t *object, const char *name, json_t *(*m
     return json_object_get(object, name);
 }
 
-/* Sets a field in the owner's JSON object "elements". The suffix ".1", as in "drawdown_date.1", is
- * dropped, because the courts' API does not number the first item. */
-static enum gz_err set_filing_fact_field(json_t *owner, char *name, json_t *value)
+/* Sets a field in `owner`'s JSON object "elements", which holds the standardised facts of a case.
+ * The suffix ".1", as in "drawdown_date.1", is dropped, because the courts' API does not number the
+ * first item. */
+static enum gz_err set_filing_elements_json_field(json_t *owner, char *name, json_t *value)
 {
     char *dot = strrchr(name, '.');
     if (dot != NULL && strcmp(dot, ".1") == 0) *dot = 0;
@@ -97,8 +98,9 @@ static json_t *get_or_create_participant(struct filing_participant_index *p, con
     return one;
 }
 
-/* Sets a field such as "defendant.2.name": directly on the participant if it is a standard field,
- * and otherwise under the participant's "elements". */
+/* Sets a participant's field, such as "defendant.2.name", in the filing's JSON. Type, name,
+ * identity number, address and phone are set directly; any other field goes into the participant's
+ * nested object "elements". */
 static enum gz_err set_participant_field(struct filing_participant_index *p, char *role,
                                          char *number_and_field, json_t *value)
 {
@@ -111,7 +113,7 @@ static enum gz_err set_participant_field(struct filing_participant_index *p, cha
     json_t *one = get_or_create_participant(p, key, role);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return json_put(one, member, value);
-    return set_filing_fact_field(one, member, value);
+    return set_filing_elements_json_field(one, member, value);
 }
 
 static enum gz_err set_filing_field(json_t *filing, struct filing_participant_index *p,
@@ -124,7 +126,7 @@ static enum gz_err set_filing_field(json_t *filing, struct filing_participant_in
     char *rest = strchr(name, '.');
     if (rest == NULL) return json_put(filing, name, value);
     *rest++ = 0;
-    if (strcmp(name, "elements") == 0) return set_filing_fact_field(filing, rest, value);
+    if (strcmp(name, "elements") == 0) return set_filing_elements_json_field(filing, rest, value);
     if (strcmp(name, "subject") != 0) return set_participant_field(p, name, rest, value);
     json_t *list = get_or_create_child(filing, "subject", json_array);
     return json_append(list, value);

@@ -67,7 +67,7 @@ uint64_t court_file_size_limit(const struct court_sync_state *f, const char *mat
 bool court_wants_loan_records(const struct court_sync_state *f)
 {
     DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
-    return json_member_flag(rules, "takes_records");
+    return json_member_bool(rules, "takes_records");
 }
 
 bool court_accepts_filing_kind(const json_t *rules, const char *kind)

@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "app/litigation/suit/court_name.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 
 enum { COURT_CODE_MAX = 16 };
 

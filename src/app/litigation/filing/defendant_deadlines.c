@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/docket_to_history_events.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -24,7 +24,8 @@ static bool is_defendants_id_number(const struct suit_as_filed *suit, uint64_t d
     return false;
 }
 
-static enum gz_err assign_defendant_keys(struct suit_as_filed *suit, uint64_t defendant_bits)
+static enum gz_err label_defendants_as_viewer_or_other(struct suit_as_filed *suit,
+                                                       uint64_t              defendant_bits)
 {
     POOL_EACH(participant_list, suit->participant_lists) {
         POOL_EACH(p, *participant_list) {
@@ -37,7 +38,7 @@ static enum gz_err assign_defendant_keys(struct suit_as_filed *suit, uint64_t de
             p->key = pool_copy_string(&suit->pool, buf_bytes(&key));
         }
     }
-    return pool_check_allocations(&suit->pool);
+    return pool_check_for_failed_allocation(&suit->pool);
 }
 
 /* Returns true if the deadline applies to this defendant. After a decision there is no complaint to
@@ -87,7 +88,7 @@ enum gz_err defendant_deadlines_calculate(struct suit_as_filed *suit, uint64_t d
 {
     DEFER(loan_history_free) struct loan_history  *history = loan_history_new();
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
-    TRY(assign_defendant_keys(suit, defendant_bits));
+    TRY(label_defendants_as_viewer_or_other(suit, defendant_bits));
     TRY(history == NULL ? GZ_MEMORY
                         : docket_events_add_for_suit(suit, VIEWPOINT_OF_PARTY, history));
     TRY(deadline_rows_calculate(history, today, NULL, &rows));

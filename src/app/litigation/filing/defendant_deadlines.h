@@ -1,5 +1,5 @@
 /* The deadlines that one defendant is shown: the defendant's own procedural deadlines
- * (calculate_deadline_rows.h), the deadline for evidence, and the one for complying with the
+ * (calculate_loan_deadlines.h), the deadline for evidence, and the one for complying with the
  * decision. The bank's and other defendants' deadlines are never included. */
 #pragma once
 #include "app/decoded_filing_status.h"

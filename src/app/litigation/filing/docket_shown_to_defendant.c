@@ -84,8 +84,9 @@ static struct docket_entry *find_court_entry_for_event(const struct docket     *
 /* Overwrites the dates of the court's docket entry with those that staff entered, after a reviewer
  * has chosen staff's dates. If no entry names the party, an entry without a party is used, because
  * the court may omit the party if the suit has one defendant. */
-static void apply_reviewer_chosen_dates(const struct docket *d, const struct loan_event *event,
-                                        int party_position)
+static void override_docket_dates_with_staff_dates(const struct docket     *d,
+                                                   const struct loan_event *event,
+                                                   int                      party_position)
 {
     struct docket_entry *reported = find_court_entry_for_event(d, event, party_position);
     if (reported == NULL && !event->is_assumed) reported = find_court_entry_for_event(d, event, 0);
@@ -148,7 +149,7 @@ enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
             !bytes_equal_c_string(e->suit, suit->reference))
             continue;
         const struct docket_entry own = docket_entry_from_event(e, place, history);
-        if (e->record == NULL && has_overruled) apply_reviewer_chosen_dates(d, e, place);
+        if (e->record == NULL && has_overruled) override_docket_dates_with_staff_dates(d, e, place);
         if (e->record != NULL && !court_contradicts_service(court_docket, &own))
             docket_insert_entry(d, &own);
     }

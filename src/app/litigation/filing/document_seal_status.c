@@ -31,7 +31,7 @@ static bool has_seal_mark(struct bytes text)
 
 /* Hashes the document's text and decides whether it needs a seal. If the document is a table, only
  * its footer is searched for SEAL_MARK, because a row may happen to quote that text. */
-static enum gz_err hash_text_and_detect_seal_mark(struct document_seal_status *p)
+static enum gz_err hash_document_and_check_if_seal_needed(struct document_seal_status *p)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct paper              *of = &p->unrendered_document;
@@ -72,11 +72,11 @@ static enum gz_err add_document_to_seal_list(void *ctx, const char *name, const 
     (void)snprintf(p->name, sizeof p->name, "%s", name);
     set_unique_document_title(s, p);
     s->n++;
-    return hash_text_and_detect_seal_mark(p);
+    return hash_document_and_check_if_seal_needed(p);
 }
 
-static enum gz_err load_stamped_pages_into_status(void                                  *ctx,
-                                                  const struct stamped_document_or_page *part)
+static enum gz_err update_seal_status_from_stored_stamp(void                                  *ctx,
+                                                        const struct stamped_document_or_page *part)
 {
     struct document_seal_status *p = ctx;
     if (part->page == 0) p->sealed_version = *part;
@@ -88,7 +88,8 @@ static enum gz_err load_stored_seal_state(struct db *db, struct suit_seal_checkl
                                           struct document_seal_status *p)
 {
     if (p->needs_seal)
-        TRY(stamped_pages_list(db, s->suit->id, p->text_hash, load_stamped_pages_into_status, p));
+        TRY(stamped_pages_list(db, s->suit->id, p->text_hash, update_seal_status_from_stored_stamp,
+                               p));
     s->unsealed_n += document_lacks_required_seal(p);
     return GZ_OK;
 }
@@ -239,9 +240,9 @@ static enum gz_err render_unsealed_placeholder_pdf(struct fonts                 
         fonts, &(struct paper){.kind = PAPER_LETTER, .rows_n = 1, .rows = &row}, out);
 }
 
-enum gz_err suit_each_pdf_preferring_sealed(const struct litigation_context *l,
-                                            const struct suit *s, suit_paper_visitor visit,
-                                            void *ctx)
+enum gz_err suit_for_each_sealed_or_plain_pdf(const struct litigation_context *l,
+                                              const struct suit *s, suit_paper_visitor visit,
+                                              void *ctx)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     TRY(suit_seal_checklist_read(l, s, &seals));

@@ -69,10 +69,10 @@ const struct document_seal_status *suit_seal_checklist_find_document(
 
 /* Calls `visit` with the PDF of each of the suit's documents, using the sealed file where there is
  * one. If seals are mandatory, an unsealed document is replaced by a placeholder page, because the
- * court's trial validation of a filing requires a file for each document. */
-enum gz_err suit_each_pdf_preferring_sealed(const struct litigation_context *l,
-                                            const struct suit *s, suit_paper_visitor visit,
-                                            void *ctx);
+ * court's pre-check of a filing needs a file for each document. */
+enum gz_err suit_for_each_sealed_or_plain_pdf(const struct litigation_context *l,
+                                              const struct suit *s, suit_paper_visitor visit,
+                                              void *ctx);
 
 /* stamped_pages_encrypt encrypts a sealed document or scanned page under the loan's key into
  * p->encrypted_file. stamped_pages_decrypt loads and decrypts one, appending to `content`. The

@@ -53,11 +53,11 @@ static bool find_decision_digest(const struct suit_served_on_defendant *s, struc
 {
     const struct court_case_progress *progress = &s->on_file.status.progress;
     const char                       *sm3 = "";
-    if (docket_find_current_decision(&progress->docket).newest_entry == NULL)
+    if (docket_find_standing_court_decision(&progress->docket).newest_entry == NULL)
         sm3 = ruling_find_newest_visible_to_party(progress, s->participant_bits).pdf_hash;
     else if (s->party_status.may_see_decision)
         sm3 = docket_entry_file_hash(
-            docket_decision_pdf_entry(s->on_file.status.stored, &progress->docket));
+            docket_find_entry_with_decision_pdf(s->on_file.status.stored, &progress->docket));
     return text_from_hex(bytes_str(sm3), out->b, HASH_SIZE) == GZ_OK;
 }
 

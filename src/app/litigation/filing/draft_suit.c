@@ -6,15 +6,15 @@
 #include <time.h>
 
 #include "app/litigation/correction/correction_history.h"
-#include "app/litigation/deadline/new_business_suspension.h"
-#include "app/litigation/draft/screen_adverse_records.h"
+#include "app/litigation/deadline/loan_work_during_business_suspension.h"
+#include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/screen_contract_signature.h"
-#include "app/litigation/draft/loan_screening_results.h"
+#include "app/litigation/draft/add_loan_problems_to_screening.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/court_filing_rules.h"
-#include "app/litigation/filing/unknown_court_filings.h"
-#include "app/litigation/filing/draft_change_requests.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
+#include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_evidence_list.h"
@@ -51,10 +51,10 @@ void suit_draft_fini(struct suit_draft *d)
  * uses it. */
 static enum gz_err is_suit_reference_unused(struct db *db, struct bytes reference, bool *is_free)
 {
-    DEFER(suit_fini) struct suit                                 s = {0};
-    DEFER(unknown_court_filing_fini) struct unknown_court_filing f = {0};
-    enum gz_err                                                  e = suit_get(db, reference, &s);
-    if (e == GZ_MISSING) e = unknown_court_filing_get(db, reference, &f);
+    DEFER(suit_fini) struct suit                                             s = {0};
+    DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {0};
+    enum gz_err e = suit_get(db, reference, &s);
+    if (e == GZ_MISSING) e = filing_known_only_to_court_get(db, reference, &f);
     *is_free = e == GZ_MISSING;
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -144,16 +144,17 @@ static enum gz_err record_draft_exhibits_as_evidence(const struct litigation_con
  * corrects a value and drafts at once expects the new value. The timeout counts from when the bank
  * received the newest record, so that the waits for many loans do not add up while the courts are
  * unreachable. */
-static enum gz_err screen_when_cosigned(const struct litigation_context *l,
-                                        const struct suit_draft_request *r, struct time now,
-                                        struct screened_loan *out, struct buf *why)
+static enum gz_err screen_loan_after_records_cosigned(const struct litigation_context *l,
+                                                      const struct suit_draft_request *r,
+                                                      struct time now, struct screened_loan *out,
+                                                      struct buf *why)
 {
     struct newest_loan_record           newest;
     const struct loan_screening_request asked = {
         r->loan, date_in_beijing(now), r->is_contract_number, .typed_fields = r->typed_fields};
     TRY(loan_screen_for_suit(l, &asked, out, why));
     if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
-    TRY(newest_record_received_until(l->db, out->facts.matter_id, INT64_MAX, &newest));
+    TRY(newest_loan_record_received_by_time(l->db, out->facts.matter_id, INT64_MAX, &newest));
     const int64_t age_ms = time_to_ms(now) - newest.received_ms;
     const int64_t until = clock_monotonic_ms() + FRESH_RECORD_MS - (age_ms > 0 ? age_ms : 0);
     while (out->facts.rows.unpublished > 0 && clock_monotonic_ms() < until) {
@@ -169,7 +170,7 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
                                struct suit_draft *d, struct buf *why)
 {
     TRY(join_matters_all(l->bank, l->db));
-    TRY(screen_when_cosigned(l, r, now, &d->loan, why));
+    TRY(screen_loan_after_records_cosigned(l, r, now, &d->loan, why));
     bool is_held;
     TRY(new_business_suspension_blocks_loan(l, d->loan.facts.matter_id, now, &is_held));
     if (is_held) return refuse(why, GZ_BUSY, BUSINESS_STOP_REFUSAL);
@@ -180,7 +181,7 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
         (d->typed_fields = json_deep_copy(r->typed_fields)) == NULL)
         return GZ_MEMORY;
     TRY(change_requests_apply_answers_to_draft(l, &d->loan, d->manual_edits));
-    TRY(suit_set_balance_discrepancies(&d->loan.claim, &d->loan.findings, d->loan.suit));
+    TRY(suit_add_differences_from_bank_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(validate_documents_without_evidence(&d->loan));
     if (d->loan.findings.blocking_n > 0) return refuse(why, GZ_CONFLICT, "筛查未通过，未起草");
     TRY(wait_for_court_filing_list_sync(l, why));
@@ -224,8 +225,8 @@ static enum gz_err audit_suit_drafting(const struct litigation_context *l, const
     return audit_add(l->db, &a);
 }
 
-/* Checks that the suit's version and state are the same as in suit_draft_record_exhibits, and
- * audits the draft. */
+/* Checks that nobody has changed the suit's version or state since this draft was begun, and then
+ * logs the drafting in the audit trail. */
 static enum gz_err check_suit_unchanged(const struct litigation_context *l,
                                         const struct account *by, const struct suit_draft *d,
                                         struct buf *why)
@@ -257,7 +258,7 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
     const struct voucher     *seen = &d->loan.facts.rows;
     DEFER(json_unref) json_t *counted = loan_claim_encode_snapshot(&d->loan.claim);
     if (decided == NULL || counted == NULL) return GZ_MEMORY;
-    TRY(suit_settings_add_rules_to_snapshot(l->settings, counted));
+    TRY(claim_snapshot_add_interest_rules(l->settings, counted));
     TRY(json_put(counted, ADVERSE_SCREENED_MEMBER, json_true()));
     json_t *history = NULL;
     TRY(correction_history_list(l->db, &d->loan.facts, d->loan.manual_edits, 0, &history));
@@ -266,8 +267,8 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
         json_pack("{s:I, s:o}", "last",
                   (json_int_t)suit_manual_edits_newest_id(d->loan.manual_edits), "rows", history);
     if (json_object_update(d->manual_edits, edits) != 0) return GZ_MEMORY;
-    TRY(correction_history_add_drafter_input(d->loan.suit, d->typed_fields, by->person, now,
-                                             history));
+    TRY(correction_history_add_draft_time_entries(d->loan.suit, d->typed_fields, by->person, now,
+                                                  history));
     const struct suit_stored_content text = {
         d->loan.suit, decided, seen->records[seen->records_n - 1].seq, counted, d->manual_edits};
     TRY(suit_content_encrypt(l->bank, l->db, &text, &d->suit));
@@ -279,7 +280,7 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
     TRY(check_suit_unchanged(l, by, d, why));
     if (d->suit.state != SUIT_DRAFTING) d->suit.version++;
     d->suit.state = SUIT_DRAFTED;
-    TRY(suit_save_reviewed_version(l->db, d->suit.id));
+    TRY(suit_save_copy_of_reviewed_draft(l->db, d->suit.id));
     TRY(suit_update(l->db, &d->suit));
     return db_commit(l->db);
 }

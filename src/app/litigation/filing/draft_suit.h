@@ -21,8 +21,7 @@ struct suit_draft {
 void suit_draft_fini(struct suit_draft *d); /* Frees its contents. Use with DEFER. */
 
 struct suit_draft_request {
-    /* True if `loan` is a contract number; otherwise it is the loan's internal identifier
-     * (handle). */
+    /* True if `loan` is a contract number; otherwise it is the loan's internal identifier. */
     bool          is_contract_number;
     struct bytes  loan;
     const json_t *typed_fields; /* fields of the suit that staff have typed in; may be NULL */

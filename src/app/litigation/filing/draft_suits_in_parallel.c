@@ -99,7 +99,7 @@ enum gz_err draft_suits_in_parallel(const struct litigation_context *l, const st
          * context. */
         if (list[i].draft.loan.facts.matter_id == 0) continue;
         audit_note_loan(list[i].draft.loan.facts.matter_id);
-        if (list[i].error != GZ_OK) audit_note_mark_object_refused(err_name(list[i].error));
+        if (list[i].error != GZ_OK) audit_note_mark_last_object_refused(err_name(list[i].error));
     }
     return x.fatal_error;
 }

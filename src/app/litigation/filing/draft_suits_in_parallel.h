@@ -7,8 +7,7 @@
 enum { DRAFT_GROUP = 100 };
 
 struct parallel_draft_job {
-    struct buf
-        loan_identifier; /* The loan's internal identifier (handle) or its contract number. */
+    struct buf        loan_identifier; /* The loan's internal identifier or its contract number. */
     struct suit_draft draft;
     enum gz_err       error; /* the error that ended this draft, explained in `why` */
     struct buf        why;

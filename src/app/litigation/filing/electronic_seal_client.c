@@ -1,6 +1,6 @@
 #include "app/litigation/filing/electronic_seal_client.h"
 
-#include "app/litigation/filing/scan_batch_queue.h"
+#include "app/litigation/filing/stamped_scan_upload_queue.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -165,7 +165,7 @@ enum gz_err suit_check_and_seal_documents(const struct litigation_context *l,
 enum gz_err suit_requires_official_seals(const struct litigation_context *l, struct loaded_suit *s,
                                          bool *out)
 {
-    DEFER(suit_edits_fini) struct suit_edits kept = {0};
+    DEFER(suit_edits_fini) struct suit_manual_edits_and_court_replies kept = {0};
     TRY(loaded_suit_read_manual_edits(s, &kept));
     *out = official_seals_are_required(l) || kept.promises_stamped_documents;
     return GZ_OK;

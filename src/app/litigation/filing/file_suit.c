@@ -3,19 +3,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/error_advice.h"
-#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/error_advice_texts.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/filing/court_requested_supplement.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filing_encryption.h"
-#include "app/litigation/filing/unknown_court_filings.h"
-#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
+#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/filing/apply_website_robot_report.h"
-#include "app/litigation/filing/draft_change_requests.h"
+#include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/filing/upload_filing_files.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -57,8 +57,8 @@ static void existing_filings_fini(struct existing_filings *f)
     loaded_suit_fini(&f->suit);
 }
 
-static enum gz_err merge_filing_json_if_filed(const struct existing_filings *x,
-                                              const struct filing           *f)
+static enum gz_err merge_filing_json_if_court_received_it(const struct existing_filings *x,
+                                                          const struct filing           *f)
 {
     DEFER(buf_fini) struct buf line = {0};
     if (f->context.state != FILING_FILED) return GZ_OK;
@@ -82,7 +82,7 @@ static enum gz_err load_existing_filings(const struct litigation_context *l, con
         if (f->kind == FILING_OF_AMENDMENT) out->amendment = f;
         if (!filing_is_suit_or_supplement(&f->row)) continue;
         out->newest = f;
-        TRY(merge_filing_json_if_filed(out, &f->row));
+        TRY(merge_filing_json_if_court_received_it(out, &f->row));
     }
     return GZ_OK;
 }
@@ -384,7 +384,7 @@ static enum gz_err refuse_if_filing_has_blocking_task(enum filing_staff_task tas
 {
     if (task == FILING_TASK_NONE) return GZ_OK;
     return refuse(why, task == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
-                  filing_task_message(task));
+                  filing_staff_task_message(task));
 }
 
 static enum gz_err store_filing(const struct litigation_context *l, const struct account *by,
@@ -405,8 +405,8 @@ static enum gz_err store_filing(const struct litigation_context *l, const struct
         TRY(stamped_pages_mark_filed(l->db, f->suit_id));
     }
     if (strcmp(f->kind, "amendment") == 0 && task == FILING_TASK_NONE)
-        TRY(amendment_attach_to_loan_change_task(l->db, approved->main_filing_id, f->id,
-                                                 ALL_CHANGES));
+        TRY(amendment_link_to_loan_changed_task(l->db, approved->main_filing_id, f->id,
+                                                ALL_CHANGES));
     if (site != NULL && task == FILING_TASK_NONE)
         TRY(create_website_robot_task(l, f->reference, site->channel, &site->original_filing,
                                       &site->package));
@@ -482,11 +482,11 @@ static enum gz_err choose_new_or_existing_filing(const struct existing_filings *
         f->id = existing->newest->row.id;
         return GZ_OK;
     }
-    if (court_status_ended_unaccepted(&existing->main_filing->status))
+    if (court_status_is_rejected_or_withdrawn(&existing->main_filing->status))
         return refuse(why, GZ_CONFLICT,
                       "本案在法院已了结：如需重新起诉，请先放弃本案，再为该笔贷款重新起草");
     if (existing->main_filing->status.progress.state != COURT_SUPPLEMENT_DUE)
-        return refuse(why, GZ_CONFLICT, filing_task_message(FILING_TASK_USE_SUPPLEMENT));
+        return refuse(why, GZ_CONFLICT, filing_staff_task_message(FILING_TASK_USE_SUPPLEMENT));
     return set_filing_kind_and_reference(f, s, "supplement", "B", existing->n);
 }
 
@@ -659,7 +659,7 @@ enum gz_err suit_abandon_filing(struct db *db, const struct suit *s, bool *is_ab
     TRY(e);
     DEFER(court_status_fini) struct court_status status = {0};
     TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
-    if (court_status_ended_unaccepted(&status)) return GZ_OK;
+    if (court_status_is_rejected_or_withdrawn(&status)) return GZ_OK;
     return filing_abandon(db, &f, is_abandoned, why);
 }
 
@@ -671,11 +671,11 @@ enum gz_err filing_abandon(struct db *db, struct filing *f, bool *is_abandoned, 
     TRY(filing_apply_event(db, f, (struct filing_event){.kind = FILING_DROP}, NULL, &act, &task));
     *is_abandoned = f->context.state == FILING_DROPPED;
     if (*is_abandoned) TRY(website_robot_task_discard(db, f->id, clock_now()));
-    return *is_abandoned ? GZ_OK : buf_add_str(why, filing_task_message(task));
+    return *is_abandoned ? GZ_OK : buf_add_str(why, filing_staff_task_message(task));
 }
 
-enum gz_err suit_preview_supplement_answers(const struct litigation_context *l,
-                                            struct bytes reference, json_t **answers)
+enum gz_err suit_preview_reply_to_supplement_request(const struct litigation_context *l,
+                                                     struct bytes reference, json_t **answers)
 {
     DEFER(suit_fini) struct suit                                 s = {0};
     DEFER(existing_filings_fini) struct existing_filings         existing = {0};
@@ -693,7 +693,7 @@ enum gz_err suit_preview_supplement_answers(const struct litigation_context *l,
         if (e == GZ_OK) e = read_court_filing_rules(l->db, &rules);
         const struct supplement_build_input asked = {&existing.main_filing->status, rules,
                                                      existing.merged_json, p.filing};
-        if (e == GZ_OK) *answers = supplement_request_coverage_json(&asked);
+        if (e == GZ_OK) *answers = supplement_answer_per_court_request_json(&asked);
     }
     /* This is only a preview, so other errors are ignored. They are reported when the supplement is
      * filed. */
@@ -702,7 +702,7 @@ enum gz_err suit_preview_supplement_answers(const struct litigation_context *l,
 
 static enum gz_err refuse_if_operator_needed(const struct court_answer *a, struct buf *why)
 {
-    const char *obstacle = court_error_needing_operator(a);
+    const char *obstacle = court_error_message_for_operator(a);
     if (obstacle == NULL) return GZ_OK;
     return refuse(why, GZ_IO, obstacle);
 }

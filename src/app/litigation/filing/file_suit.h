@@ -24,7 +24,7 @@ struct website_filing_order {
  * which can fail too. *why says what to do about an error:
  * - GZ_MISSING: there is no such suit, or its court accepts no online filings.
  * - GZ_CONFLICT: the suit is not approved or sealed, its loan's records have changed, a right
- *   has expired (screen_expired_rights.h), or the court already has the suit.
+ *   has expired (screen_suit_for_expired_rights.h), or the court already has the suit.
  * - GZ_BUSY: an earlier attempt may still take effect, or the court's rules are not known yet. */
 enum gz_err suit_submit_to_court(const struct litigation_context *l, const struct account *by,
                                  struct bytes reference, struct bytes batch, struct buf *why);
@@ -56,10 +56,10 @@ enum gz_err suit_precheck_at_court(const struct litigation_context *l, const str
                                    struct bytes reference, json_t **result, struct buf *why);
 
 /* Previews how a supplement from the current draft would answer each of the court's requests
- * (supplement_request_coverage_json). *answers is a new reference, or NULL if no supplement is
- * requested or none can be made. */
-enum gz_err suit_preview_supplement_answers(const struct litigation_context *l,
-                                            struct bytes reference, json_t **answers);
+ * (supplement_answer_per_court_request_json). *answers is a new reference, or NULL if no supplement
+ * is requested or none can be made. */
+enum gz_err suit_preview_reply_to_supplement_request(const struct litigation_context *l,
+                                                     struct bytes reference, json_t **answers);
 
 /* The requests that suit_submit_withdrawal_or_amendment can submit as a signed PDF about a suit
  * that the court has: to withdraw the suit, or to amend its claims or defendants (变更诉讼请求). */

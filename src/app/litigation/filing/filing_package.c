@@ -140,8 +140,8 @@ static enum gz_err add_identity_document(struct filing_package *p, struct bytes 
         json_pack("{s:s, s:s, s:O}", "slot", "identity", "name", text, "sm3", digest));
 }
 
-/* The loan whose records a filing's exhibits cite as their sources. */
-struct loan_cited_by_evidence {
+/* The state for adding to a filing the certificates of the loan records that its exhibits cite. */
+struct cited_records_packaging_context {
     const struct litigation_context *l;
     struct loan_facts                facts;
     /* The digests of the certificates already added, by the evidence number of their record.
@@ -150,13 +150,14 @@ struct loan_cited_by_evidence {
     /* How many loan records the filing's exhibits cite so far */
     size_t                           cited_record_count;
 };
-static void loan_cited_by_evidence_fini(struct loan_cited_by_evidence *loan)
+static void cited_records_packaging_context_fini(struct cited_records_packaging_context *loan)
 {
     loan_facts_fini(&loan->facts);
     json_decref(loan->certificate_digests);
 }
 
-static enum gz_err read_loan_of_record(struct bytes id, struct loan_cited_by_evidence *loan)
+static enum gz_err read_loan_of_record(struct bytes                            id,
+                                       struct cited_records_packaging_context *loan)
 {
     DEFER(record_fini) struct record r = {0};
     struct matter                    matter;
@@ -167,8 +168,8 @@ static enum gz_err read_loan_of_record(struct bytes id, struct loan_cited_by_evi
                            &loan->facts, &why);
 }
 
-static enum gz_err add_record_certificate(struct loan_cited_by_evidence *loan, struct bytes id,
-                                          struct filing_package *p, json_t *item)
+static enum gz_err add_record_certificate(struct cited_records_packaging_context *loan,
+                                          struct bytes id, struct filing_package *p, json_t *item)
 {
     DEFER(buf_fini) struct buf certificate = {0};
     DEFER(json_unref)
@@ -176,7 +177,7 @@ static enum gz_err add_record_certificate(struct loan_cited_by_evidence *loan, s
         json_incref(json_object_getn(loan->certificate_digests, (const char *)id.p, id.n));
     if (digest == NULL) {
         const enum gz_err e =
-            evidence_issue_cert_without_files(loan->l->bank, loan->l->db, id, &certificate);
+            evidence_issue_certificate_without_files(loan->l->bank, loan->l->db, id, &certificate);
         if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
         TRY(add_file_to_package(p, (struct bytes){0}, buf_bytes(&certificate), &digest));
         (void)json_object_setn(loan->certificate_digests, (const char *)id.p, id.n, digest);
@@ -187,7 +188,7 @@ static enum gz_err add_record_certificate(struct loan_cited_by_evidence *loan, s
 /* Attaches the certificates of the records that an exhibit cites. They are left out if there are
  * too many, and so is any that cannot be certified now. The suit is filed anyway, and the court
  * then notes that the exhibit's sources were not checked. */
-static enum gz_err add_cited_record_certificates(struct loan_cited_by_evidence *loan,
+static enum gz_err add_cited_record_certificates(struct cited_records_packaging_context *loan,
                                                  struct bytes id, struct filing_package *p,
                                                  json_t *item)
 {
@@ -205,18 +206,18 @@ static enum gz_err add_cited_record_certificates(struct loan_cited_by_evidence *
 
 /* Adds one item of evidence. The cells of `row` are its number, name, source and purpose in the
  * evidence list. */
-static enum gz_err add_evidence_to_package(struct loan_cited_by_evidence   *loan,
-                                           const struct suit_exhibit       *e,
-                                           const struct court_document_row *row,
-                                           struct filing_package           *p)
+static enum gz_err add_evidence_to_package(struct cited_records_packaging_context *loan,
+                                           const struct suit_exhibit              *e,
+                                           const struct court_document_row        *row,
+                                           struct filing_package                  *p)
 {
     const struct litigation_context *l = loan->l;
     DEFER(buf_fini) struct buf       original = {0}, certificate = {0};
     json_t                          *digest = NULL, *proof = NULL;
     const struct evidence_file       file = {e->id, e->file > 1 ? (unsigned)e->file : 1};
     TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
-    enum gz_err certified = evidence_issue_cert_for_defendants(l->bank, l->db, &loan->facts, file,
-                                                               buf_bytes(&original), &certificate);
+    enum gz_err certified = evidence_issue_certificate_for_defendants(
+        l->bank, l->db, &loan->facts, file, buf_bytes(&original), &certificate);
     if (certified == GZ_MEMORY || certified == GZ_IO) return certified;
     /* A record may have several files, but a stored filing can point only to a record's first one.
      * Any other file is therefore copied into the filing. */
@@ -242,8 +243,8 @@ static enum gz_err add_suit_exhibits_to_package(const struct litigation_context 
     const struct suit_facts   *f = suit_facts_of(s);
     const struct suit_exhibit *e = f->evidence.first;
     struct paper               list;
-    DEFER(loan_cited_by_evidence_fini)
-    struct loan_cited_by_evidence loan = {.l = l, .certificate_digests = json_object()};
+    DEFER(cited_records_packaging_context_fini)
+    struct cited_records_packaging_context loan = {.l = l, .certificate_digests = json_object()};
     TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
     if (f->evidence.n > 0) TRY(read_loan_of_record(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
@@ -254,10 +255,10 @@ static enum gz_err add_suit_exhibits_to_package(const struct litigation_context 
 enum gz_err filing_package_add_evidence(const struct litigation_context *l,
                                         const json_t *evidence_items, struct filing_package *p)
 {
-    DEFER(loan_cited_by_evidence_fini)
-    struct loan_cited_by_evidence loan = {.l = l, .certificate_digests = json_object()};
-    const json_t                 *item;
-    size_t                        i;
+    DEFER(cited_records_packaging_context_fini)
+    struct cited_records_packaging_context loan = {.l = l, .certificate_digests = json_object()};
+    const json_t                          *item;
+    size_t                                 i;
     json_array_foreach(evidence_items, i, item) {
         const struct suit_exhibit       e = {.id = json_member_bytes(item, "id"),
                                              .file = suit_evidence_item_file(item).file_number,
@@ -280,7 +281,7 @@ enum gz_err filing_package_build_for_suit(const struct litigation_context *l, st
                          "first_instance", "court", court_code);
     if (p.filing == NULL) return GZ_MEMORY;
     TRY(filing_add_suit_fields(s, p.filing));
-    TRY(suit_each_pdf_preferring_sealed(l, stored, add_generated_suit_document, &p));
+    TRY(suit_for_each_sealed_or_plain_pdf(l, stored, add_generated_suit_document, &p));
     TRY(add_suit_exhibits_to_package(l, s, &p));
     *out = p;
     p = (struct filing_package){0};

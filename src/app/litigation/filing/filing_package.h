@@ -3,7 +3,7 @@
 #pragma once
 #include "app/litigation/filing/court_filing_json.h"
 #include "app/litigation/litigation_context.h"
-#include "store/litigation/filing_file.h"
+#include "store/litigation/files_attached_to_filing.h"
 #include "store/litigation/suit_table.h"
 
 enum { FILING_FILES_MAX = 4000 };

@@ -27,8 +27,8 @@ struct filing_with_loan_change_task {
      * has received the amendment that reports the loan's changes. */
     bool                        is_withdrawn, is_amended;
 };
-static enum gz_err load_filing_and_change_task(struct loaded_suit                  *s,
-                                               struct filing_with_loan_change_task *out)
+static enum gz_err load_filing_and_loan_changed_task(struct loaded_suit                  *s,
+                                                     struct filing_with_loan_change_task *out)
 {
     const struct suit_filings *filings;
     TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL,
@@ -54,7 +54,8 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
     const enum filing_state    state = f->context.state;
     if (f->id == 0 || state == FILING_DROPPED || c->is_withdrawn) return false;
     if (state == FILING_HELD) return f->context.in_flight_until_s != 0;
-    return !court_status_ended_unaccepted(status) && status->progress.state != COURT_CONCLUDED;
+    return !court_status_is_rejected_or_withdrawn(status) &&
+           status->progress.state != COURT_CONCLUDED;
 }
 
 /* --- holding back unsent filings -------------------------------------------------------------- */
@@ -64,7 +65,7 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
  * the queue, for a busy court or for a robot's working hours) and that cannot have reached the
  * court in an earlier attempt. A filing that the court has lost is resent unchanged instead. Call
  * this in a transaction. */
-static enum gz_err hold_back_filing(struct db *db, int64_t filing_id)
+static enum gz_err stop_filing_from_being_sent(struct db *db, int64_t filing_id)
 {
     DEFER(filing_fini) struct filing f = {0};
     DEFER(json_unref)
@@ -91,13 +92,13 @@ static enum gz_err hold_back_unsent_filing(struct db *db, int64_t suit_id)
     TRY(suit_filings_load_without_statuses(db, suit_id, &filings));
     POOL_EACH(f, filings)
         if (filing_is_suit_or_supplement(&f->row)) newest = f->row.id;
-    return hold_back_filing(db, newest);
+    return stop_filing_from_being_sent(db, newest);
 }
 
-enum gz_err outdated_filing_hold_back(struct db *db, int64_t filing_id)
+enum gz_err outdated_filing_block_sending(struct db *db, int64_t filing_id)
 {
     DB_BEGIN(db);
-    TRY(hold_back_filing(db, filing_id));
+    TRY(stop_filing_from_being_sent(db, filing_id));
     TRY(db_commit(db));
     return GZ_BUSY;
 }
@@ -113,11 +114,11 @@ enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, con
     TRY(suit_get_by_id(l->db, f->suit_id, &s));
     TRY(suit_changes_find_since_draft(l, &loaded, &c));
     *seq = c.seq;
-    return c.rows == NULL ? GZ_OK : outdated_filing_hold_back(l->db, f->id);
+    return c.rows == NULL ? GZ_OK : outdated_filing_block_sending(l->db, f->id);
 }
 
-enum gz_err filing_check_current_before_send(const struct litigation_context *l, int64_t filing_id,
-                                             struct buf *why)
+enum gz_err filing_check_not_outdated_before_send(const struct litigation_context *l,
+                                                  int64_t filing_id, struct buf *why)
 {
     DEFER(filing_fini) struct filing             f = {0};
     DEFER(suit_fini) struct suit                 s = {0};
@@ -138,7 +139,8 @@ enum gz_err filing_check_current_before_send(const struct litigation_context *l,
 /* Reads from an audit entry the sequence number of the last changed loan record that staff were
  * told about. Unlike the staff task, the audit entry is permanent. Its detail text is the suit's
  * reference and that number: "S20261221-0001 17". */
-static enum gz_err read_reported_seq_from_audit_entry(void *ctx, int64_t id, const struct audit *a)
+static enum gz_err read_last_reported_record_no_from_audit(void *ctx, int64_t id,
+                                                           const struct audit *a)
 {
     uint64_t    *until = ctx, seq;
     const size_t blank = bytes_find(a->detail, ' ');
@@ -154,7 +156,7 @@ static enum gz_err find_last_record_seq_reported_to_staff(struct db *db, const s
 {
     struct matter m;
     TRY(matter_get_id(db, s->matter_id, &m));
-    return audit_list_matter(db, bytes_str(m.handle), read_reported_seq_from_audit_entry, out);
+    return audit_list_matter(db, bytes_str(m.handle), read_last_reported_record_no_from_audit, out);
 }
 
 static enum gz_err audit_loan_change_action(struct db *db, const struct filing *f, const char *who,
@@ -180,8 +182,8 @@ static enum gz_err audit_loan_changes_reported_to_staff(struct db *db, const str
     return audit_loan_change_action(db, f, "guzheng", REPORTED_ACTION, until);
 }
 
-/* Ends the staff's task about changed records. If the change was undone, the records that undid it
- * are marked as seen, so that they raise no new task. */
+/* Ends the staff task that asks to tell the court about changes to the loan's records. If later
+ * records undid the change, they are marked as seen, so that they raise no new task. */
 static enum gz_err end_loan_change_task(struct db *db, const struct filing *f,
                                         const struct suit_changes *changes)
 {
@@ -200,8 +202,8 @@ static enum gz_err raise_loan_change_task(struct db                             
     struct changed_loan_task t = c->task;
     const struct time        now = clock_now();
     const struct date        due =
-        suit_outdated_action_deadline(changes->reasons, date_in_beijing(now),
-                                      court_case_hearing_date(&c->filing->status.progress));
+        deadline_to_act_on_outdated_suit(changes->reasons, date_in_beijing(now),
+                                         court_case_hearing_date(&c->filing->status.progress));
     if (t.from_seq == from && t.until_seq >= changes->seq) return GZ_OK;
     if (t.from_seq != from || date_to_days(due) < date_to_days(t.due)) t.due = due;
     if (c->is_amended) t.amendment_id = 0;
@@ -212,16 +214,15 @@ static enum gz_err raise_loan_change_task(struct db                             
     t.reason_by = 0;
     t.reason_to_proceed_unchanged[0] = 0;
     log_line(LOG_WARNING, "filing", "a person is needed reference=%s task=%s",
-             c->filing->row.reference, filing_task_name(FILING_TASK_CHANGED));
+             c->filing->row.reference, filing_staff_task_name(FILING_TASK_CHANGED));
     TRY(changed_loan_task_store(db, &t));
     return audit_loan_changes_reported_to_staff(db, &c->filing->row, t.until_seq);
 }
 
 /* Finds the sequence number of the loan's last record that the court knows of or that staff have
  * dealt with. Later records are new changes. */
-static enum gz_err find_last_handled_record_seq(struct loaded_suit                        *s,
-                                                const struct filing_with_loan_change_task *c,
-                                                uint64_t                                  *from)
+static enum gz_err find_last_record_known_to_court_or_staff(
+    struct loaded_suit *s, const struct filing_with_loan_change_task *c, uint64_t *from)
 {
     struct newest_loan_record newest;
     uint64_t                  reported_seq = 0;
@@ -254,10 +255,10 @@ enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
     DEFER(suit_fini) struct suit                 now = {0};
     uint64_t                                     from = 0, seen = 0;
     const struct suit_changes                   *changes = &own;
-    TRY(load_filing_and_change_task(s, &c));
+    TRY(load_filing_and_loan_changed_task(s, &c));
     const struct changed_loan_task before = c.task;
     if (s->row->state != SUIT_DROPPED && is_filing_submitted_or_pending(&c)) {
-        TRY(find_last_handled_record_seq(s, &c, &from));
+        TRY(find_last_record_known_to_court_or_staff(s, &c, &from));
         TRY(loaded_suit_get_last_record_seq(s, &seen));
         if (found != NULL && !found->is_corrected && from == seen && found->seq >= before.until_seq)
             changes = found;
@@ -270,7 +271,7 @@ enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
         return GZ_OK; /* the suit was redrafted meanwhile; the new draft gets its own check */
     if (changes->rows != NULL) TRY(hold_back_unsent_filing(l->db, now.id));
     loaded_suit_clear_cached_filings(s);
-    TRY(load_filing_and_change_task(s, &c));
+    TRY(load_filing_and_loan_changed_task(s, &c));
     /* The result is stale if, while this thread read the loan, another thread ended the staff task
      * or updated it with later changes. */
     const bool is_late = (before.from_seq != 0 && c.task.from_seq == 0) ||
@@ -314,9 +315,9 @@ static bool amendment_covers_changes(const struct changed_loan_task     *t,
            (t->change_reason_bits & ~covered.reasons) == 0;
 }
 
-enum gz_err amendment_attach_to_loan_change_task(struct db *db, int64_t main_filing_id,
-                                                 int64_t                             amendment_id,
-                                                 struct changes_covered_by_amendment covered)
+enum gz_err amendment_link_to_loan_changed_task(struct db *db, int64_t main_filing_id,
+                                                int64_t                             amendment_id,
+                                                struct changes_covered_by_amendment covered)
 {
     struct changed_loan_task t;
     TRY(changed_loan_task_get(db, main_filing_id, &t));

@@ -1,10 +1,10 @@
 /* Handles changes to a loan's records after its suit was submitted. Documents that have not been
  * sent yet are held back. If the court has or may have them, a person gets a task instead
- * (changed_loan_staff_task.h). The task ends when the court receives a supplement, an amendment or
- * a withdrawal, when the case ends, when the change is undone, or when a reviewer confirms a reason
- * to proceed. */
+ * (staff_task_for_loan_changes.h). The task ends when the court receives a supplement, an amendment
+ * or a withdrawal, when the case ends, when the change is undone, or when a reviewer confirms a
+ * reason to proceed. */
 #pragma once
-#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/filing/staff_task_for_loan_changes.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "store/litigation/filing.h"
 
@@ -36,9 +36,9 @@ struct changes_covered_by_amendment {
 /* Attaches an amendment to the staff task about the loan's changed records. That task belongs to
  * the filing that opened the suit, main_filing_id. Call this in the transaction that stores the
  * amendment. The changes count as reported once the court has received the amendment. */
-enum gz_err amendment_attach_to_loan_change_task(struct db *db, int64_t main_filing_id,
-                                                 int64_t                             amendment_id,
-                                                 struct changes_covered_by_amendment covered);
+enum gz_err amendment_link_to_loan_changed_task(struct db *db, int64_t main_filing_id,
+                                                int64_t                             amendment_id,
+                                                struct changes_covered_by_amendment covered);
 /* Marks changes to the loan's records as reported to the court, for an amendment that the court
  * already has on paper. Call this in a transaction. */
 enum gz_err suit_mark_loan_changes_reported(struct db *db, const struct suit *s,
@@ -54,11 +54,11 @@ enum gz_err suit_proceed_despite_loan_changes(struct db *db, const struct accoun
 
 /* Checks that a filing's documents are still current, right before a robot submits them on a
  * court's website. GZ_CONFLICT, explained in *why: the documents are outdated. */
-enum gz_err filing_check_current_before_send(const struct litigation_context *l, int64_t filing_id,
-                                             struct buf *why);
+enum gz_err filing_check_not_outdated_before_send(const struct litigation_context *l,
+                                                  int64_t filing_id, struct buf *why);
 /* Stops an outdated, unsent filing from being sent. On success it returns GZ_BUSY instead of
  * GZ_OK. */
-enum gz_err outdated_filing_hold_back(struct db *db, int64_t filing_id);
+enum gz_err outdated_filing_block_sending(struct db *db, int64_t filing_id);
 /* Holds back a filing whose documents are outdated, and then returns GZ_BUSY. Call this before
  * sending the filing through the API. On GZ_OK the filing may be sent as long as the loan has no
  * record after the sequence number *seq; a *seq of 0 sets no such condition. */

@@ -41,7 +41,7 @@ static enum gz_err add_packed_file(struct exhibit_packer *p, enum packed_exhibit
 {
     struct buf *file;
     if (pdf.n > p->size_max) return GZ_LIMIT;
-    TRY(pdf_join_list_add(&p->packed_files, &file));
+    TRY(pdf_join_list_add_empty_buffer(&p->packed_files, &file));
     TRY(buf_add(file, pdf));
     return buf_add_byte(&p->file_kinds, (uint8_t)kind);
 }

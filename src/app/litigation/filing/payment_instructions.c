@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/conflicting_borrowers.h"
@@ -21,19 +21,19 @@ static bool represents_borrower(const struct person_role_in_loan *person)
     return person->role == PERSON_BORROWER || person->role == PERSON_OWNER;
 }
 
-static bool is_served_with_suit(const struct loan_seen_by_party *l, const char *suit)
+static bool is_served_with_suit(const struct borrower_or_guarantor_loan_view *l, const char *suit)
 {
     return suit != NULL && l->served->suit != NULL && strcmp(l->served->reference, suit) == 0;
 }
 
-struct party_history_keys party_history_keys_of(const struct loan_seen_by_party *l,
-                                                const char                      *suit)
+struct party_ids_in_loan_history party_ids_in_loan_history_of(
+    const struct borrower_or_guarantor_loan_view *l, const char *suit)
 {
     const struct person_viewing_suit        who = suit_viewer_from_loan_party(l->facts, l->person);
     const struct participant_list_as_filed *participant_list =
         suit_as_filed_participants_at(&l->served->on_file, NULL);
-    const struct bytes        numbers[] = {who.credit_code, who.id_number};
-    struct party_history_keys keys = {0};
+    const struct bytes               numbers[] = {who.credit_code, who.id_number};
+    struct party_ids_in_loan_history keys = {0};
     if (!is_served_with_suit(l, suit)) {
         for (size_t i = 0; i < COUNT_OF(numbers); i++)
             if ((keys.keys[keys.n] = loan_history_find_party_key(l->history, numbers[i])) != NULL)
@@ -50,10 +50,11 @@ struct party_history_keys party_history_keys_of(const struct loan_seen_by_party 
     return keys;
 }
 
-static struct payer_liability liability_under_contract(const struct loan_seen_by_party *l)
+static struct payer_liability liability_under_contract(
+    const struct borrower_or_guarantor_loan_view *l)
 {
-    struct payer_liability          who = {LIABLE_DEBTOR, .today = l->history->day};
-    const struct party_history_keys keys = party_history_keys_of(l, NULL);
+    struct payer_liability                 who = {LIABLE_DEBTOR, .today = l->history->day};
+    const struct party_ids_in_loan_history keys = party_ids_in_loan_history_of(l, NULL);
     if (represents_borrower(l->person)) return who;
     who.liability = l->person->role == PERSON_GUARANTOR ? LIABLE_JOINT : LIABLE_COLLATERAL;
     for (size_t i = 0; i < keys.n; i++) {
@@ -68,11 +69,11 @@ static struct payer_liability liability_under_contract(const struct loan_seen_by
 
 /* --- gathering the facts of a suit that determine the amount due ------------------------------ */
 
-static enum gz_err calculate_party_share_of_debt(const struct loan_seen_by_party *l,
+static enum gz_err calculate_party_share_of_debt(const struct borrower_or_guarantor_loan_view *l,
                                                  const char *suit, struct loan_debt *out)
 {
-    const struct party_history_keys keys = party_history_keys_of(l, suit);
-    bool                            is_unnamed = false;
+    const struct party_ids_in_loan_history keys = party_ids_in_loan_history_of(l, suit);
+    bool                                   is_unnamed = false;
     *out = (struct loan_debt){0};
     for (size_t i = 0; i < keys.n; i++) {
         struct loan_debt one;
@@ -89,13 +90,14 @@ static enum gz_err calculate_party_share_of_debt(const struct loan_seen_by_party
 
 /* Returns true if staff's entries show that the decision was served on the person or is final. For
  * a suit filed on paper there is no other source. */
-static bool was_decision_served_per_staff(const struct loan_seen_by_party *l, const char *suit)
+static bool did_staff_record_service_of_decision(const struct borrower_or_guarantor_loan_view *l,
+                                                 const char                                   *suit)
 {
-    const struct party_history_keys keys = party_history_keys_of(l, suit);
-    const struct loan_event        *filed = suit_last_event_of_kinds(l->history, suit, ON(FILED));
-    const enum loan_event_kind      service =
+    const struct party_ids_in_loan_history keys = party_ids_in_loan_history_of(l, suit);
+    const struct loan_event   *filed = suit_last_event_of_kinds(l->history, suit, ON(FILED));
+    const enum loan_event_kind service =
         suit_summarise_decision(l->history, suit).is_decided_on_appeal ? EVENT_FINAL_SERVED
-                                                                            : EVENT_DECISION_SERVED;
+                                                                       : EVENT_DECISION_SERVED;
     for (size_t i = 0; filed != NULL && i < keys.n; i++) {
         if (!identifier_list_contains(filed->parties, bytes_str(keys.keys[i]))) continue;
         POOL_EACH(e, l->history->events)
@@ -134,9 +136,9 @@ static bool is_plan_superseded(const struct agreed_repayment_plan *plan,
  * running plan applies until the person is served with the mediated settlement (调解书), even if
  * staff have already entered that settlement. If the served settlement has other terms than the
  * plan, no plan is returned, so no amount is shown until staff have entered the new terms. */
-static struct instalment_plan_status plan_status_after_decision(
+static struct instalment_plan_status repayment_plan_status_after_judgment(
     const struct agreed_repayment_plan *plan, const struct suit_in_history *suit,
-    const struct amount_due_case_facts *c)
+    const struct facts_for_payment_due *c)
 {
     if (plan->status_if_not_replaced.state == INSTALMENT_PLAN_RUNNING && !c->is_decision_served &&
         !c->debt.is_in_force)
@@ -146,8 +148,8 @@ static struct instalment_plan_status plan_status_after_decision(
     return is_over ? (struct instalment_plan_status){0} : plan->standing;
 }
 
-static enum gz_err gather_payment_case_facts(const struct loan_seen_by_party *l, const char *suit,
-                                             struct amount_due_case_facts *c)
+static enum gz_err gather_facts_for_payment_due(const struct borrower_or_guarantor_loan_view *l,
+                                                const char *suit, struct facts_for_payment_due *c)
 {
     const struct loan_history          *h = l->history;
     const struct defendant_case_status *at = &l->served->party_status;
@@ -160,10 +162,11 @@ static enum gz_err gather_payment_case_facts(const struct loan_seen_by_party *l,
         h, (struct debt_suit_and_party_filter){.suit = c->is_served || c->is_decided ? suit : NULL},
         h->day, &c->debt));
     if (held == NULL || !c->is_decided) return GZ_OK;
-    c->is_decision_served = is_served_with_suit(l, suit) ? at->may_see_decision
-                                                         : was_decision_served_per_staff(l, suit);
+    c->is_decision_served = is_served_with_suit(l, suit)
+                                ? at->may_see_decision
+                                : did_staff_record_service_of_decision(l, suit);
     c->decided_on = suit_summarise_decision(h, suit).on;
-    c->plan = plan_status_after_decision(&h->plan, held, c);
+    c->plan = repayment_plan_status_after_judgment(&h->plan, held, c);
     if (!c->is_decision_served || held->part == NULL) return GZ_OK;
     c->mediation_terms = judgment_instalment_status(h, held->part, NULL);
     POOL_EACH(e, h->events)
@@ -181,7 +184,7 @@ static bool is_loan_note_claimed_by_suit(const struct loan_history *h, const cha
     return filed == NULL || filed->notes.n == 0 || identifier_list_contains(filed->notes, note);
 }
 
-static bool is_note_paid_under_decision(const struct loan_history *h, const char *note_key)
+static bool is_judgment_on_loan_note_paid(const struct loan_history *h, const char *note_key)
 {
     bool is_paid = false;
     POOL_EACH(suit, h->suits)
@@ -193,8 +196,10 @@ static bool is_note_paid_under_decision(const struct loan_history *h, const char
 
 /* Returns true if the loan note is already accounted for by `due`, the amount due under the suit,
  * or by an earlier decision or repayment plan. */
-static bool is_loan_note_accounted_for(const struct loan_history *h, const struct payment_due *due,
-                                       const struct loan_note_in_history *note, bool is_served)
+static bool is_loan_note_covered_by_suit_or_plan(const struct loan_history         *h,
+                                                 const struct payment_due          *due,
+                                                 const struct loan_note_in_history *note,
+                                                 bool                               is_served)
 {
     const struct bytes key = bytes_str(note->key);
     POOL_EACH(suit, h->suits)
@@ -210,10 +215,9 @@ static bool is_loan_note_accounted_for(const struct loan_history *h, const struc
 
 /* Calculates what the person must pay on the loan notes that are not in the list `covered`. The
  * amount is unknown if a second suit is decided or an overdue note was sold. */
-static enum gz_err amount_due_on_other_notes(const struct loan_seen_by_party    *l,
-                                             const struct amount_due_case_facts *c,
-                                             struct identifier_list              covered,
-                                             struct payment_due                 *out)
+static enum gz_err amount_due_on_uncovered_loan_notes(
+    const struct borrower_or_guarantor_loan_view *l, const struct facts_for_payment_due *c,
+    struct identifier_list covered, struct payment_due *out)
 {
     const struct loan_history       *h = l->history;
     const struct payer_liability     who = liability_under_contract(l);
@@ -237,17 +241,17 @@ static enum gz_err amount_due_on_other_notes(const struct loan_seen_by_party    
     return GZ_OK;
 }
 
-static enum gz_err calculate_payment_due(const struct loan_seen_by_party *l,
-                                         struct payment_instructions     *out)
+static enum gz_err calculate_payment_due(const struct borrower_or_guarantor_loan_view *l,
+                                         struct payment_instructions                  *out)
 {
     const struct loan_history   *h = l->history;
     const char                  *suit = loan_newest_suit_reference(h);
     const struct payer_liability who = liability_under_contract(l);
-    struct amount_due_case_facts c = {0};
+    struct facts_for_payment_due c = {0};
     struct customer_loan_summary loan = {0};
     struct identifier_list       covered = {0};
     struct payment_due           other;
-    TRY(gather_payment_case_facts(l, suit, &c));
+    TRY(gather_facts_for_payment_due(l, suit, &c));
     if (!c.is_decided && (c.is_served || c.plan.state != INSTALMENT_PLAN_NONE))
         TRY(customer_loan_summary_as_of_today(
             l->facts, suit_settings_interest_rules(l->settings, l->facts), h->day, &loan));
@@ -259,19 +263,19 @@ static enum gz_err calculate_payment_due(const struct loan_seen_by_party *l,
         out->mediated_settlement = loan_history_suit_by_reference(h, suit)->part;
     POOL_EACH(note, h->notes) {
         const struct bytes key = bytes_str(note->key);
-        if (is_loan_note_accounted_for(h, &out->due, note, c.is_served))
+        if (is_loan_note_covered_by_suit_or_plan(h, &out->due, note, c.is_served))
             POOL_APPEND(&out->pool, covered, &key);
         if (agreed_plan_has_settled_note(&h->plan, note->key, h->day) ||
-            is_note_paid_under_decision(h, note->key))
+            is_judgment_on_loan_note_paid(h, note->key))
             POOL_APPEND(&out->pool, out->settled_notes, &key);
     }
     if (out->due.ground != GROUND_CONTRACT) out->notes_without_schedule = covered;
-    TRY(amount_due_on_other_notes(l, &c, covered, &other));
+    TRY(amount_due_on_uncovered_loan_notes(l, &c, covered, &other));
     const bool is_silent = out->due.kind == PAY_NOTHING &&
                            (out->due.ground == GROUND_CONTRACT || other.kind != PAY_NOTHING);
     if (is_silent) out->due = other;
     else out->due.has_other_notes_due = other.kind != PAY_NOTHING;
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* --- choosing the bank account that the debtor should pay into -------------------------------- */
@@ -288,8 +292,8 @@ struct bytes repayment_account_last_digits(const struct loan_facts          *f,
 
 /* Chooses the account to pay into. After a decision the bank's own account is preferred, because
  * the borrower's may be frozen. */
-static struct payee_account choose_payment_account(const struct loan_seen_by_party *l,
-                                                   const struct payment_due        *due)
+static struct payee_account choose_payment_account(const struct borrower_or_guarantor_loan_view *l,
+                                                   const struct payment_due *due)
 {
     const struct branch_account bank = suit_settings_repayment_account(l->settings, l->facts);
     const struct bytes          tail = repayment_account_last_digits(l->facts, l->person);
@@ -307,8 +311,8 @@ static struct payee_account choose_payment_account(const struct loan_seen_by_par
         .phone = bank.phone};
 }
 
-enum gz_err payment_instructions_calculate(const struct loan_seen_by_party *loan,
-                                           struct payment_instructions     *out)
+enum gz_err payment_instructions_calculate(const struct borrower_or_guarantor_loan_view *loan,
+                                           struct payment_instructions                  *out)
 {
     const bool is_blind = loan->history == NULL || loan_has_conflicting_borrowers(loan->facts);
     const enum gz_err e = is_blind ? GZ_MISSING : calculate_payment_due(loan, out);

@@ -32,7 +32,7 @@ void payment_instructions_fini(
 
 /* The data from which one borrower's or guarantor's view of a loan is calculated. All pointers are
  * borrowed, and must outlive the result. */
-struct loan_seen_by_party {
+struct borrower_or_guarantor_loan_view {
     const json_t                          *settings;
     const struct loan_facts               *facts;
     const struct person_role_in_loan      *person;
@@ -42,17 +42,18 @@ struct loan_seen_by_party {
     const struct suit_served_on_defendant *served;
 };
 /* The keys under which the loan's history knows a person and the person's firm or shop. If the suit
- * (which may be NULL) was served on the person, party_history_keys_of returns one key for each of
- * the person's roles in the suit. That key is "" if the history does not know the party. */
-struct party_history_keys {
+ * (which may be NULL) was served on the person, party_ids_in_loan_history_of returns one key for
+ * each of the person's roles in the suit. That key is "" if the history does not know the party. */
+struct party_ids_in_loan_history {
     const char *keys[4];
     size_t      n;
-} party_history_keys_of(const struct loan_seen_by_party *loan, const char *suit);
+} party_ids_in_loan_history_of(const struct borrower_or_guarantor_loan_view *loan,
+                               const char                                   *suit);
 
 /* Calculates what the person should pay on the loan, and into which account. *out must start as
  * {0}. The only error is GZ_MEMORY. */
-enum gz_err  payment_instructions_calculate(const struct loan_seen_by_party *loan,
-                                            struct payment_instructions     *out);
+enum gz_err  payment_instructions_calculate(const struct borrower_or_guarantor_loan_view *loan,
+                                            struct payment_instructions                  *out);
 /* The last digits of the recorded repayment account. Empty for anybody but the borrower. */
 struct bytes repayment_account_last_digits(const struct loan_facts          *f,
                                            const struct person_role_in_loan *person);

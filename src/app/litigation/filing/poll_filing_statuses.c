@@ -3,10 +3,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/filing/detect_lost_filing.h"
+#include "app/litigation/filing/detect_filing_lost_by_court.h"
 #include "app/litigation/filing/update_filing_state.h"
-#include "app/litigation/filing/unknown_court_filings.h"
-#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
+#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/court_api_capabilities.h"
 #include "app/record/notice_lost_time.h"
 #include "base/text.h"
@@ -90,7 +90,7 @@ static enum gz_err requery_filing(struct filing_status_poll *r, const struct fil
     return GZ_OK;
 }
 
-static bool court_has_different_content(const struct filing *f, const json_t *status)
+static bool court_copy_of_filing_differs(const struct filing *f, const json_t *status)
 {
     const char *digest = json_string_value(json_object_get(status, "sm3"));
     struct hash line;
@@ -101,21 +101,22 @@ static bool court_has_different_content(const struct filing *f, const json_t *st
 /* Handles a filing whose content at the court differs from the bank's copy. If the court received
  * the filing during a period whose data the bank lost in a database restore, the court's version is
  * a correction that the bank has lost, so it is queued for recovery. */
-static enum gz_err queue_edited_filing_for_recovery(struct filing_status_poll *r,
-                                                    const json_t              *status)
+static enum gz_err queue_recovery_if_court_copy_is_newer(struct filing_status_poll *r,
+                                                         const json_t              *status)
 {
     const char *at = json_string_value(json_object_get(status, "received_at"));
     struct time received_at;
     bool        is_lost = false;
     if (at == NULL || time_decode(bytes_str(at), &received_at) != GZ_OK) return GZ_OK;
-    TRY(restore_gap_contains_time(r->sender->db, time_to_ms(received_at), FILING_FENCE_S * 1000,
-                                  &is_lost));
-    return is_lost ? unknown_filing_store(r->sender->db, status) : GZ_OK;
+    TRY(is_time_in_period_lost_in_db_restore(r->sender->db, time_to_ms(received_at),
+                                             FILING_FENCE_S * 1000, &is_lost));
+    return is_lost ? store_filing_known_only_to_court(r->sender->db, status) : GZ_OK;
 }
 
-/* Handles the irregular cases of one status in the court's list: the filing is unknown, has other
- * content than the bank's copy, or has an older version. e is the result of applying the status. */
-static enum gz_err handle_unknown_or_differing_status(struct filing_status_poll *r,
+/* Handles the irregular cases of one status in the court's list of filings: the bank does not know
+ * the filing, or the court has other content or an older version of it. `apply_result` is the
+ * result of storing the status. */
+static enum gz_err reconcile_filing_with_court_status(struct filing_status_poll *r,
                                                       const json_t              *status,
                                                       enum gz_err                apply_result)
 {
@@ -124,12 +125,12 @@ static enum gz_err handle_unknown_or_differing_status(struct filing_status_poll 
     const json_t *version = json_object_get(status, "version");
     if (reference == NULL) return GZ_OK;
     if (r->seen_references != NULL) json_object_set_new(r->seen_references, reference, json_true());
-    if (apply_result == GZ_MISSING) return unknown_filing_store(r->sender->db, status);
+    if (apply_result == GZ_MISSING) return store_filing_known_only_to_court(r->sender->db, status);
     if (apply_result == GZ_MISMATCH) return GZ_OK;
     TRY(apply_result);
     TRY(filing_get(r->sender->db, bytes_str(reference), &f));
-    if (f.context.state != FILING_FILED && court_has_different_content(&f, status))
-        return queue_edited_filing_for_recovery(r, status);
+    if (f.context.state != FILING_FILED && court_copy_of_filing_differs(&f, status))
+        return queue_recovery_if_court_copy_is_newer(r, status);
     const bool is_behind = f.context.state == FILING_FILED && json_is_integer(version) &&
                            (uint64_t)json_integer_value(version) < f.context.version;
     return is_behind ? requery_filing(r, &f) : GZ_OK;
@@ -164,7 +165,7 @@ static enum gz_err apply_status_page(struct filing_status_poll *r, const json_t 
             is_taken && i < PAGE_STATUSES
                 ? results[i]
                 : filing_apply_status_and_commit(r->sender->client.court, r->sender->db, status);
-        TRY(handle_unknown_or_differing_status(r, status, e));
+        TRY(reconcile_filing_with_court_status(r, status, e));
     }
     return GZ_OK;
 }
@@ -214,11 +215,11 @@ static enum gz_err mark_unlisted_filings_as_lost(struct filing_status_poll *r)
  * the court has lost. */
 static enum gz_err needs_full_status_poll(const struct filing_status_poll *r, bool *is_wanted)
 {
-    struct restore_gap lost = {0};
-    const int64_t      kept_ms = r->begun_s * 1000 - r->sync_state.full_read_ms;
-    const enum gz_err  noticed = lost_time_notice(r->sender->bank, r->sender->db);
+    struct period_lost_in_db_restore lost = {0};
+    const int64_t                    kept_ms = r->begun_s * 1000 - r->sync_state.full_read_ms;
+    const enum gz_err                noticed = lost_time_notice(r->sender->bank, r->sender->db);
     if (noticed != GZ_BUSY) TRY(noticed);
-    const enum gz_err e = restore_gap_get_newest(r->sender->db, &lost);
+    const enum gz_err e = period_lost_in_db_restore_get_newest(r->sender->db, &lost);
     if (e != GZ_MISSING) TRY(e);
     *is_wanted = kept_ms >= DAY_MS || kept_ms < 0 || (e == GZ_OK && lost.filings_reread_ms == 0);
     return GZ_OK;
@@ -228,7 +229,7 @@ static enum gz_err finish_full_status_poll(struct filing_status_poll *poll)
 {
     TRY(mark_unlisted_filings_as_lost(poll));
     DB_BEGIN(poll->sender->db);
-    TRY(restore_gap_mark_court_filings_reread(poll->sender->db, poll->begun_s * 1000 + 999));
+    TRY(mark_court_filings_reread_after_db_restore(poll->sender->db, poll->begun_s * 1000 + 999));
     return db_commit(poll->sender->db);
 }
 
@@ -253,5 +254,5 @@ enum gz_err filings_poll_court_statuses(struct filing_sender *s, bool force_full
     now.synced_ms = r.begun_s * 1000;
     if (is_whole) TRY(finish_full_status_poll(&r));
     TRY(store_court_sync_state(s->db, &now));
-    return unknown_filings_recover(s, is_whole);
+    return restore_filings_known_only_to_court(s, is_whole);
 }

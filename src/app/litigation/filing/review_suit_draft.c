@@ -2,12 +2,12 @@
 
 #include <stdio.h>
 
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
-#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/file_suit.h"
-#include "app/litigation/filing/draft_change_requests.h"
+#include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/loan/join_matters.h"

@@ -9,9 +9,10 @@
 struct suit_review_request {
     enum suit_draft_action action; /* any action except SUIT_DRAFT */
     struct bytes           reference;
-    uint64_t               version; /* the version that was reviewed; 0: any */
-    bool are_warnings_confirmed;    /* the reviewer confirms having read the warnings (提醒) */
-    struct bytes reason;            /* required for SUIT_RETURN and SUIT_DROP */
+    /* The version of the draft that was reviewed; 0 accepts any version */
+    uint64_t               version;
+    bool are_warnings_confirmed; /* the reviewer confirms having read the warnings (提醒) */
+    struct bytes reason;         /* required for SUIT_RETURN and SUIT_DROP */
 };
 /* Checks that the user may perform this review action on the suit in its current state. The
  * documents' content is not checked. GZ_DENIED: the user lacks the role, drafted the suit or is its

@@ -7,7 +7,7 @@
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filing_encryption.h"
-#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/upload_filing_files.h"
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
@@ -169,8 +169,8 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
     TRY(upload_filing_files(&s->client, s->bank, s->db, f, s->limits, &answer,
                             &line.are_files_uploaded));
     if (line.are_files_uploaded)
-        TRY(lost_filing_upload_saved_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
-                                            &line.are_files_uploaded));
+        TRY(lost_filing_restore_status_to_court(&s->client, s->bank, s->db, f, s->limits.piece,
+                                                &answer, &line.are_files_uploaded));
     if (answer.status != 0 || !line.are_files_uploaded) filing_sender_update_backoff(s, &answer);
     if (court_gateway_rejects_size(&answer)) {
         TRY(postpone_filing_too_large_for_gateway(s->db, f->id));
@@ -249,7 +249,7 @@ static enum gz_err apply_court_result_to_filing(struct filing_sender *s, int64_t
     if (result_name == NULL) result_name = "";
     if (status != NULL && strcmp(result_name, "conflict") != 0) {
         const enum gz_err taken = filing_apply_status_and_commit(s->client.court, s->db, status);
-        if (taken == GZ_OK) TRY(filing_close_lost_by_court_task(s->db, id));
+        if (taken == GZ_OK) TRY(filing_close_task_about_lost_filing(s->db, id));
         if (taken != GZ_MISMATCH && taken != GZ_MISSING) return taken;
     } else if (strcmp(result_name, "conflict") == 0) e.kind = FILING_CONTENT_CONFLICT;
     else if (strcmp(result_name, "busy") == 0)
@@ -334,7 +334,7 @@ static enum gz_err query_filing_status(struct filing_sender *s, const struct fil
     else filing_sender_update_backoff(s, &a);
     if (a.outcome == COURT_DONE) {
         const enum gz_err e = filing_apply_status_and_commit(s->client.court, s->db, a.body);
-        if (e == GZ_OK) TRY(filing_close_lost_by_court_task(s->db, f->id));
+        if (e == GZ_OK) TRY(filing_close_task_about_lost_filing(s->db, f->id));
         if (e != GZ_MISMATCH && e != GZ_MISSING) return e;
         a.outcome = COURT_NO_ANSWER;
     }

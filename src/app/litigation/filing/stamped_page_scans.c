@@ -4,7 +4,7 @@
 #include "base/wiped_buf.h"
 #include "document/pdf_join_and_split.h"
 #include "document/pdf_page_count.h"
-#include "document/recognition/stamped_page_scan.h"
+#include "document/recognition/read_scan_of_stamped_page.h"
 #include "host/host.h"
 
 /* --- reading the stored scans of a document --------------------------------------------------- */
@@ -107,7 +107,7 @@ static enum gz_err join_scanned_sheets_to_pdf(const struct litigation_context *l
         struct buf                                                *pdf;
         if (sheets->page_states[page] == SEAL_NONE) continue;
         TRY(decrypt_scanned_sheet(l, s, text_digest, page, &sheet));
-        TRY(pdf_join_list_add(&pages, &pdf));
+        TRY(pdf_join_list_add_empty_buffer(&pages, &pdf));
         TRY(pdf_from_full_page_scan(sheet.jpeg, pdf));
     }
     return pages.n == 0 ? GZ_MISSING : pdf_join_list_merge(&pages, out);
@@ -185,11 +185,10 @@ enum gz_err scan_file_count_pages(struct bytes file, unsigned *n, struct buf *wh
     return e;
 }
 
-static enum gz_err store_uploaded_document_scan(const struct litigation_context       *l,
-                                                const struct account                  *by,
-                                                const struct suit_seal_checklist      *seals,
-                                                const struct manual_seal_confirmation *confirmation,
-                                                struct buf                            *why)
+static enum gz_err store_uploaded_document_scan(
+    const struct litigation_context *l, const struct account *by,
+    const struct suit_seal_checklist                *seals,
+    const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why)
 {
     const struct document_seal_status *p =
         suit_seal_checklist_find_document(seals, confirmation->document);
@@ -204,7 +203,7 @@ static enum gz_err store_uploaded_document_scan(const struct litigation_context 
                        p->title, pages, n);
     for (unsigned i = 0; i < n; i++) {
         DEFER(stamped_page_scan_fini) struct stamped_page_scan read = {0};
-        TRY(stamped_page_scan_read(NULL, confirmation->replacement_scan, i, &read));
+        TRY(read_text_and_seal_from_scanned_page(NULL, confirmation->replacement_scan, i, &read));
         const struct scanned_sheet sheet = {.page = {seals->suit->id, p->text_hash, i + 1, n,
                                                      SHEET_UNCHECKED, .position_in_scan = i + 1},
                                             .jpeg = buf_bytes(&read.jpeg)};
@@ -213,22 +212,20 @@ static enum gz_err store_uploaded_document_scan(const struct litigation_context 
     return GZ_OK;
 }
 
-enum gz_err document_scan_confirm_seal(const struct litigation_context *l, const struct account *by,
-                                       const struct suit                     *s,
-                                       const struct manual_seal_confirmation *confirmation,
-                                       struct buf                            *why)
+enum gz_err accept_scan_that_staff_confirm_is_stamped(
+    const struct litigation_context *l, const struct account *by, const struct suit *s,
+    const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     TRY(suit_check_documents_may_be_sealed(l, by, s, why));
     TRY(suit_seal_checklist_read(l, s, &seals));
-    return document_scan_accept_as_sealed(l, by, &seals, confirmation, why);
+    return accept_scan_as_stamped_unchecked(l, by, &seals, confirmation, why);
 }
 
-enum gz_err document_scan_accept_as_sealed(const struct litigation_context       *l,
-                                           const struct account                  *by,
-                                           const struct suit_seal_checklist      *seals,
-                                           const struct manual_seal_confirmation *confirmation,
-                                           struct buf                            *why)
+enum gz_err accept_scan_as_stamped_unchecked(
+    const struct litigation_context *l, const struct account *by,
+    const struct suit_seal_checklist                *seals,
+    const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why)
 {
     const struct suit                 *s = seals->suit;
     const struct document_seal_status *p =

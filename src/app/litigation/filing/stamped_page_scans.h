@@ -47,7 +47,7 @@ struct scanned_sheet {
 enum gz_err scanned_sheet_store(const struct litigation_context *l, const struct account *by,
                                 const struct scanned_sheet *sheet);
 
-struct manual_seal_confirmation {
+struct staff_confirmation_of_stamped_scan {
     struct bytes document; /* the document's file name or title */
     /* The time at which the newest scan that the person has viewed was stored. The confirmation
      * fails if a page was rescanned since. */
@@ -59,18 +59,16 @@ struct manual_seal_confirmation {
  * - GZ_CONFLICT: pages are missing or were rescanned, or suit_check_documents_may_be_sealed fails.
  * - GZ_MISSING: there is no such document.
  * - GZ_MALFORMED: the file is not a scan. */
-enum gz_err document_scan_confirm_seal(const struct litigation_context *l, const struct account *by,
-                                       const struct suit                     *s,
-                                       const struct manual_seal_confirmation *confirmation,
-                                       struct buf                            *why);
+enum gz_err accept_scan_that_staff_confirm_is_stamped(
+    const struct litigation_context *l, const struct account *by, const struct suit *s,
+    const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why);
 /* Accepts a document's scanned sheets because a person has confirmed that they bear the seal.
- * Unlike document_scan_confirm_seal, this function does not check that the suit's documents may be
- * sealed; the caller must do that. */
-enum gz_err document_scan_accept_as_sealed(const struct litigation_context       *l,
-                                           const struct account                  *by,
-                                           const struct suit_seal_checklist      *seals,
-                                           const struct manual_seal_confirmation *confirmation,
-                                           struct buf                            *why);
+ * Unlike accept_scan_that_staff_confirm_is_stamped, this function does not check that the suit's
+ * documents may be sealed; the caller must do that. */
+enum gz_err accept_scan_as_stamped_unchecked(
+    const struct litigation_context *l, const struct account *by,
+    const struct suit_seal_checklist                *seals,
+    const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why);
 /* Counts the sheets in an uploaded scan file. For the errors GZ_MALFORMED, GZ_LIMIT and GZ_IO, *why
  * receives a message for the user. */
 enum gz_err scan_file_count_pages(struct bytes file, unsigned *n, struct buf *why);

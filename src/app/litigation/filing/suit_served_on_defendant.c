@@ -11,7 +11,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/website_filing.h"
 
@@ -76,7 +76,7 @@ struct served_suit_search {
 };
 
 /* The data loaded for one suit while checking whether it was served on a person. */
-struct served_suit_candidate {
+struct suit_checked_for_service_on_person {
     const struct served_suit_search *search;
     struct loaded_suit               suit;
     const struct suit_filings       *filings;
@@ -86,14 +86,14 @@ struct served_suit_candidate {
     /* The digest of the version of the suit that the court received last. */
     struct hash                      received_digest;
 };
-static void served_suit_candidate_fini(struct served_suit_candidate *s)
+static void suit_checked_for_service_fini(struct suit_checked_for_service_on_person *s)
 {
     loaded_suit_fini(&s->suit);
     suit_as_filed_fini(&s->on_file);
     json_decref(s->request_data);
 }
 
-static enum gz_err load_suit_filings(struct served_suit_candidate *s)
+static enum gz_err load_suit_filings(struct suit_checked_for_service_on_person *s)
 {
     TRY(loaded_suit_get_filings(&s->suit, &s->filings));
     POOL_EACH(f, *s->filings)
@@ -108,9 +108,9 @@ static enum gz_err load_suit_filings(struct served_suit_candidate *s)
 
 /* Adds one of the bank's filings to the list of requests that a defendant may see. A filing for
  * which the court has reported no status is still in transit, and is not disclosed. */
-static enum gz_err add_filing_to_visible_requests(struct served_suit_candidate *s,
-                                                  const struct loaded_filing   *loaded,
-                                                  struct bank_motions_at_court *list)
+static enum gz_err add_filing_to_list_shown_to_defendant(
+    struct suit_checked_for_service_on_person *s, const struct loaded_filing *loaded,
+    struct bank_motions_at_court *list)
 {
     const struct filing             *f = &loaded->row;
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -122,19 +122,19 @@ static enum gz_err add_filing_to_visible_requests(struct served_suit_candidate *
     const struct bank_motion_at_court request = {f->kind, loaded->status.progress.state,
                                                  loaded->status.received_on, filing_data};
     POOL_APPEND(&s->on_file.pool, *list, &request);
-    return pool_check_allocations(&s->on_file.pool);
+    return pool_check_for_failed_allocation(&s->on_file.pool);
 }
 
 /* Reads the version of the suit that the court has. That may be the previous one, if a supplement
  * was drafted but not received. */
-static enum gz_err read_suit_version_at_court(const struct served_suit_candidate *candidate,
-                                              const struct suit *s, json_t **out)
+static enum gz_err read_suit_version_at_court(
+    const struct suit_checked_for_service_on_person *candidate, const struct suit *s, json_t **out)
 {
     const struct served_suit_search *x = candidate->search;
     DEFER(suit_fini) struct suit     former = {0};
     DEFER(wiped_buf_fini) struct buf text = {0};
     if (!hash_eq(s->content_hash, candidate->received_digest)) {
-        const enum gz_err e = suit_get_reviewed_version(x->db, s, &former);
+        const enum gz_err e = suit_get_last_reviewed_draft(x->db, s, &former);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         if (e == GZ_OK && hash_eq(former.content_hash, candidate->received_digest)) s = &former;
     }
@@ -145,8 +145,8 @@ static enum gz_err read_suit_version_at_court(const struct served_suit_candidate
 
 /* Adds the person to the defendants in the suit's JSON if an amendment has made that person a
  * defendant. Such a defendant is in the court's participant list, but not in the stored suit. */
-static enum gz_err add_defendant_joined_by_amendment(const struct served_suit_candidate *candidate,
-                                                     json_t                             *suit)
+static enum gz_err add_defendant_joined_by_amendment(
+    const struct suit_checked_for_service_on_person *candidate, json_t *suit)
 {
     const struct person_viewing_suit *who = candidate->search->person;
     json_t                           *defendants = json_object_get(suit, "defendants");
@@ -170,13 +170,14 @@ static enum gz_err add_defendant_joined_by_amendment(const struct served_suit_ca
 /* Finds the person's numbers in the court's list of participants. Returns false if the person is
  * not a defendant. The numbers come from the filings that the court has received, so a later draft
  * does not change them. */
-static bool find_person_participant_numbers(const struct served_suit_candidate   *candidate,
-                                            const json_t                         *suit,
-                                            struct defendant_participant_numbers *out)
+static bool find_person_participant_numbers(
+    const struct suit_checked_for_service_on_person *candidate, const json_t *suit,
+    struct participant_numbers_of_one_defendant *out)
 {
     const json_t *defendants = json_object_get(suit, "defendants");
     bool          is_against = false;
-    *out = (struct defendant_participant_numbers){.defendants_n = json_array_size(defendants)};
+    *out =
+        (struct participant_numbers_of_one_defendant){.defendants_n = json_array_size(defendants)};
     JSON_EACH(defendant, defendants) {
         if (!suit_viewer_is_defendant(candidate->search->person, defendant)) continue;
         is_against = true;
@@ -188,7 +189,7 @@ static bool find_person_participant_numbers(const struct served_suit_candidate  
 
 /* Completes *out, a defendant's view of a suit, with the case updates and the deadlines. The fields
  * `suit` and `defendant_case_status` of *out must already be set. */
-static enum gz_err fill_defendant_view_of_suit(struct served_suit_candidate *candidate,
+static enum gz_err fill_defendant_view_of_suit(struct suit_checked_for_service_on_person *candidate,
                                                const struct suit *s, uint64_t defendant_bits,
                                                struct suit_served_on_defendant *out)
 {
@@ -201,7 +202,7 @@ static enum gz_err fill_defendant_view_of_suit(struct served_suit_candidate *can
                                                    &candidate->on_file.status.progress.docket};
     candidate->request_data = json_array();
     POOL_EACH(f, *candidate->filings)
-        TRY(add_filing_to_visible_requests(candidate, f, &file.requests));
+        TRY(add_filing_to_list_shown_to_defendant(candidate, f, &file.requests));
     TRY(case_updates_for_defendant_json(&file, &out->party_status, &out->case_updates));
     out->participant_bits = defendant_bits;
     TRY(defendant_deadlines_calculate(&candidate->on_file, defendant_bits, &out->party_status,
@@ -211,8 +212,8 @@ static enum gz_err fill_defendant_view_of_suit(struct served_suit_candidate *can
     return GZ_OK;
 }
 
-static bool is_any_defendant_served(const struct served_suit_candidate *candidate,
-                                    const struct suit                  *s)
+static bool is_any_defendant_served(const struct suit_checked_for_service_on_person *candidate,
+                                    const struct suit                               *s)
 {
     const struct loan_history *history = candidate->search->person->history;
     const struct docket       *docket = &candidate->filings->first_instance->status.progress.docket;
@@ -226,12 +227,12 @@ static bool is_any_defendant_served(const struct served_suit_candidate *candidat
 static enum gz_err select_suit_if_served(void *ctx, const struct suit *s)
 {
     struct served_suit_search *x = ctx;
-    DEFER(served_suit_candidate_fini)
-    struct served_suit_candidate         candidate = {.search = x,
-                                                      .suit = loaded_suit_init(x->bank, x->db, s)};
-    DEFER(json_unref) json_t            *suit = NULL;
-    struct defendant_participant_numbers party_numbers;
-    struct case_status                   status;
+    DEFER(suit_checked_for_service_fini)
+    struct suit_checked_for_service_on_person candidate = {
+        .search = x, .suit = loaded_suit_init(x->bank, x->db, s)};
+    DEFER(json_unref) json_t                   *suit = NULL;
+    struct participant_numbers_of_one_defendant party_numbers;
+    struct case_status                          status;
 
     if (x->out->earlier_served_on.year != 0) return GZ_OK;
     TRY(load_suit_filings(&candidate));
@@ -294,7 +295,7 @@ struct court_data_freshness_check {
 
 /* Marks the bank's data from the court as outdated if the staff task `t` shows that the court's
  * reports on the suit are being rejected or not understood. */
-static enum gz_err mark_stale_if_court_sync_task(void *ctx, const struct filing_todo *t)
+static enum gz_err mark_stale_if_task_reports_sync_failure(void *ctx, const struct filing_todo *t)
 {
     struct court_data_freshness *freshness = ctx;
     if (t->task == FILING_TASK_RECEIPT || t->task == FILING_TASK_VANISHED ||
@@ -306,7 +307,7 @@ static enum gz_err mark_stale_if_court_sync_task(void *ctx, const struct filing_
 /* Marks the bank's data from the court as outdated if the bank gets no updates about this suit.
  * That is so for an accepted suit that was filed on a court's website, because the website reports
  * nothing after it has assigned the case number. */
-static enum gz_err mark_stale_if_suit_untracked(void *ctx, const struct suit *s)
+static enum gz_err mark_stale_if_court_sends_no_updates(void *ctx, const struct suit *s)
 {
     const struct court_data_freshness_check     *x = ctx;
     DEFER(suit_filings_fini) struct suit_filings filings = {0};
@@ -318,12 +319,13 @@ static enum gz_err mark_stale_if_suit_untracked(void *ctx, const struct suit *s)
     const enum gz_err e = website_filing_get(x->db, f->row.id, &on_site);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && f->status.progress.state == COURT_ACCEPTED) x->freshness->is_current = false;
-    return filing_todo_list(x->db, f->row.id, mark_stale_if_court_sync_task, x->freshness);
+    return filing_todo_list(x->db, f->row.id, mark_stale_if_task_reports_sync_failure,
+                            x->freshness);
 }
 
-enum gz_err court_data_mark_stale_for_loan(struct db *db, int64_t matter_id,
-                                           struct court_data_freshness *freshness)
+enum gz_err mark_court_data_stale_if_updates_missing(struct db *db, int64_t loan_id,
+                                                     struct court_data_freshness *freshness)
 {
     struct court_data_freshness_check x = {db, freshness};
-    return suit_list_of_loan(db, matter_id, mark_stale_if_suit_untracked, &x);
+    return suit_list_of_loan(db, loan_id, mark_stale_if_court_sends_no_updates, &x);
 }

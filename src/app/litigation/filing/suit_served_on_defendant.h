@@ -72,5 +72,5 @@ enum gz_err court_data_freshness_get(struct db *db, struct time now,
                                      struct court_data_freshness *out);
 /* Sets freshness->is_current to false if this loan has a suit whose progress the bank cannot learn
  * from the courts' list of filings. */
-enum gz_err court_data_mark_stale_for_loan(struct db *db, int64_t matter_id,
-                                           struct court_data_freshness *freshness);
+enum gz_err mark_court_data_stale_if_updates_missing(struct db *db, int64_t loan_id,
+                                                     struct court_data_freshness *freshness);

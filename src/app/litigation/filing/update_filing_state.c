@@ -5,8 +5,8 @@
 #include "app/decoded_filing_status.h"
 #include "app/docket_decoding.h"
 #include "app/litigation/filing/staff_tasks_from_docket.h"
-#include "app/litigation/filing/resubmit_lost_filings.h"
-#include "app/litigation/filing/plaintiff_response_task.h"
+#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
+#include "app/litigation/filing/respond_to_defendant_task.h"
 #include "base/money.h"
 #include "base/text.h"
 #include "core/receipt.h"
@@ -43,7 +43,7 @@ static enum gz_err raise_staff_task_for_filing(struct db *db, const struct filin
     const bool                 wants_detail = task == FILING_TASK_DEFECTS;
     if (wants_detail && detail != NULL) TRY(serialise_json_to_buf(detail, &text));
     log_line(LOG_WARNING, "filing", "a person is needed reference=%s task=%s", f->reference,
-             filing_task_name(task));
+             filing_staff_task_name(task));
     const struct filing_todo t = {.filing_id = f->id,
                                   .task = task,
                                   .raised_ms = now.s * 1000 + now.ns / 1000000,
@@ -100,7 +100,7 @@ enum gz_err filing_apply_event(struct db *db, struct filing *f, struct filing_ev
 /* Drops a motion's unsent or rejected electronic filing if staff have meanwhile submitted the
  * motion on paper at the court. Otherwise the filing would be sent again, or would wait for a
  * correction that is no longer needed. */
-static enum gz_err drop_if_filed_at_counter(struct db *db, struct filing *f)
+static enum gz_err drop_efiling_if_filed_on_paper(struct db *db, struct filing *f)
 {
     DEFER(motion_row_fini) struct motion_row m = {0};
     enum filing_action_kind                  act;
@@ -122,7 +122,7 @@ enum gz_err filing_apply_event_and_commit(struct db *db, int64_t id, struct fili
     DB_BEGIN(db);
     TRY(filing_get_by_id(db, id, &f));
     TRY(filing_apply_event(db, &f, e, &p, &act, NULL));
-    TRY(drop_if_filed_at_counter(db, &f));
+    TRY(drop_efiling_if_filed_on_paper(db, &f));
     return db_commit(db);
 }
 
@@ -212,26 +212,26 @@ static enum gz_err raise_tasks_for_defendant_documents(struct db *db, const stru
 
 /* Raises or closes the staff task which reports that a settlement was declined. A new refusal
  * raises the task even if staff have closed the task for an earlier one. */
-static enum gz_err update_declined_settlement_task(struct db *db, const struct filing *f,
-                                                   const struct court_status *before,
-                                                   const struct court_status *now)
+static enum gz_err update_staff_task_on_declined_settlement(struct db *db, const struct filing *f,
+                                                            const struct court_status *before,
+                                                            const struct court_status *now)
 {
-    const struct docket_entry *refusal = settlement_find_standing_refusal(&now->progress);
+    const struct docket_entry *refusal = settlement_find_refusal_still_in_effect(&now->progress);
     if (refusal != NULL)
         return refusal->index >= before->progress.docket.stored_entries_n ||
-                       settlement_find_standing_refusal(&before->progress) == NULL
+                       settlement_find_refusal_still_in_effect(&before->progress) == NULL
                    ? raise_staff_task_for_filing(db, f, FILING_TASK_SETTLEMENT_DECLINED, NULL)
                    : GZ_OK;
-    if (settlement_find_standing_refusal(&before->progress) == NULL) return GZ_OK;
+    if (settlement_find_refusal_still_in_effect(&before->progress) == NULL) return GZ_OK;
     const enum gz_err e = filing_todo_mark_done(db, f->id, FILING_TASK_SETTLEMENT_DECLINED);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 /* Raises the tasks for changes in a status that the filing's state machine does not see: lost
  * docket entries, a dismissal, and defendants' documents. */
-static enum gz_err raise_tasks_for_status_changes(struct db *db, const struct filing *f,
-                                                  const struct court_status *new_status,
-                                                  uint64_t                   version)
+static enum gz_err raise_staff_tasks_for_court_status_changes(struct db *db, const struct filing *f,
+                                                              const struct court_status *new_status,
+                                                              uint64_t                   version)
 {
     DEFER(court_status_fini) struct court_status held = {0};
     const bool                                   is_newer = version > f->context.version;
@@ -246,7 +246,7 @@ static enum gz_err raise_tasks_for_status_changes(struct db *db, const struct fi
      * separately. */
     if (is_newer && court_status_is_dismissed(new_status) && !court_status_is_dismissed(&held))
         TRY(raise_staff_task_for_filing(db, f, FILING_TASK_DISMISSED, NULL));
-    TRY(update_declined_settlement_task(db, f, &held, new_status));
+    TRY(update_staff_task_on_declined_settlement(db, f, &held, new_status));
     if (filing_kind_of(f) == FILING_OF_SUIT)
         TRY(staff_tasks_update_from_docket(db, f->id, &held.progress, &new_status->progress));
     return raise_tasks_for_defendant_documents(db, f, &held, new_status);
@@ -272,7 +272,7 @@ enum gz_err filing_apply_court_status(const struct court *court, struct db *db,
     if (f.context.state == FILING_FILED && version <= f.context.version) return GZ_OK;
     DEFER(court_status_fini) struct court_status now = {0};
     TRY(court_status_decode((json_t *)(uintptr_t)status, NULL, &now));
-    TRY(raise_tasks_for_status_changes(db, &f, &now, version));
+    TRY(raise_staff_tasks_for_court_status_changes(db, &f, &now, version));
     const struct filing_event e = {.kind = FILING_STATUS,
                                    .status_version = version,
                                    .court_state = bytes_str(now.state_name),

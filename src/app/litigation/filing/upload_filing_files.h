@@ -5,7 +5,7 @@
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/litigation_context.h"
 #include "store/litigation/filing.h"
-#include "store/litigation/filing_file.h"
+#include "store/litigation/files_attached_to_filing.h"
 
 enum {
     UPLOAD_PIECE_MAX = 4 * 1024 * 1024,

@@ -83,7 +83,7 @@ static void pdfs_by_upload_field_fini(struct pdfs_by_upload_field *s)
 static enum gz_err append_pdf_copy(struct pdf_join_list *s, struct bytes pdf)
 {
     struct buf *place;
-    TRY(pdf_join_list_add(s, &place));
+    TRY(pdf_join_list_add_empty_buffer(s, &place));
     return buf_add(place, pdf);
 }
 
@@ -238,7 +238,7 @@ enum gz_err website_filing_package_build(const struct litigation_context *l, str
     const struct suit_facts                                         *f = suit_facts_of(s);
     const struct suit_exhibit                                       *e = f->evidence.first;
     TRY(website_form_values_make(s, &p.form_values, why));
-    TRY(suit_each_pdf_preferring_sealed(l, stored, sort_document_into_upload_field, &all));
+    TRY(suit_for_each_sealed_or_plain_pdf(l, stored, sort_document_into_upload_field, &all));
     for (size_t i = 0; i < f->evidence.n; i++) TRY(add_exhibit_as_pdf(l, &e[i], &all, why));
     for (enum website_upload_field i = 0; i < UPLOAD_FIELD_COUNT; i++)
         TRY(fill_upload_field(&p, &all, i, why));

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/error_advice.h"
+#include "app/error_advice_texts.h"
 #include "app/litigation/filing/court_filing_json.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -105,7 +105,8 @@ static size_t city_prefix_length(struct bytes address)
 
 /* Returns the province of the address `other` if both addresses are in the same city, or else
  * NULL. */
-static const char *province_if_same_city(struct bytes address, struct bytes other)
+static const char *infer_province_from_address_in_same_city(struct bytes address,
+                                                            struct bytes other)
 {
     const char  *province = province_of_address(other);
     const size_t city = city_prefix_length(address);
@@ -117,7 +118,7 @@ static const char *province_if_same_city(struct bytes address, struct bytes othe
 /* Given the text that follows a province's short name in an address, returns true if that name
  * really means the province. For example, 吉林市 is a city in the province 吉林省, and the
  * prefecture 海南藏族自治州 is not in the province 海南省. */
-static bool short_name_means_province(struct bytes text_after_name)
+static bool is_province_rather_than_namesake_city(struct bytes text_after_name)
 {
     static const char *const others[] = {"市", "州", "藏族", "蒙古族", "县"};
     for (size_t i = 0; i < COUNT_OF(others); i++)
@@ -139,15 +140,17 @@ static enum gz_err add_province_to_address(const json_t *form, json_t *party,
     for (size_t i = 0; i < COUNT_OF(provinces); i++)
         if (bytes_starts(address, bytes_str(provinces[i].brief))) {
             const struct bytes behind = bytes_slice(address, strlen(provinces[i].brief), address.n);
-            if (short_name_means_province(behind)) rest = behind;
-            if (short_name_means_province(behind) || bytes_starts(behind, BYTES_LIT("市")))
+            if (is_province_rather_than_namesake_city(behind)) rest = behind;
+            if (is_province_rather_than_namesake_city(behind) ||
+                bytes_starts(behind, BYTES_LIT("市")))
                 province = provinces[i].name;
         }
     if (province == NULL)
-        province = province_if_same_city(address, json_member_bytes(form, "原告住所"));
+        province =
+            infer_province_from_address_in_same_city(address, json_member_bytes(form, "原告住所"));
     for (size_t i = 0; province == NULL && i < json_array_size(parties); i++)
-        province = province_if_same_city(address,
-                                         json_member_bytes(json_array_get(parties, i), "被告住所"));
+        province = infer_province_from_address_in_same_city(
+            address, json_member_bytes(json_array_get(parties, i), "被告住所"));
     /* As a last resort use the credit code, which contains the province of registration (GB
      * 32100). */
     for (size_t i = 0; province == NULL && i < COUNT_OF(provinces) && code.n > DIVISION_AT + 2; i++)

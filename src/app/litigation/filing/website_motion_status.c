@@ -82,8 +82,9 @@ static enum gz_err strike_motion_from_docket(json_t *status, const struct filing
             continue;
         TRY(website_status_add_docket_entry(status, "judge", "struck", f->reference, now));
         json_t *strike = json_array_get(docket, json_array_size(docket) - 1);
-        return json_object_update_new(strike, docket_cancellation_fields(entry)) == 0 ? GZ_OK
-                                                                                      : GZ_MEMORY;
+        return json_object_update_new(strike, docket_fields_to_cancel_entry(entry)) == 0
+                   ? GZ_OK
+                   : GZ_MEMORY;
     }
     return GZ_OK;
 }

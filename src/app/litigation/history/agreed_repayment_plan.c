@@ -76,8 +76,8 @@ static int64_t sum_paid_through_day(struct dated_sums payments, int32_t day)
 static int64_t fen_paid_but_not_deducted_in_offer(struct dated_sums                  payments,
                                                   const struct repayment_settlement *s)
 {
-    const int32_t                             made_on = days_since_1970_or_zero(s->agreed.made_on);
-    const struct settlement_offer_debt_basis *basis = &s->agreed_basis;
+    const int32_t made_on = days_since_1970_or_zero(s->agreed.made_on);
+    const struct debt_basis_of_settlement_offer *basis = &s->agreed_basis;
     if (basis->is_total_paid_known)
         return sum_paid_through_day(payments, made_on) - basis->paid_fen;
     const int64_t that_day =
@@ -138,10 +138,9 @@ static struct identifier_list loan_notes_of_plan(const struct loan_history      
     return notes;
 }
 
-struct settlement_offer_debt_basis settlement_debt_basis_for_today(const struct loan_facts       *f,
-                                                                   const struct loan_calc_result *a,
-                                                                   const struct loan_history     *h,
-                                                                   struct memory_pool *pool)
+struct debt_basis_of_settlement_offer debt_basis_for_offer_made_today(
+    const struct loan_facts *f, const struct loan_calc_result *a, const struct loan_history *h,
+    struct memory_pool *pool)
 {
     struct loan_under_repayment_plan x = {f, a, h, .pool = pool};
     POOL_EACH(note, h->notes) {
@@ -153,7 +152,7 @@ struct settlement_offer_debt_basis settlement_debt_basis_for_today(const struct 
     }
     const struct dated_sums paid = collect_plan_payments(&x);
     const int64_t           all = sum_paid_through_day(paid, OWED_NEVER);
-    return (struct settlement_offer_debt_basis){
+    return (struct debt_basis_of_settlement_offer){
         x.notes, all, all - sum_paid_through_day(paid, days_since_1970_or_zero(h->day) - 1),
         .is_total_paid_known = true};
 }
@@ -222,17 +221,18 @@ static void evaluate_repayment_plan(const struct loan_facts *f, const struct loa
 
 /* Chooses and evaluates the loan's repayment plan. The newest plan applies, unless the previous
  * plan was already fulfilled when the newest was agreed. */
-static void choose_and_evaluate_plan(const struct loan_facts *f, const struct loan_calc_result *a,
-                                     struct repayment_settlement *s, bool is_debt_paid_off,
-                                     struct loan_history *h)
+static void evaluate_applicable_repayment_plan(const struct loan_facts       *f,
+                                               const struct loan_calc_result *a,
+                                               struct repayment_settlement   *s,
+                                               bool is_debt_paid_off, struct loan_history *h)
 {
     if (s->previous.offer.number != 0) {
-        if (s->previous.offer.number < s->agreed.number) settlement_swap_with_previous_plan(s);
+        if (s->previous.offer.number < s->agreed.number) swap_agreed_plan_with_previous_plan(s);
         evaluate_repayment_plan(f, a, s, is_debt_paid_off, h);
         if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED &&
             h->plan.standing.since <= days_since_1970_or_zero(s->previous.agreed_on))
             return;
-        settlement_swap_with_previous_plan(s);
+        swap_agreed_plan_with_previous_plan(s);
     }
     evaluate_repayment_plan(f, a, s, is_debt_paid_off, h);
 }
@@ -252,7 +252,7 @@ static bool is_plan_replaced_by_mediation(const struct loan_history         *h,
     return basis == DEBT_SETTLEMENT && !s->was_mediated;
 }
 
-static int64_t calculate_remainder_to_waive(const struct loan_history *h)
+static int64_t calculate_debt_to_waive_after_plan(const struct loan_history *h)
 {
     int64_t remainder = 0;
     POOL_EACH(note, h->notes)
@@ -260,15 +260,15 @@ static int64_t calculate_remainder_to_waive(const struct loan_history *h)
             remainder += loan_sums_total(note->overdue);
     POOL_EACH(suit, h->suits)
         POOL_EACH(m, suit->received_payments)
-            remainder -= m->amount - received_payment_booked_fen(m);
+            remainder -= m->amount - fen_of_payment_in_bank_books(m);
     return remainder < 0 ? 0 : remainder;
 }
 
-static void settle_notes_of_fulfilled_plan(struct loan_history *h)
+static void mark_notes_settled_by_fulfilled_plan(struct loan_history *h)
 {
     const struct date on = date_of_days(h->plan.standing.since);
     if (h->plan.standing.since > days_since_1970_or_zero(h->day)) return;
-    h->plan.remainder_to_waive = calculate_remainder_to_waive(h);
+    h->plan.remainder_to_waive = calculate_debt_to_waive_after_plan(h);
     POOL_EACH(note, h->plan.notes)
         if (day_loan_note_was_settled(h, *note) == 0)
             loan_event_list_add(&h->events, (struct loan_event){EVENT_SETTLED, on, .note = *note});
@@ -283,10 +283,10 @@ static void mark_plan_replaced_by_mediation(struct loan_history *h)
     h->plan.status_if_not_replaced = h->plan.standing;
     h->plan.standing =
         (struct instalment_plan_status){.since = paid_on, .paid = h->plan.standing.paid};
-    if (paid_on != 0) h->plan.remainder_to_waive = calculate_remainder_to_waive(h);
+    if (paid_on != 0) h->plan.remainder_to_waive = calculate_debt_to_waive_after_plan(h);
 }
 
-static void suspend_enforcement_under_plan(struct loan_history *h)
+static void pause_enforcement_during_repayment_plan(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
         const struct debt_suit_and_party_filter scope = {.suit = suit->reference};
@@ -320,13 +320,14 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
     const enum gz_err e =
         loan_debt_on_day(h, (struct debt_suit_and_party_filter){0}, h->day, &debt);
     if (e != GZ_CORRUPT) TRY(e);
-    choose_and_evaluate_plan(f, calculation, &s, debt.basis != DEBT_UNKNOWN && debt.sums.total == 0,
-                             h);
+    evaluate_applicable_repayment_plan(f, calculation, &s,
+                                       debt.basis != DEBT_UNKNOWN && debt.sums.total == 0, h);
     h->plan.is_mediated = is_plan_replaced_by_mediation(h, &s, debt.basis);
     if (h->plan.is_mediated) mark_plan_replaced_by_mediation(h);
-    if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED) settle_notes_of_fulfilled_plan(h);
-    if (agreed_plan_is_in_force(&h->plan)) suspend_enforcement_under_plan(h);
-    return pool_check_allocations(&s.pool);
+    if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED)
+        mark_notes_settled_by_fulfilled_plan(h);
+    if (agreed_plan_is_in_force(&h->plan)) pause_enforcement_during_repayment_plan(h);
+    return pool_check_for_failed_allocation(&s.pool);
 }
 
 struct instalment_plan_status judgment_instalment_status(const struct loan_history   *h,
@@ -366,7 +367,7 @@ bool agreed_plan_has_settled_note(const struct agreed_repayment_plan *p, const c
            identifier_list_contains(p->notes, bytes_str(note));
 }
 
-int64_t agreed_plan_change_token(const struct agreed_repayment_plan *p)
+int64_t agreed_plan_version_number(const struct agreed_repayment_plan *p)
 {
     return p->standing.state == INSTALMENT_PLAN_NONE
                ? 0

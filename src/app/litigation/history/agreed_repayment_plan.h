@@ -19,7 +19,8 @@ struct agreed_repayment_plan {
     /* Set if a mediated settlement (调解书) has replaced the repayment plan: the status that the
      * plan would have if it still applied. */
     struct instalment_plan_status status_if_not_replaced;
-    /* The bank's books show a waiver on the plan's loan notes since the offer. */
+    /* True if the bank's books show that debt on the plan's loan notes was waived after the plan
+     * was offered. */
     bool                          has_waiver;
     struct identifier_list        notes; /* the loan notes that the plan covers */
     /* The amount that the core banking system still shows as owed after the plan is fulfilled, and
@@ -33,7 +34,7 @@ struct agreed_repayment_plan {
     /* The fen that were paid on or before the cut-off day (cut_off_day) but still count towards the
      * plan's instalments. */
     int64_t paid_before_cut_off;
-    int64_t overdue_principal; /* the principal that was overdue on the day cut_off_day */
+    int64_t overdue_principal; /* the principal overdue on the settlement's cut-off day */
 };
 
 /* Returns the earliest due date, in days since 1970, that is not yet overdue on `day`. That is
@@ -50,10 +51,9 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
 
 /* Returns the basis for a settlement offer made today: the loan notes that the offer covers, and
  * the payments already deducted from the debt. */
-struct settlement_offer_debt_basis settlement_debt_basis_for_today(const struct loan_facts       *f,
-                                                                   const struct loan_calc_result *a,
-                                                                   const struct loan_history     *h,
-                                                                   struct memory_pool *pool);
+struct debt_basis_of_settlement_offer debt_basis_for_offer_made_today(
+    const struct loan_facts *f, const struct loan_calc_result *a, const struct loan_history *h,
+    struct memory_pool *pool);
 
 /* Returns how far the instalments ordered by a judgment or mediated settlement (调解书) are paid.
  * Unless `per_instalment` is NULL, that array receives the state of each instalment. */
@@ -77,4 +77,4 @@ bool    agreed_plan_has_settled_note(const struct agreed_repayment_plan *p, cons
                                      struct date day);
 /* Returns a number that changes whenever the repayment plan or its state does, to detect outdated
  * documents. It is 0 without a plan. */
-int64_t agreed_plan_change_token(const struct agreed_repayment_plan *p);
+int64_t agreed_plan_version_number(const struct agreed_repayment_plan *p);

@@ -41,8 +41,9 @@ static struct court_fee_notice find_fee_notice(const struct loan_history *h, con
 
 /* Returns true if the court has decided the case or accepted the appeal since the fee was paid.
  * That shows that the court has received the fee, which not every court reports. */
-static bool court_proceeded_after_payment(const struct loan_history *h, const char *suit,
-                                          const struct loan_event *notice, struct date paid_on)
+static bool has_case_advanced_since_fee_was_paid(const struct loan_history *h, const char *suit,
+                                                 const struct loan_event *notice,
+                                                 struct date              paid_on)
 {
     const int32_t decided =
         loan_event_days_since_1970(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
@@ -96,7 +97,8 @@ bool fee_payment_apply_to_suit(const struct loan_history              *h,
     const bool               has_ended =
         end != NULL && loan_event_days_since_1970(end) >= loan_event_days_since_1970(notice.event);
     if (is_receipt || has_ended ||
-        (is_whole && court_proceeded_after_payment(h, suit->reference, notice.event, p->on))) {
+        (is_whole &&
+         has_case_advanced_since_fee_was_paid(h, suit->reference, notice.event, p->on))) {
         *sent = (struct unconfirmed_fee_payment){.covered = sent->covered, .voucher = ""};
         return is_whole;
     }

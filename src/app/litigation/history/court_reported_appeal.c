@@ -21,7 +21,7 @@ static struct date day_opposing_appeals_withdrawn(const struct suit_as_filed *on
     const struct docket       *d = &on_file->status.progress.docket;
     const struct docket_entry *withdrawal =
         docket_find_last_entry(d, DOCKET_BIT(APPEAL_WITHDRAWN), 0);
-    const struct remand_entries remand = remand_find_newest_in_docket(d);
+    const struct remand_and_retrial_docket_entries remand = remand_find_newest_in_docket(d);
     if (withdrawal == NULL) return (struct date){0};
     DOCKET_EACH(e, d) {
         if (e->code != DOCKET_APPEAL || e->is_interlocutory != withdrawal->is_interlocutory ||
@@ -65,9 +65,9 @@ static bool has_event_between(const struct loan_history *h, uint64_t kinds, stru
     return false;
 }
 
-static bool precedes_decision_after_remand(const struct loan_history    *h,
-                                           const struct reported_appeal *a,
-                                           const struct loan_event      *e)
+static bool does_event_precede_decision_on_remand(const struct loan_history    *h,
+                                                  const struct reported_appeal *a,
+                                                  const struct loan_event      *e)
 {
     return a->remanded_on.year != 0 && !has_event_between(h, ON_DECISION, a->remanded_on, e);
 }
@@ -83,10 +83,10 @@ static bool is_event_voided_by_docket(const struct loan_history *h, const struct
     if (e->kind == EVENT_HEARING)
         return loan_event_days_since_1970(e) < days_since_1970_or_zero(a->remanded_on);
     return loan_event_kind_is_in(e, ON_DECISION | ON_APPEAL) &&
-           precedes_decision_after_remand(h, a, e);
+           does_event_precede_decision_on_remand(h, a, e);
 }
 
-struct contradicting_docket_step {
+struct step_contradicting_effective_date {
     struct date on;
     /* The display text of the step in the court's docket; NULL if no step contradicts the effective
      * date that staff have entered. */
@@ -96,27 +96,27 @@ struct contradicting_docket_step {
 /* Finds a step in the court's docket, such as an appeal or remand, that contradicts the judgment's
  * effective date as staff have entered it. A pending appeal does not contradict that date if staff
  * have also entered that the appeal decision was served. */
-static struct contradicting_docket_step find_contradicting_step(const struct loan_history    *h,
-                                                                const struct reported_appeal *a,
-                                                                const struct loan_event *entered)
+static struct step_contradicting_effective_date find_step_contradicting_effective_date(
+    const struct loan_history *h, const struct reported_appeal *a, const struct loan_event *entered)
 {
-    const struct contradicting_docket_step none = {0};
-    const struct contradicting_docket_step end =
-        a->decided_on.year != 0 ? (struct contradicting_docket_step){a->decided_on, "作出二审裁判"}
-                                : (struct contradicting_docket_step){a->withdrawn_on, "撤回上诉"};
+    const struct step_contradicting_effective_date none = {0};
+    const struct step_contradicting_effective_date end =
+        a->decided_on.year != 0
+            ? (struct step_contradicting_effective_date){a->decided_on, "作出二审裁判"}
+            : (struct step_contradicting_effective_date){a->withdrawn_on, "撤回上诉"};
     /* If the court has itself reported when the judgment took effect, report no contradiction here:
      * date_conflicts_resolve compares that date with the one that staff entered. */
     POOL_EACH(e, h->events)
         if (e->kind == EVENT_EFFECTIVE && e->record == NULL && bytes_eq(e->suit, entered->suit))
             return none;
-    if (precedes_decision_after_remand(h, a, entered))
-        return (struct contradicting_docket_step){a->remanded_on,
-                                                  docket_outcome_label(RESULT_REMANDED)};
+    if (does_event_precede_decision_on_remand(h, a, entered))
+        return (struct step_contradicting_effective_date){a->remanded_on,
+                                                          docket_outcome_label(RESULT_REMANDED)};
     if (end.on.year != 0)
         return loan_event_days_since_1970(entered) < days_since_1970_or_zero(end.on) ? end : none;
     if (a->lodged_on.year == 0 || has_event_between(h, ON(FINAL_SERVED), a->lodged_on, entered))
         return none;
-    return (struct contradicting_docket_step){a->lodged_on, "有上诉"};
+    return (struct step_contradicting_effective_date){a->lodged_on, "有上诉"};
 }
 
 /* Returns whether the court's docket overrules the judgment's effective date that staff have
@@ -124,9 +124,10 @@ static struct contradicting_docket_step find_contradicting_step(const struct loa
 static bool docket_overrules_effective_date(struct loan_history *h, const struct reported_appeal *a,
                                             const struct loan_event *entered)
 {
-    const struct contradicting_docket_step step = find_contradicting_step(h, a, entered);
-    const struct iso_date_text             day = iso_date_text_of(step.on);
-    char                                   text[256];
+    const struct step_contradicting_effective_date step =
+        find_step_contradicting_effective_date(h, a, entered);
+    const struct iso_date_text day = iso_date_text_of(step.on);
+    char                       text[256];
     if (step.label == NULL) return false;
     POOL_EACH(chosen, h->checks.date_overrides)
         if (strcmp(chosen->entry_record, entered->record) == 0 &&
@@ -145,8 +146,8 @@ static bool docket_overrules_effective_date(struct loan_history *h, const struct
     return true;
 }
 
-enum gz_err reported_appeals_drop_overruled_events(struct reported_appeals appeals,
-                                                   struct loan_history    *h)
+enum gz_err drop_staff_events_contradicted_by_appeals(struct reported_appeals appeals,
+                                                      struct loan_history    *h)
 {
     size_t kept = 0;
     POOL_EACH(a, appeals)
@@ -158,5 +159,5 @@ enum gz_err reported_appeals_drop_overruled_events(struct reported_appeals appea
     POOL_EACH(e, h->events)
         if (e->kind != EVENT_UNKNOWN) h->events.all[kept++] = *e;
     h->events.n = kept;
-    return loan_history_check_allocations(h);
+    return loan_history_check_out_of_memory(h);
 }

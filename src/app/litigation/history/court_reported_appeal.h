@@ -26,5 +26,5 @@ struct reported_appeal reported_appeal_from_docket(const char                 *s
                                                    const struct suit_as_filed *on_file);
 /* Removes from the history the manually entered events that the reported appeals contradict or
  * supersede. Call this before date_conflicts_resolve. */
-enum gz_err            reported_appeals_drop_overruled_events(struct reported_appeals appeals,
-                                                              struct loan_history    *h);
+enum gz_err            drop_staff_events_contradicted_by_appeals(struct reported_appeals appeals,
+                                                                 struct loan_history    *h);

@@ -13,10 +13,10 @@ static const struct {
     [DEBT_MIXED] = {"mixed", "已裁判的借据按裁判文书计算，其余逾期借据按合同计算。"},
 };
 
-/* Returns an unknown debt on any error, so that an unreadable judgment cannot break a list or a
- * page. */
-static struct loan_debt debt_or_unknown(const struct loan_history *h, const char *suit,
-                                        struct date day)
+/* Returns the debt, or a debt marked as unknown on any error, so that an unreadable judgment cannot
+ * break a list or a page. */
+static struct loan_debt get_debt_or_unknown_on_error(const struct loan_history *h, const char *suit,
+                                                     struct date day)
 {
     struct loan_debt d;
     return loan_debt_on_day(h, (struct debt_suit_and_party_filter){.suit = suit}, day, &d) == GZ_OK
@@ -32,7 +32,7 @@ static bool is_debt_total_known(const struct loan_debt *d)
 struct optional_amount debt_total_owed_on_day(const struct loan_history *h, const char *suit,
                                               struct date day)
 {
-    const struct loan_debt d = debt_or_unknown(h, suit, day);
+    const struct loan_debt d = get_debt_or_unknown_on_error(h, suit, day);
     return is_debt_total_known(&d) ? (struct optional_amount){true, money_of_fen(d.sums.total)}
                                    : (struct optional_amount){0};
 }
@@ -78,7 +78,7 @@ static json_t *debt_breakdown_json(const struct loan_debt *d)
 
 /* --- describing a debt as JSON and text ------------------------------------------------------- */
 
-static json_t *json_true_or_null_pointer(bool flag)
+static json_t *json_true_or_omitted(bool flag)
 {
     return flag ? json_true() : NULL;
 }
@@ -98,14 +98,14 @@ static json_t *debt_summary_json(const struct loan_history *h, const struct loan
                      json_of_date(debt_calculation_date(h, d, day)), "total",
                      is_debt_total_known(d) ? json_of_money(money_of_fen(d->sums.total)) : NULL,
                      "is_estimate",
-                     json_true_or_null_pointer(d->is_estimate || d->has_unreliable_records),
-                     "is_sold", json_true_or_null_pointer(d->is_all_sold), "is_written_off",
-                     json_true_or_null_pointer(d->is_written_off));
+                     json_true_or_omitted(d->is_estimate || d->has_unreliable_records), "is_sold",
+                     json_true_or_omitted(d->is_all_sold), "is_written_off",
+                     json_true_or_omitted(d->is_written_off));
 }
 
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day)
 {
-    const struct loan_debt d = debt_or_unknown(h, suit, day);
+    const struct loan_debt d = get_debt_or_unknown_on_error(h, suit, day);
     return debt_summary_json(h, &d, day);
 }
 
@@ -139,7 +139,7 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
 enum gz_err debt_statement_for_printing(const struct loan_history *h, struct date day,
                                         struct printed_debt_statement *out, struct buf *explanation)
 {
-    const struct loan_debt d = debt_or_unknown(h, NULL, day);
+    const struct loan_debt d = get_debt_or_unknown_on_error(h, NULL, day);
     *out = (struct printed_debt_statement){.on = debt_calculation_date(h, &d, day)};
     if (is_debt_total_known(&d)) {
         out->total = (struct optional_amount){true, money_of_fen(d.sums.total)};
@@ -151,7 +151,7 @@ enum gz_err debt_statement_for_printing(const struct loan_history *h, struct dat
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day)
 {
     DEFER(buf_fini) struct buf explanation = {0};
-    const struct loan_debt     d = debt_or_unknown(h, suit, day);
+    const struct loan_debt     d = get_debt_or_unknown_on_error(h, suit, day);
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
     if (explain_debt(h, &d, &explanation) != GZ_OK) return NULL;
     json_t *more = json_pack("{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says",

@@ -56,7 +56,7 @@ static inline bool discrepancy_needs_reviewer(const struct discrepancy_to_verify
 /* Adds a discrepancy to the loan's history, with a copy of the display text `text`. The item's
  * other strings must live as long as the history. An item that needs a reviewer is skipped if its
  * record is already verified. A failed allocation is reported later by
- * loan_history_check_allocations. */
+ * loan_history_check_out_of_memory. */
 void discrepancy_add_to_history(struct loan_history *h, struct discrepancy_to_verify item,
                                 struct bytes text);
 /* Finds an item to verify, or returns NULL. `suit_or_record` is the suit's reference for

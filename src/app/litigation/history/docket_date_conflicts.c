@@ -14,7 +14,7 @@
 /* The procedural steps for which the date that staff entered is compared with the court's. A step
  * can happen again, for example after a remand. Two events of the same kind are separate
  * occurrences if an event in `restarting_events` lies between their dates. */
-static const struct date_checked_procedural_step {
+static const struct procedural_step_to_compare_dates_of {
     enum loan_event_kind kind;
     const char          *date_label;
     uint64_t             restarting_events;
@@ -29,7 +29,8 @@ static const struct date_checked_procedural_step {
     {EVENT_EFFECTIVE, "生效日", 0},
     {EVENT_ENFORCEMENT_ENDED, "执行完毕日", ON(ENFORCEMENT)},
 };
-static const struct date_checked_procedural_step *const step_of_decision = &governed_steps[0];
+static const struct procedural_step_to_compare_dates_of *const step_of_decision =
+    &governed_steps[0];
 
 /* The working state for comparing the dates of one manual entry with the court's docket. */
 struct manual_vs_court_date_comparison {
@@ -92,8 +93,8 @@ static bool is_day_between_events(struct date day, const struct loan_event *a,
 /* Returns true if the event `e` restarts a procedural step such as service, so that the step before
  * `e` and the step after `e` are two separate occurrences. Dropping a defendant restarts steps only
  * for that party. A judgment restarts them only if it follows an appeal. */
-static bool event_makes_step_new_occurrence(const struct loan_event_list *original_events,
-                                            const struct loan_event *e, struct bytes party)
+static bool does_event_restart_procedural_step(const struct loan_event_list *original_events,
+                                               const struct loan_event *e, struct bytes party)
 {
     if (e->kind == EVENT_DROPPED) return bytes_eq(e->party, party);
     if (e->kind != EVENT_DECIDED) return true;
@@ -104,9 +105,9 @@ static bool event_makes_step_new_occurrence(const struct loan_event_list *origin
     return false;
 }
 
-static bool is_same_procedural_step(const struct loan_event_list              *original_events,
-                                    const struct suit_in_history              *suit,
-                                    const struct date_checked_procedural_step *step,
+static bool is_same_procedural_step(const struct loan_event_list *original_events,
+                                    const struct suit_in_history *suit,
+                                    const struct procedural_step_to_compare_dates_of *step,
                                     const struct loan_event *a, const struct loan_event *b)
 {
     if (a->kind != b->kind || !bytes_eq(a->suit, b->suit) || !bytes_eq(a->party, b->party) ||
@@ -115,7 +116,7 @@ static bool is_same_procedural_step(const struct loan_event_list              *o
     POOL_EACH(e, *original_events)
         if (loan_event_kind_is_in(e, step->restarting_events) && bytes_eq(e->suit, a->suit) &&
             is_day_between_events(e->on, a, b) &&
-            event_makes_step_new_occurrence(original_events, e, a->party))
+            does_event_restart_procedural_step(original_events, e, a->party))
             return false;
     POOL_EACH(failed, suit->course.unserved)
         if (a->party.n > 0 && bytes_equal_c_string(a->party, failed->party_id) &&
@@ -135,7 +136,7 @@ static bool is_reported_by_court(const struct loan_event *e)
  * for EVENT_EFFECTIVE, and the latest for other kinds. */
 static const struct loan_event *find_court_event_for_step(
     const struct loan_event_list *original_events, const struct suit_in_history *suit,
-    const struct date_checked_procedural_step *step, const struct loan_event *staff_event)
+    const struct procedural_step_to_compare_dates_of *step, const struct loan_event *staff_event)
 {
     const struct loan_event *found = NULL;
     POOL_EACH(e, *original_events) {
@@ -190,7 +191,7 @@ static struct court_payment_period find_court_payment_period(const struct loan_h
 
 /* Discards the payment period and deadline that the court reported for a judgment, after a reviewer
  * has found them wrong. */
-static void discard_court_payment_period(const struct manual_vs_court_date_comparison *x)
+static void discard_days_to_pay_reported_by_court(const struct manual_vs_court_date_comparison *x)
 {
     x->suit->court_payment_period = (struct court_payment_period){0};
     POOL_EACH(e, x->history->events)
@@ -214,7 +215,7 @@ static enum gz_err compare_days_to_pay(struct manual_vs_court_date_comparison *x
     if (*entered_days_apply) return GZ_OK;
     *entered_days_apply = reviewer_prefers_staff_entry(x, t.comparison_text);
     if (*entered_days_apply) {
-        discard_court_payment_period(x);
+        discard_days_to_pay_reported_by_court(x);
         return GZ_OK;
     }
     if (!has_last_day)
@@ -256,11 +257,10 @@ static enum gz_err compare_payment_deadline(struct manual_vs_court_date_comparis
 
 /* --- resolving date conflicts between one manual entry and the court's docket ----------------- */
 
-static enum gz_err reconcile_entered_and_court_date(struct manual_vs_court_date_comparison *x,
-                                                    const struct loan_event_list *original_events,
-                                                    const struct date_checked_procedural_step *step,
-                                                    const struct loan_event *entered,
-                                                    const struct loan_event *reported)
+static enum gz_err reconcile_entered_and_court_date(
+    struct manual_vs_court_date_comparison *x, const struct loan_event_list *original_events,
+    const struct procedural_step_to_compare_dates_of *step, const struct loan_event *entered,
+    const struct loan_event *reported)
 {
     const char *party = loan_event_text_as_c_string(entered->party);
     if (loan_event_days_since_1970(entered) == loan_event_days_since_1970(reported)) return GZ_OK;
@@ -298,10 +298,9 @@ static bool is_newest_decision(const struct manual_vs_court_date_comparison *x,
  * a copy of the history's events from before any change. If the court has reported the same
  * procedural step, entered values that prevail are copied into the court's event, and the entry's
  * own event is marked for removal. */
-static enum gz_err resolve_entry_date_conflicts(struct loan_history          *h,
-                                                const struct loan_event_list *original_events,
-                                                const struct date_checked_procedural_step *step,
-                                                const struct loan_event                   *entered)
+static enum gz_err resolve_entry_date_conflicts(
+    struct loan_history *h, const struct loan_event_list *original_events,
+    const struct procedural_step_to_compare_dates_of *step, const struct loan_event *entered)
 {
     DEFER(manual_vs_court_date_comparison_fini)
     struct manual_vs_court_date_comparison x = {
@@ -333,7 +332,7 @@ static enum gz_err resolve_all_date_conflicts(struct loan_history *h)
 {
     DEFER(loan_event_list_fini) struct loan_event_list original_events = {0};
     POOL_EACH(e, h->events) POOL_APPEND(&original_events.pool, original_events, e);
-    TRY(pool_check_allocations(&original_events.pool));
+    TRY(pool_check_for_failed_allocation(&original_events.pool));
     for (size_t i = 0; i < COUNT_OF(governed_steps); i++)
         POOL_EACH(e, original_events)
             if (e->kind == governed_steps[i].kind && e->record != NULL &&

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/suit_content_encryption.h"
@@ -56,7 +56,7 @@ static void set_defendant_key(struct loan_history                    *history,
 
 /* Returns the keys of the loan notes that the suit claims. If the suit names none, the list's array
  * is NULL, which means all notes. */
-static struct identifier_list claimed_loan_notes(struct suit_as_filed *on_file)
+static struct identifier_list keys_of_loan_notes_claimed_in_suit(struct suit_as_filed *on_file)
 {
     if (on_file->loan_note_numbers.n == 0) return (struct identifier_list){0};
     struct identifier_list keys = {pool_alloc(&on_file->pool, sizeof *keys.all), 0};
@@ -70,8 +70,8 @@ static struct identifier_list claimed_loan_notes(struct suit_as_filed *on_file)
     return keys;
 }
 
-static bool is_asset_claimed(const struct suit_as_filed      *on_file,
-                             const struct frozen_asset_label *asset)
+static bool is_asset_collateral_in_suit(const struct suit_as_filed      *on_file,
+                                        const struct frozen_asset_label *asset)
 {
     POOL_EACH(name, on_file->collateral)
         if (texts_compare_leniently(*name, bytes_str(asset->name)) == TEXTS_SAME) return true;
@@ -80,13 +80,13 @@ static bool is_asset_claimed(const struct suit_as_filed      *on_file,
 
 /* Returns the keys of the collateral that the suit claims. An empty list means that it claims none;
  * the list's array is never NULL, which would mean all. */
-static struct identifier_list claimed_assets(const struct loan_history *history,
-                                             struct suit_as_filed      *on_file)
+static struct identifier_list keys_of_collateral_claimed_in_suit(const struct loan_history *history,
+                                                                 struct suit_as_filed      *on_file)
 {
     struct identifier_list keys = {pool_alloc(&on_file->pool, sizeof *keys.all), 0};
     POOL_EACH(asset, history->things) {
         const struct bytes key = bytes_str(asset->key);
-        if (keys.n < NAMES_MAX && is_asset_claimed(on_file, asset))
+        if (keys.n < NAMES_MAX && is_asset_collateral_in_suit(on_file, asset))
             POOL_APPEND(&on_file->pool, keys, &key);
     }
     return keys;
@@ -114,9 +114,9 @@ static struct optional_amount decode_optional_amount(const json_t *object, const
     return s;
 }
 
-enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
-                                       enum deadline_viewpoint     viewpoint,
-                                       struct loan_history        *history)
+enum gz_err docket_events_add_for_suit(const struct suit_as_filed                 *on_file,
+                                       enum side_that_deadlines_are_calculated_for viewpoint,
+                                       struct loan_history                        *history)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
     const struct court_status          *status = &on_file->status;
@@ -125,17 +125,17 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
     const char                         *state = status->progress.state == COURT_ACCEPTED
                                                     ? court_filing_state_name(COURT_ACCEPTED)
                                                     : status->state_name;
-    struct court_recorded_suit          c = {
-                 .reference = on_file->reference,
-                 .received_on = on_file->received_on,
-                 .state = docket_code_from_name(state),
-                 .docket = status->progress.docket,
-                 .fee = decode_optional_amount(status->fee.stored, "amount"),
-                 .fee_paid = decode_optional_amount(status->fee.stored, "paid"),
-                 .fee_due_by = status->fee.due_by,
-                 .supplement_due_by = status->supplement.due_by,
-                 .loan_notes = on_file->loan_note_numbers,
-                 .collateral = on_file->collateral,
+    struct suit_as_recorded_by_court    c = {
+           .reference = on_file->reference,
+           .received_on = on_file->received_on,
+           .state = docket_code_from_name(state),
+           .docket = status->progress.docket,
+           .fee = decode_optional_amount(status->fee.stored, "amount"),
+           .fee_paid = decode_optional_amount(status->fee.stored, "paid"),
+           .fee_due_by = status->fee.due_by,
+           .supplement_due_by = status->supplement.due_by,
+           .loan_notes = on_file->loan_note_numbers,
+           .collateral = on_file->collateral,
     };
     POOL_EACH(one, on_file->participant_lists) {
         const struct participant_list_snapshot participant_list =
@@ -154,7 +154,7 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
     suit->costs = money_fen(on_file->costs);
     POOL_EACH(asset, suit->course.frozen_assets)
         POOL_APPEND(&history->pool, history->things, asset);
-    return loan_history_check_allocations(history);
+    return loan_history_check_out_of_memory(history);
 }
 
 static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, const char *court_name,
@@ -164,9 +164,9 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
         for (size_t i = 0; i < participant_list->n && i < NAMES_MAX; i++)
             if (participant_list->all[i].role == ON_FILE_DEFENDANT)
                 set_defendant_key(history, participant_list, &participant_list->all[i]);
-    on_file->loan_note_numbers = claimed_loan_notes(on_file);
-    on_file->collateral = claimed_assets(history, on_file);
-    TRY(pool_check_allocations(&on_file->pool));
+    on_file->loan_note_numbers = keys_of_loan_notes_claimed_in_suit(on_file);
+    on_file->collateral = keys_of_collateral_claimed_in_suit(history, on_file);
+    TRY(pool_check_for_failed_allocation(&on_file->pool));
     struct suit_in_history *suit = loan_history_get_or_add_suit(history, on_file->reference);
     if (suit == NULL) return GZ_MEMORY;
     suit->court = pool_copy_string(&history->pool, bytes_str(court_name));
@@ -196,7 +196,7 @@ static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
     DEFER(loaded_suit_fini)
     struct loaded_suit other = loaded_suit_init(g->litigation->bank, g->litigation->db, s);
     POOL_APPEND(&g->pool, *g, &(struct suit_as_filed){0});
-    TRY(pool_check_allocations(&g->pool));
+    TRY(pool_check_for_failed_allocation(&g->pool));
     struct loaded_suit *loaded =
         loaded_suit_is_same_version(g->already_loaded, s) ? g->already_loaded : &other;
     const enum gz_err e = suit_as_filed_read(loaded, &g->all[g->n - 1]);
@@ -223,11 +223,11 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
             loan_history_suit_by_reference(history, g.all[i].reference)->reference, &g.all[i]);
         POOL_APPEND(&history->pool, *appeals, &appeal);
     }
-    return loan_history_check_allocations(history);
+    return loan_history_check_out_of_memory(history);
 }
 
-enum gz_err set_costs_of_counter_filed_suits(const struct litigation_context *l,
-                                             struct loan_history             *history)
+enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l,
+                                              struct loan_history             *history)
 {
     POOL_EACH(suit, history->suits) {
         if (!suit->is_at_counter || suit->is_entered || suit->state[0] != 0) continue;
@@ -247,9 +247,9 @@ enum gz_err set_costs_of_counter_filed_suits(const struct litigation_context *l,
 
 /* Returns true if a party whom the court failed to serve was served later. Staff may have entered a
  * service, for example by public notice, that the docket lacks. */
-static bool was_unserved_party_served_later(const struct loan_history   *history,
-                                            const char                  *reference,
-                                            const struct unserved_party *party)
+static bool was_party_served_after_failed_attempt(const struct loan_history   *history,
+                                                  const char                  *reference,
+                                                  const struct unserved_party *party)
 {
     POOL_EACH(e, history->events)
         if (loan_event_kind_is_in(e, ON(SERVED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED)) &&
@@ -260,14 +260,14 @@ static bool was_unserved_party_served_later(const struct loan_history   *history
     return false;
 }
 
-void docket_mark_unknown_outcomes(struct loan_history *history)
+void mark_closed_suits_with_unknown_outcome(struct loan_history *history)
 {
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
         size_t      kept = 0;
         POOL_EACH(party, suit->course.unserved)
             if (suit_event_ending_without_judgment(history, reference) == NULL &&
-                !was_unserved_party_served_later(history, reference, party))
+                !was_party_served_after_failed_attempt(history, reference, party))
                 suit->course.unserved.all[kept++] = *party;
         suit->course.unserved.n = kept;
         if (kept == 0) suit->course.unserved_on = (struct date){0};

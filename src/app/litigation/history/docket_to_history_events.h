@@ -16,14 +16,14 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
 /* Adds the events of one filed suit to the loan's history. Each of the suit's defendants must
  * already have its key in that history. The suit's `loan_note_numbers` and `collateral` must be
  * lists of the history's keys for loan notes and assets; a list whose array is NULL means all. */
-enum gz_err docket_events_add_for_suit(const struct suit_as_filed *on_file,
-                                       enum deadline_viewpoint     viewpoint,
-                                       struct loan_history        *history);
+enum gz_err docket_events_add_for_suit(const struct suit_as_filed                 *on_file,
+                                       enum side_that_deadlines_are_calculated_for viewpoint,
+                                       struct loan_history                        *history);
 /* Sets is_end_unknown for each concluded suit whose outcome is unknown, and removes the parties who
  * were served after all from each suit's list of unserved parties. Call this after the manually
  * entered events are in the history. */
-void        docket_mark_unknown_outcomes(struct loan_history *history);
+void        mark_closed_suits_with_unknown_outcome(struct loan_history *history);
 /* Sets the costs of each suit that was drafted in this system and filed on paper, as its complaint
  * claims them. The history must already have the events that staff have entered. */
-enum gz_err set_costs_of_counter_filed_suits(const struct litigation_context *l,
-                                             struct loan_history             *history);
+enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l,
+                                              struct loan_history             *history);

@@ -30,7 +30,8 @@ static const struct voucher_record *find_manual_record_or_correction(
     static const char *const fields[] = {"principal", "interest", "penalty", "compound", "status"};
     const struct voucher_record *newest = is_manually_entered_record(record) ? record : NULL;
     for (size_t i = 0; record->corrected_by.n > 0 && i < COUNT_OF(fields); i++) {
-        const struct voucher_record *by = loan_field_with_correction(f, record, fields[i]).by;
+        const struct voucher_record *by =
+            loan_field_value_and_its_correction(f, record, fields[i]).by;
         if (is_manually_entered_record(by) && (newest == NULL || by->seq > newest->seq))
             newest = by;
     }
@@ -129,7 +130,8 @@ static struct bytes manual_record_id_of_payment(const struct loan_facts       *f
 
 /* Returns how many fen of the received payment `m` are known only from manual entries, with no
  * report from a banking system. */
-static int64_t manually_entered_fen(const struct loan_facts *f, const struct received_payment *m)
+static int64_t fen_known_only_from_manual_entries(const struct loan_facts       *f,
+                                                  const struct received_payment *m)
 {
     int64_t rest =
         m->is_staff_entered_transfer || manual_record_id_of_payment(f, m).n > 0 ? m->amount : 0;
@@ -138,15 +140,16 @@ static int64_t manually_entered_fen(const struct loan_facts *f, const struct rec
     return rest;
 }
 
-static enum gz_err flag_payments_if_payoff_is_manual(const struct payment_verification_context *x,
-                                                     const struct suit_in_history *suit,
-                                                     int64_t                       overpaid)
+static enum gz_err flag_manual_payments_needed_for_payoff(
+    const struct payment_verification_context *x, const struct suit_in_history *suit,
+    int64_t overpaid)
 {
     int64_t unreported = 0;
-    POOL_EACH(m, suit->received_payments) unreported += manually_entered_fen(x->facts, m);
+    POOL_EACH(m, suit->received_payments)
+        unreported += fen_known_only_from_manual_entries(x->facts, m);
     if (unreported <= overpaid) return GZ_OK;
     POOL_EACH(m, suit->received_payments)
-        if (manually_entered_fen(x->facts, m) > 0)
+        if (fen_known_only_from_manual_entries(x->facts, m) > 0)
             TRY(flag_manual_payoff_for_review(x->history, suit->reference,
                                               m->is_staff_entered_transfer
                                                   ? bytes_str(m->record)
@@ -166,7 +169,7 @@ static bool has_overdue_principal_in_books(const struct loan_history    *h,
         if (filed == NULL || filed->notes.n == 0 ||
             identifier_list_contains(filed->notes, bytes_str(note->key)))
             left += note->overdue.principal;
-    POOL_EACH(m, suit->received_payments) left -= m->amount - received_payment_booked_fen(m);
+    POOL_EACH(m, suit->received_payments) left -= m->amount - fen_of_payment_in_bank_books(m);
     return left > 0;
 }
 
@@ -202,7 +205,7 @@ static enum gz_err flag_suit_payments_for_review(const struct payment_verificati
         (is_paid && !debt.is_enforced_with_shortfall && !debt.is_plan_fulfilled &&
          has_overdue_principal_in_books(x->history, suit)))
         TRY(flag_operative_part_leaving_no_debt(x->history, suit));
-    return is_paid ? flag_payments_if_payoff_is_manual(x, suit, debt.sums.overpaid) : GZ_OK;
+    return is_paid ? flag_manual_payments_needed_for_payoff(x, suit, debt.sums.overpaid) : GZ_OK;
 }
 
 /* --- flagging loans that are paid off only according to manual entries ------------------------ */
@@ -231,8 +234,8 @@ static bool is_final_repayment_of_note(const struct loan_calc_result *a,
 /* Sets *out to whether this repayment may have paid off a debt. That is so if it is the last
  * repayment on its loan note, or if the loan was in default on its day. An ordinary punctual
  * instalment needs no review. */
-static enum gz_err may_repayment_settle_debt(const struct payment_verification_context *x,
-                                             const struct loan_entry *e, bool *out)
+static enum gz_err could_repayment_have_paid_off_debt(const struct payment_verification_context *x,
+                                                      const struct loan_entry *e, bool *out)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct loan_calc_input           q = *x->input;
@@ -249,8 +252,8 @@ static enum gz_err may_repayment_settle_debt(const struct payment_verification_c
 /* Returns whether this repayment in the bank's books is the same money as a transfer that staff
  * entered by hand for a suit that is paid off. A reviewer then verifies the transfer instead of the
  * repayment. */
-static bool matches_transfer_of_paid_off_suit(const struct loan_history *h,
-                                              struct bytes               repayment_record)
+static bool duplicates_manual_transfer_of_paid_suit(const struct loan_history *h,
+                                                    struct bytes               repayment_record)
 {
     POOL_EACH(suit, h->suits)
         POOL_EACH(m, suit->received_payments)
@@ -277,9 +280,10 @@ static enum gz_err flag_manually_entered_payoff(const struct payment_verificatio
         return GZ_OK;
     }
     if (!x->history->is_counted || loan_note_has_arrears(x->history, e->note) ||
-        matches_transfer_of_paid_off_suit(x->history, x->facts->rows.records[e->record_index].id))
+        duplicates_manual_transfer_of_paid_suit(x->history,
+                                                x->facts->rows.records[e->record_index].id))
         return GZ_OK;
-    TRY(may_repayment_settle_debt(x, e, &settles));
+    TRY(could_repayment_have_paid_off_debt(x, e, &settles));
     const struct received_payment m = {
         date_of_days(e->day), loan_sums_total(loan_sums_of_repayment(e)),
         .channel = loan_entry_text_is(e, LOAN_CHANNEL, "减免") ? "减免" : "还款"};

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/operative_part_json.h"
+#include "app/judgment_orders_json.h"
 #include "host/json_object_builder.h"
 #include "litigation/daily_penalty_interest.h"
 
@@ -166,7 +166,7 @@ static void store_weighted_annual_rate(const struct judgment_orders *p,
  * rates in the field "accrues", so the weighted average rates are stored too. */
 static void store_interest_rates(const struct judgment_orders *p, json_t *stored)
 {
-    const struct continuing_interest *single = find_only_interest_on_full_awarded_sum(
+    const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(
         p->continuing_interest, ACCRUES_ON_PRINCIPAL, p->sums);
     store_weighted_annual_rate(p, ACCRUES_ON_PRINCIPAL, "rate", stored);
     store_weighted_annual_rate(p, ACCRUES_ON_INTEREST, "compound_rate", stored);

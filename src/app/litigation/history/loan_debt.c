@@ -68,10 +68,10 @@ static bool is_debt_estimated(const struct judgment_debt_terms *t, const struct 
 /* Handles an instalment due yesterday that may have been paid, but is not yet reported by the core
  * banking system's nightly files. If there is one, moves its due date to today and returns true.
  * `terms` then points to a copy of the instalments in `buffer`. */
-static bool defer_instalment_awaiting_bank_files(const struct loan_history   *h,
-                                                 const struct operative_part *part,
-                                                 struct judgment_debt_terms  *terms,
-                                                 struct dated_sum buffer[OWED_INSTALMENTS_MAX])
+static bool defer_due_date_until_payments_reported(const struct loan_history   *h,
+                                                   const struct operative_part *part,
+                                                   struct judgment_debt_terms  *terms,
+                                                   struct dated_sum buffer[OWED_INSTALMENTS_MAX])
 {
     if (h->open_day != days_since_1970_or_zero(h->day) - 1) return false;
     const struct instalment_plan_status s = judgment_instalment_status(h, part, NULL);
@@ -119,13 +119,13 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     struct dated_sum           room[OWED_INSTALMENTS_MAX];
     d->awaits_nightly_files = d->is_in_force &&
                               days_since_1970_or_zero(day) == days_since_1970_or_zero(h->day) &&
-                              defer_instalment_awaiting_bank_files(h, part, &terms, room);
+                              defer_due_date_until_payments_reported(h, part, &terms, room);
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = d->is_in_force ? days_since_1970_or_zero(d->pay_by) : OWED_NEVER;
     terms.interest_until = d->interest_until = last_day_of_interest(part, effective_dates);
     d->basis = part->document_kind == DECIDED_BY_SETTLEMENT ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
-    d->sums =
-        judgment_debt_with_steps(&terms, part->recoveries, days_since_1970_or_zero(day), steps);
+    d->sums = judgment_debt_with_calculation_steps(&terms, part->recoveries,
+                                                   days_since_1970_or_zero(day), steps);
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
     d->is_estimate = is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
     if (d->is_in_force) d->pay_by = date_of_days(d->sums.pay_by);
@@ -258,7 +258,7 @@ enum gz_err loan_debt_list_calculation_steps(const struct loan_history *h, const
         debt_steps_fini(out);
         TRY(calculate_debt_after_enforcement(h, scope, day, &debt, out));
     }
-    return pool_check_allocations(&out->pool);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* --- adding up the debt over a loan's notes and suits ----------------------------------------- */
@@ -399,9 +399,10 @@ static void set_sold_and_written_off_flags(const struct loan_history *h, const c
 /* Adds to the debt what is overdue on the loan notes that no suit has decided. A pending suit's
  * costs count only while something is overdue, because no record says whether the costs were paid
  * with the arrears. */
-static void add_debt_of_undecided_notes(const struct loan_history        *h,
-                                        struct debt_suit_and_party_filter scope, struct date day,
-                                        struct loan_debt *d, size_t *added_count)
+static void add_arrears_of_notes_without_judgment(const struct loan_history        *h,
+                                                  struct debt_suit_and_party_filter scope,
+                                                  struct date day, struct loan_debt *d,
+                                                  size_t *added_count)
 {
     struct loan_sums overdue = {0};
     bool             has_note = false;
@@ -452,7 +453,8 @@ static void clear_debt_if_plan_fulfilled(const struct loan_history *h, const cha
 
 /* Returns whether a suit's enforcement was reported as complete (执行完毕) although no decision has
  * been reported for that suit. The debt is then still calculated from the contract. */
-static bool is_enforced_without_decision(const struct loan_history *h, const char *scope_suit)
+static bool was_enforced_without_reported_decision(const struct loan_history *h,
+                                                   const char                *scope_suit)
 {
     POOL_EACH(suit, h->suits)
         if ((scope_suit == NULL || strcmp(scope_suit, suit->reference) == 0) &&
@@ -483,8 +485,8 @@ static enum gz_err calculate_debt(const struct loan_history        *h,
         debt.is_estimate |= before.is_estimate;
     }
     if (scope.suit == NULL || !is_suit_decided(h, loan_history_suit_by_reference(h, scope.suit)))
-        add_debt_of_undecided_notes(h, scope, day, &debt, &parts);
-    if (is_enforced_without_decision(h, scope.suit)) {
+        add_arrears_of_notes_without_judgment(h, scope, day, &debt, &parts);
+    if (was_enforced_without_reported_decision(h, scope.suit)) {
         debt.is_enforced_with_shortfall = true;
         if (purpose == FOR_DEMAND) mark_debt_cleared(&debt, OWED_NEVER);
     }

@@ -3,11 +3,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/docket_to_history_events.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/loan_history_parties.h"
+#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/flag_payments_to_verify.h"
 #include "app/litigation/history/settlement_effective_date.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -55,12 +55,12 @@ void loan_history_free(struct loan_history **h)
     *h = NULL;
 }
 
-enum gz_err loan_history_check_allocations(const struct loan_history *h)
+enum gz_err loan_history_check_out_of_memory(const struct loan_history *h)
 {
-    TRY(pool_check_allocations(&h->events.pool));
-    TRY(pool_check_allocations(&h->remarks.pool));
-    TRY(pool_check_allocations(&h->enforcement_steps.pool));
-    return pool_check_allocations(&h->pool);
+    TRY(pool_check_for_failed_allocation(&h->events.pool));
+    TRY(pool_check_for_failed_allocation(&h->remarks.pool));
+    TRY(pool_check_for_failed_allocation(&h->enforcement_steps.pool));
+    return pool_check_for_failed_allocation(&h->pool);
 }
 
 const struct suit_in_history *loan_history_suit_by_reference(const struct loan_history *h,
@@ -123,13 +123,14 @@ struct history_lookup_key history_lookup_key_from_name(struct bytes text)
 
 /* Adds an event that follows from the loan's records to the history. Skips an event whose party is
  * unknown or ambiguous, or whose date is outside the supported years. */
-static void add_event_derived_from_records(const struct loan_facts    *f,
-                                           const struct derived_event *t, struct loan_history *h)
+static void add_event_derived_from_records(const struct loan_facts         *f,
+                                           const struct derived_loan_event *t,
+                                           struct loan_history             *h)
 {
     const char *party =
         t->entry == NULL
             ? ""
-            : loan_history_record_party_key(h, f, &f->rows.records[t->entry->record_index]);
+            : key_of_party_named_in_record(h, f, &f->rows.records[t->entry->record_index]);
 
     const struct history_lookup_key note = history_lookup_key_from_name(t->note);
     if (party == NULL || !input_date_is_in_accepted_years(date_of_days(t->on))) return;
@@ -149,9 +150,9 @@ static enum gz_err add_events_derived_from_records(const struct litigation_conte
                                                    struct loan_history             *h)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
-    struct derived_events            derived;
+    struct derived_loan_events       derived;
     int64_t                          first = date_to_days(q->day);
-    TRY(derived_events_find(q, bytes_str(h->contract_no), &memory, &derived));
+    TRY(loan_derive_events_from_records(q, bytes_str(h->contract_no), &memory, &derived));
     for (size_t i = 0; i < derived.n; i++)
         if (derived.events[i].kind == EVENT_LENT && derived.events[i].on < first)
             first = derived.events[i].on;
@@ -165,7 +166,7 @@ static enum gz_err add_events_derived_from_records(const struct litigation_conte
  * unreliable, or "" if there is none. Four results block a suit but do not affect the amounts, and
  * are ignored: principal not yet due, a repayment today, a party's death, and a party's
  * bankruptcy. */
-static const char *find_unreliable_sums_reason(const struct loan_calc_result *a)
+static const char *find_reason_loan_amounts_are_unreliable(const struct loan_calc_result *a)
 {
     for (const struct loan_screening_result *x = a->findings; x < a->findings + a->findings_n; x++)
         if (screening_finding_definition_of(x->code)->level == SCREENING_STOP &&
@@ -177,8 +178,8 @@ static const char *find_unreliable_sums_reason(const struct loan_calc_result *a)
 
 /* Returns the fen repaid on the loan note on the last day that the claim includes, which is the day
  * before the claim's date. */
-static int64_t fen_repaid_day_before_claim_date(const struct loan_calc_result *a,
-                                                const struct loan_note        *n)
+static int64_t fen_repaid_on_last_day_of_claim(const struct loan_calc_result *a,
+                                               const struct loan_note        *n)
 {
     int64_t sum = 0;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
@@ -188,7 +189,7 @@ static int64_t fen_repaid_day_before_claim_date(const struct loan_calc_result *a
     return sum;
 }
 
-static bool has_repayment_not_yet_counted(const struct loan_calc_result *a)
+static bool has_entry_after_calculation_date(const struct loan_calc_result *a)
 {
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
         if (e->use == LOAN_USE_AFTER_CALCULATION_DATE) return true;
@@ -212,25 +213,25 @@ static struct loan_sums debt_after_todays_payments(struct loan_sums today_debt, 
     return tomorrow_debt;
 }
 
-static enum gz_err add_notes_with_overdue_sums(const struct loan_calc_input  *q,
-                                               const struct loan_calc_result *a,
-                                               struct loan_history           *h)
+static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input  *q,
+                                                    const struct loan_calc_result *a,
+                                                    struct loan_history           *h)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct loan_calc_input           later = *q;
     struct loan_calc_result          next = {0};
     const char                      *why;
     later.day = date_of_days(date_to_days(q->day) + 1);
-    if (a->claim.notes_n > 0 && has_repayment_not_yet_counted(a) &&
+    if (a->claim.notes_n > 0 && has_entry_after_calculation_date(a) &&
         loan_calculate(&later, &memory, &next, &why) == GZ_MEMORY)
         return GZ_MEMORY;
     h->is_counted = a->default_status == LOAN_IN_ORDER || a->claim.notes_n > 0;
-    if (a->default_status != LOAN_IN_ORDER) h->doubt = find_unreliable_sums_reason(a);
+    if (a->default_status != LOAN_IN_ORDER) h->doubt = find_reason_loan_amounts_are_unreliable(a);
     for (size_t i = 0; i < a->notes_n; i++) {
         const struct loan_note         *n = &a->notes[i];
         const struct loan_note         *then = next.notes_n == a->notes_n ? &next.notes[i] : NULL;
         const struct history_lookup_key key = history_lookup_key_from_name(n->no);
-        const int64_t paid = then == NULL ? 0 : fen_repaid_day_before_claim_date(&next, then);
+        const int64_t paid = then == NULL ? 0 : fen_repaid_on_last_day_of_claim(&next, then);
         struct loan_note_in_history note = {.key = pool_copy_string(&h->pool, bytes_str(key.text)),
                                             .is_sold = n->is_sold,
                                             .is_written_off = n->written_off_on != LOAN_NEVER};
@@ -271,23 +272,23 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     h->borrower = pool_copy_string(&h->pool, find_field_in_loan_records(f, "borrower.name"));
     h->day = q->day;
     h->open_day = earliest_due_day_not_overdue(l->bank, h->day);
-    TRY(add_notes_with_overdue_sums(q, a, h));
+    TRY(add_notes_and_arrears_to_history(q, a, h));
     TRY(add_events_derived_from_records(l, f, already_loaded, q, h));
     TRY(docket_events_add_to_history(l, f->matter_id, already_loaded, h, &appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(l->db, f, h));
-    TRY(reported_appeals_drop_overruled_events(appeals, h));
+    TRY(drop_staff_events_contradicted_by_appeals(appeals, h));
     TRY(date_conflicts_resolve(h));
     settlement_derive_effective_dates(h);
-    TRY(set_costs_of_counter_filed_suits(l, h));
-    docket_mark_unknown_outcomes(h);
-    loan_history_mark_unproved_demands(h);
+    TRY(set_costs_of_suits_filed_on_paper(l, h));
+    mark_closed_suits_with_unknown_outcome(h);
+    loan_history_mark_demands_not_proved_served(h);
     TRY(judgments_add_to_history(l->settings, f, a, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
     TRY(flag_payments_for_verification(f, q, a, h));
-    loan_history_find_ambiguous_parties(h, f, a);
-    TRY(loan_history_check_allocations(h));
+    find_records_naming_party_ambiguously(h, f, a);
+    TRY(loan_history_check_out_of_memory(h));
     *out = h;
     h = NULL;
     return GZ_OK;
@@ -308,7 +309,7 @@ static enum gz_err calculate_debt_and_build_history(const struct litigation_cont
     return build_loan_history(l, f, already_loaded, &q, &claim, out);
 }
 
-static bool lacks_records_not_yet_cosigned(const struct loan_facts *f)
+static bool were_records_awaiting_cosignature_omitted(const struct loan_facts *f)
 {
     for (size_t i = 0; i < f->rows.records_n; i++)
         if (f->rows.records[i].is_unpublished) return false;
@@ -324,7 +325,8 @@ enum gz_err loan_history_build_from_records(const struct litigation_context *l,
 {
     DEFER(loan_facts_fini) struct loan_facts all = {0};
     TRY(calculate_debt_and_build_history(l, f, NULL, today, out));
-    if ((*out)->plan.offer_number == 0 || !lacks_records_not_yet_cosigned(f)) return GZ_OK;
+    if ((*out)->plan.offer_number == 0 || !were_records_awaiting_cosignature_omitted(f))
+        return GZ_OK;
     loan_history_free(out);
     TRY(loan_history_read_records(l, f->matter_id, &all));
     return calculate_debt_and_build_history(l, &all, NULL, today, out);
@@ -361,7 +363,7 @@ enum gz_err loan_history_build_for_claim(const struct litigation_context *l, str
 {
     DEFER(loan_facts_fini) struct loan_facts all = {0};
     const bool                               is_counted = c->input.day.year != 0;
-    if (is_counted && !lacks_records_not_yet_cosigned(f))
+    if (is_counted && !were_records_awaiting_cosignature_omitted(f))
         return build_loan_history(l, f, s, &c->input, &c->calculation, out);
     TRY(loan_history_read_records(l, f->matter_id, &all));
     return calculate_debt_and_build_history(

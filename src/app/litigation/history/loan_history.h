@@ -4,7 +4,7 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/docket_date_conflicts.h"
-#include "app/litigation/history/history_lookup_key.h"
+#include "app/litigation/history/note_asset_party_keys.h"
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
@@ -34,10 +34,10 @@ struct suit_in_history {
     bool                  is_at_counter;  /* staff entered that the suit was filed on paper */
     bool                  is_entered;     /* the suit is known only from manual entries */
     bool                  is_end_unknown; /* the case is concluded, but its outcome is unknown */
-    /* The ID of the newest entry that a party signed a court settlement, or NULL. Not cached. */
+    /* ID of the newest record of a party signing a court settlement, or NULL. Not cached. */
     const char           *settlement_signature_record;
     struct court_payment_period court_payment_period;
-    struct optional_amount      difference; /* unpaid after enforcement, confirmed by a reviewer */
+    struct optional_amount      difference; /* reviewer-confirmed shortfall after enforcement */
 
     /* The remaining fields are set only for a decided suit that was drafted in this program. */
     json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
@@ -48,12 +48,12 @@ struct suit_in_history {
     struct received_payment_list received_payments;
     int64_t                      waived_fen;
     struct operative_part       *part;       /* the current operative part; NULL if not entered */
-    struct court_operative_part *court_part; /* as sent by the court, or NULL; not cached */
-    bool        are_days_overruled;          /* the court's payment period overrides staff's */
+    struct court_operative_part *court_part; /* the court's version, or NULL; not cached */
+    bool        are_days_overruled;          /* the court's days to pay override staff's entry */
     struct date paid_on;       /* the day on which the debt under the judgment was cleared */
-    struct date part_due_on;   /* the day since which staff must enter the operative part */
-    struct date effect_due_on; /* a settlement's date, if its effective date is unknown */
-    /* The judgment's first enforceable day. Absent if paid, settled, being enforced or waived. */
+    struct date part_due_on;   /* since when the judgment's orders await entry by staff */
+    struct date effect_due_on; /* date of a settlement that lacks an effective date */
+    /* The first day on which the judgment can be enforced; absent if no enforcement is to start. */
     struct date enforce_from;
 };
 struct loan_history {
@@ -67,7 +67,7 @@ struct loan_history {
     struct agreed_repayment_plan plan;
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps;
-    struct loan_event_list remarks; /* inquiries to a court, and unreviewed waivers */
+    struct loan_event_list remarks; /* inquiries to a court; waivers awaiting review */
     struct discrepancies_to_verify checks;
     struct frozen_asset_label_list things;
     struct {
@@ -91,7 +91,7 @@ struct loan_history {
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);
 /* Returns GZ_MEMORY if any allocation failed while the history was built. */
-enum gz_err          loan_history_check_allocations(const struct loan_history *h);
+enum gz_err          loan_history_check_out_of_memory(const struct loan_history *h);
 
 /* Reads a loan's history, including records that are not yet cosigned. The caller frees *out, and
  * must hold no transaction or key lock (key_gate.h). GZ_ERASED: the loan's data was destroyed. */

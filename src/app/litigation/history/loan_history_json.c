@@ -8,8 +8,9 @@
  * - AS_TEXT: const char *; AS_NAME: struct bytes; AS_NAMES: struct identifier_list.
  * - AS_DATE: struct date; AS_FLAG: bool; AS_SUM: struct optional_amount.
  * - AS_NUMBER: int64_t; AS_SMALL: int32_t.
- * - AS_CHOICE: enum loan_event_choice_value, whose JSON field name depends on the value. */
-enum cached_member_c_type {
+ * - AS_CHOICE: enum loan_event_multiple_choice_value, whose JSON field name depends on the value.
+ */
+enum c_type_of_json_mapped_member {
     AS_TEXT,
     AS_NAME,
     AS_NAMES,
@@ -22,10 +23,10 @@ enum cached_member_c_type {
 };
 /* Maps a field of the cached JSON to the struct member at the byte position `offset`. A table of
  * such mappings ends with an item whose name is NULL. */
-struct cached_field_mapping {
-    const char               *name;
-    enum cached_member_c_type type;
-    size_t                    offset;
+struct json_field_to_member_mapping {
+    const char                       *name;
+    enum c_type_of_json_mapped_member type;
+    size_t                            offset;
 };
 
 // clang-format off
@@ -34,15 +35,15 @@ struct cached_field_mapping {
 #define PROGRESS(field, type) {#field, AS_##type, offsetof(struct suit_in_history, course.field)}
 #define OVERDUE(field) {#field, AS_NUMBER, offsetof(struct loan_note_in_history, overdue.field)}
 #define PART(field) {#field, AS_NUMBER, offsetof(struct suit_recovered_payment, parts.field)}
-static const struct cached_field_mapping event_members[] = {
+static const struct json_field_to_member_mapping event_members[] = {
     EVENT("on", DATE, on), EVENT("suit", NAME, suit), EVENT("note", NAME, note),
     EVENT("party", NAME, party), EVENT("parties", NAMES, parties), EVENT("notes", NAMES, notes),
     EVENT("things", NAMES, assets), EVENT("thing", NAME, asset), EVENT("code", NAME, code),
     EVENT("choice", CHOICE, choice), EVENT("until", DATE, until), EVENT("time", NAME, time), {0}};
-static const struct cached_field_mapping event_flags[] = {
+static const struct json_field_to_member_mapping event_flags[] = {
     EVENT("sure", FLAG, is_delivered), EVENT("each", FLAG, is_per_instalment),
     EVENT("max", FLAG, has_max_amount), {0}};
-static const struct cached_field_mapping loan_members[] = {
+static const struct json_field_to_member_mapping loan_members[] = {
     OWN(loan_history, id, TEXT), OWN(loan_history, contract_no, TEXT),
     OWN(loan_history, borrower, TEXT), OWN(loan_history, day, DATE),
     OWN(loan_history, is_counted, FLAG), OWN(loan_history, doubt, TEXT),
@@ -50,24 +51,24 @@ static const struct cached_field_mapping loan_members[] = {
     OWN(loan_history, unclear_on, DATE), OWN(loan_history, open_day, SMALL),
     OWN(loan_history, plan.standing.state, SMALL), OWN(loan_history, plan.standing.since, SMALL),
     OWN(loan_history, plan.notes, NAMES), {0}};
-static const struct cached_field_mapping party_members[] = {
+static const struct json_field_to_member_mapping party_members[] = {
     OWN(party_in_history, key, TEXT), OWN(party_in_history, name, TEXT),
     OWN(party_in_history, is_guarantor, FLAG), OWN(party_in_history, mode, CHOICE),
     OWN(party_in_history, unproved_on, DATE), OWN(party_in_history, known_as, NAMES),
     OWN(party_in_history, gone_on, DATE), {0}};
-static const struct cached_field_mapping asset_members[] = {
+static const struct json_field_to_member_mapping asset_members[] = {
     OWN(frozen_asset_label, key, TEXT), OWN(frozen_asset_label, name, TEXT), {0}};
-static const struct cached_field_mapping note_members[] = {
+static const struct json_field_to_member_mapping note_members[] = {
     OWN(loan_note_in_history, key, TEXT), OVERDUE(principal), OVERDUE(interest), OVERDUE(penalty),
     OVERDUE(compound), OWN(loan_note_in_history, is_sold, FLAG),
     OWN(loan_note_in_history, is_written_off, FLAG), {0}};
-static const struct cached_field_mapping check_members[] = {
+static const struct json_field_to_member_mapping check_members[] = {
     OWN(discrepancy_to_verify, kind, SMALL), OWN(discrepancy_to_verify, suit, TEXT),
     OWN(discrepancy_to_verify, record, TEXT), OWN(discrepancy_to_verify, says, TEXT),
     OWN(discrepancy_to_verify, since, DATE), OWN(discrepancy_to_verify, amount, SUM), {0}};
 /* The cached fields of a suit. No list page needs the unserved parties or the frozen assets, so
  * those are not cached. */
-static const struct cached_field_mapping suit_members[] = {
+static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, court, TEXT), OWN(suit_in_history, case_number, TEXT),
     OWN(suit_in_history, state, TEXT), OWN(suit_in_history, fee, SUM), PROGRESS(room, TEXT),
     PROGRESS(judge, TEXT), PROGRESS(concluded_on, DATE), PROGRESS(mediated_on, DATE),
@@ -84,17 +85,17 @@ static const struct cached_field_mapping suit_members[] = {
     OWN(suit_in_history, fee_entered.extra, NUMBER),
     OWN(suit_in_history, fee_entered.extra_open, NUMBER),
     OWN(suit_in_history, fee_entered.extra_on, DATE), OWN(suit_in_history, fee_credited, SUM), {0}};
-static const struct cached_field_mapping receipt_members[] = {
+static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, on, DATE), PART(principal), PART(interest), PART(costs),
     PART(excess), PART(unsplit), OWN(suit_recovered_payment, is_judged, FLAG),
     OWN(suit_recovered_payment, way, TEXT),
     OWN(suit_recovered_payment, payer, TEXT), OWN(suit_recovered_payment, number, TEXT),
     OWN(suit_recovered_payment, record, TEXT), {0}};
-static const struct cached_field_mapping payment_members[] = {
+static const struct json_field_to_member_mapping payment_members[] = {
     OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
 // clang-format on
 
-static const char *event_number_field_name(enum loan_event_kind kind)
+static const char *json_field_name_for_event_duration(enum loan_event_kind kind)
 {
     return kind == EVENT_GUARANTEE ? "months" : "days";
 }
@@ -111,17 +112,17 @@ static json_t *encode_name_list(struct identifier_list names)
 
 /* Encodes the struct member at `value_ptr` as a field of the JSON object `to`. An empty or zero
  * value is omitted. Returns 0, or -1 if out of memory. */
-static int encode_cached_field(const struct cached_field_mapping *m, const void *value_ptr,
-                               json_t *to)
+static int encode_mapped_member_as_json(const struct json_field_to_member_mapping *m,
+                                        const void *value_ptr, json_t *to)
 {
-    const struct bytes                 *name = value_ptr;
-    const struct identifier_list       *names = value_ptr;
-    const struct date                  *day = value_ptr;
-    const struct optional_amount       *sum = value_ptr;
-    const char *const                  *text = value_ptr;
-    const int64_t                      *number = value_ptr;
-    const int32_t                      *small = value_ptr;
-    const enum loan_event_choice_value *choice = value_ptr;
+    const struct bytes                          *name = value_ptr;
+    const struct identifier_list                *names = value_ptr;
+    const struct date                           *day = value_ptr;
+    const struct optional_amount                *sum = value_ptr;
+    const char *const                           *text = value_ptr;
+    const int64_t                               *number = value_ptr;
+    const int32_t                               *small = value_ptr;
+    const enum loan_event_multiple_choice_value *choice = value_ptr;
 #define SET_IF(is_present, value) ((is_present) ? json_object_set_new(to, m->name, value) : 0)
     switch (m->type) {
     case AS_TEXT: return SET_IF(**text != 0, json_string(*text));
@@ -143,23 +144,25 @@ static int encode_cached_field(const struct cached_field_mapping *m, const void 
 
 /* Adds to the JSON object `to` each member of the struct `from` that the table lists. Takes
  * ownership of `to` and returns it, or NULL if out of memory. */
-static json_t *encode_cached_fields(const struct cached_field_mapping *table, const void *from,
-                                    json_t *to)
+static json_t *encode_mapped_members_as_json(const struct json_field_to_member_mapping *table,
+                                             const void *from, json_t *to)
 {
     DEFER(json_unref) json_t *object = to;
-    for (const struct cached_field_mapping *m = table; m->name != NULL; m++)
-        if (encode_cached_field(m, (const char *)from + m->offset, object) != 0) return NULL;
+    for (const struct json_field_to_member_mapping *m = table; m->name != NULL; m++)
+        if (encode_mapped_member_as_json(m, (const char *)from + m->offset, object) != 0)
+            return NULL;
     return json_incref(object);
 }
 
 json_t *loan_event_encode(const struct loan_event *e)
 {
-    json_t *json = encode_cached_fields(event_members, e,
-                                        json_pack("{s:s}", "event", event_shapes[e->kind].name));
+    json_t *json = encode_mapped_members_as_json(
+        event_members, e, json_pack("{s:s}", "event", event_shapes[e->kind].name));
     if (e->has_number)
-        json_object_set_new(json, event_number_field_name(e->kind), json_integer(e->number));
+        json_object_set_new(json, json_field_name_for_event_duration(e->kind),
+                            json_integer(e->number));
     if (e->kind == EVENT_DEMAND) json_object_set_new(json, "sure", json_boolean(e->is_delivered));
-    return encode_cached_fields(event_flags, e, json);
+    return encode_mapped_members_as_json(event_flags, e, json);
 }
 
 static json_t *encode_suit(const struct suit_in_history *s)
@@ -167,23 +170,23 @@ static json_t *encode_suit(const struct suit_in_history *s)
     DEFER(json_unref) json_t *receipts = json_array(), *payments = json_array();
     int                       failed = 0;
     POOL_EACH(r, s->receipts)
-        failed |= json_array_append_new(receipts,
-                                        encode_cached_fields(receipt_members, r, json_object()));
+        failed |= json_array_append_new(
+            receipts, encode_mapped_members_as_json(receipt_members, r, json_object()));
     POOL_EACH(p, s->fee_entered.payments)
-        failed |= json_array_append_new(payments,
-                                        encode_cached_fields(payment_members, p, json_object()));
+        failed |= json_array_append_new(
+            payments, encode_mapped_members_as_json(payment_members, p, json_object()));
     if (failed != 0) return NULL;
-    return encode_cached_fields(suit_members, s,
-                                json_pack("{s:O*, s:O*, s:O*}", "judged", s->judgment_json,
-                                          "receipts", s->receipts.n > 0 ? receipts : NULL,
-                                          "payments",
-                                          s->fee_entered.payments.n > 0 ? payments : NULL));
+    return encode_mapped_members_as_json(
+        suit_members, s,
+        json_pack("{s:O*, s:O*, s:O*}", "judged", s->judgment_json, "receipts",
+                  s->receipts.n > 0 ? receipts : NULL, "payments",
+                  s->fee_entered.payments.n > 0 ? payments : NULL));
 }
 
 json_t *loan_history_encode(const struct loan_history *h)
 {
     DEFER(json_unref)
-    json_t *json = encode_cached_fields(
+    json_t *json = encode_mapped_members_as_json(
         loan_members, h,
         json_pack("{s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:{}}", "events", "checks", "remarks",
                   "measures", "parties", "things", "notes", "suits"));
@@ -193,10 +196,13 @@ json_t *loan_history_encode(const struct loan_history *h)
     POOL_EACH(e, h->remarks) APPEND("remarks", loan_event_encode(e));
     POOL_EACH(e, h->enforcement_steps) APPEND("measures", loan_event_encode(e));
     POOL_EACH(p, h->parties)
-        APPEND("parties", encode_cached_fields(party_members, p, json_object()));
-    POOL_EACH(t, h->things) APPEND("things", encode_cached_fields(asset_members, t, json_object()));
-    POOL_EACH(n, h->notes) APPEND("notes", encode_cached_fields(note_members, n, json_object()));
-    POOL_EACH(c, h->checks) APPEND("checks", encode_cached_fields(check_members, c, json_object()));
+        APPEND("parties", encode_mapped_members_as_json(party_members, p, json_object()));
+    POOL_EACH(t, h->things)
+        APPEND("things", encode_mapped_members_as_json(asset_members, t, json_object()));
+    POOL_EACH(n, h->notes)
+        APPEND("notes", encode_mapped_members_as_json(note_members, n, json_object()));
+    POOL_EACH(c, h->checks)
+        APPEND("checks", encode_mapped_members_as_json(check_members, c, json_object()));
 #undef APPEND
     POOL_EACH(s, h->suits)
         failed |= json_object_set_new(json_object_get(json, "suits"), s->reference, encode_suit(s));
@@ -222,19 +228,19 @@ static struct identifier_list decode_name_list(const json_t *list, struct memory
     return names;
 }
 
-static enum loan_event_choice_value decode_event_option(const json_t *from)
+static enum loan_event_multiple_choice_value decode_event_choice_value(const json_t *from)
 {
-    enum loan_event_choice_value c = EVENT_CHOICES - 1;
+    enum loan_event_multiple_choice_value c = EVENT_CHOICES - 1;
     while (c > CHOICE_NONE &&
            !json_member_is(from, event_choices[c].json_field, event_choices[c].json_value))
         c--;
     return c;
 }
 
-static void decode_cached_fields(const struct cached_field_mapping *table, const json_t *from,
-                                 struct memory_pool *pool, void *to)
+static void decode_json_into_mapped_members(const struct json_field_to_member_mapping *table,
+                                            const json_t *from, struct memory_pool *pool, void *to)
 {
-    for (const struct cached_field_mapping *m = table; m->name != NULL; m++) {
+    for (const struct json_field_to_member_mapping *m = table; m->name != NULL; m++) {
         const json_t           *value = json_object_get(from, m->name);
         void                   *at = (char *)to + m->offset;
         struct optional_amount *sum = at;
@@ -249,7 +255,9 @@ static void decode_cached_fields(const struct cached_field_mapping *table, const
         case AS_SUM:
             sum->is_known = money_decode(json_string_bytes(value), &sum->sum) == GZ_OK;
             break;
-        case AS_CHOICE: *(enum loan_event_choice_value *)at = decode_event_option(from); break;
+        case AS_CHOICE:
+            *(enum loan_event_multiple_choice_value *)at = decode_event_choice_value(from);
+            break;
         }
     }
 }
@@ -257,9 +265,9 @@ static void decode_cached_fields(const struct cached_field_mapping *table, const
 struct loan_event loan_event_decode(const json_t *json, struct memory_pool *pool)
 {
     struct loan_event e = {.kind = loan_event_kind_from_name(json_member_bytes(json, "event"))};
-    const json_t     *number = json_object_get(json, event_number_field_name(e.kind));
-    decode_cached_fields(event_members, json, pool, &e);
-    decode_cached_fields(event_flags, json, pool, &e);
+    const json_t     *number = json_object_get(json, json_field_name_for_event_duration(e.kind));
+    decode_json_into_mapped_members(event_members, json, pool, &e);
+    decode_json_into_mapped_members(event_flags, json, pool, &e);
     e.has_number = json_is_integer(number);
     e.number = (int)json_integer_value(number);
     return e;
@@ -278,19 +286,19 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
 #define DECODE_LIST(h, of, list, table, json)                                                      \
     for (size_t i = 0; i < json_array_size(json_object_get(json, #list)); i++) {                   \
         __typeof__(*(of)->list.all) item = {0};                                                    \
-        decode_cached_fields(table, json_array_get(json_object_get(json, #list), i), &(h)->pool,   \
-                             &item);                                                               \
+        decode_json_into_mapped_members(table, json_array_get(json_object_get(json, #list), i),    \
+                                        &(h)->pool, &item);                                        \
         POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
     }
 
 static void decode_cached_suit(const json_t *cached, struct loan_history *h,
                                struct suit_in_history *suit)
 {
-    decode_cached_fields(suit_members, cached, &h->pool, suit);
+    decode_json_into_mapped_members(suit_members, cached, &h->pool, suit);
     DECODE_LIST(h, suit, receipts, receipt_members, cached);
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));
-    judgment_restore_from_cache(h, suit);
+    restore_judgment_details_from_json(h, suit);
 }
 
 enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
@@ -300,7 +308,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     json_t                                       *cached;
     if (!json_is_object(json)) return GZ_CORRUPT;
     if (h == NULL) return GZ_MEMORY;
-    decode_cached_fields(loan_members, json, &h->pool, h);
+    decode_json_into_mapped_members(loan_members, json, &h->pool, h);
     decode_events(json_object_get(json, "events"), &h->events);
     decode_events(json_object_get(json, "remarks"), &h->remarks);
     decode_events(json_object_get(json, "measures"), &h->enforcement_steps);
@@ -314,7 +322,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
         if (suit == NULL) return GZ_MEMORY;
         decode_cached_suit(cached, h, suit);
     }
-    TRY(loan_history_check_allocations(h));
+    TRY(loan_history_check_out_of_memory(h));
     *out = h;
     h = NULL;
     return GZ_OK;

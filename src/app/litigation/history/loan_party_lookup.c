@@ -73,8 +73,8 @@ const char *loan_history_borrower_key(const struct loan_history *h)
     return m.first_debtor_key != NULL ? m.first_debtor_key : m.first_key;
 }
 
-const char *loan_history_record_party_key(const struct loan_history *h, const struct loan_facts *f,
-                                          const struct voucher_record *r)
+const char *key_of_party_named_in_record(const struct loan_history *h, const struct loan_facts *f,
+                                         const struct voucher_record *r)
 {
     const struct bytes number = record_party_id_number(f, r),
                        name = loan_field_value(f, r, "party.name");
@@ -88,8 +88,8 @@ void loan_history_label_parties(struct loan_history *h)
     POOL_EACH(party, h->parties) {
         struct namesake_label_input own = {bytes_str(party->name), bytes_str(party->key), 0};
         POOL_EACH(other, h->parties)
-            namesake_extend_suffix_until_distinct(&own, bytes_str(other->name),
-                                                  bytes_str(other->key));
+            lengthen_id_suffix_to_distinguish_namesake(&own, bytes_str(other->name),
+                                                       bytes_str(other->key));
         party->label = own.id_suffix_length == 0 ? party->name
                                                  : party_label_with_namesake_suffix(&own, &h->pool);
     }
@@ -118,12 +118,12 @@ static bool record_effect_depends_on_party(const struct loan_entry *e)
            (e->kind == LOAN_KIND_NOTICE && !loan_entry_text_is(e, LOAN_DELIVERY, "无人接听"));
 }
 
-void loan_history_find_ambiguous_parties(struct loan_history *h, const struct loan_facts *f,
-                                         const struct loan_calc_result *a)
+void find_records_naming_party_ambiguously(struct loan_history *h, const struct loan_facts *f,
+                                           const struct loan_calc_result *a)
 {
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
         const struct voucher_record *r = &f->rows.records[e->record_index];
-        if (!record_effect_depends_on_party(e) || loan_history_record_party_key(h, f, r) != NULL)
+        if (!record_effect_depends_on_party(e) || key_of_party_named_in_record(h, f, r) != NULL)
             continue;
         const struct bytes name = loan_field_value(f, r, "party.name");
         if (match_parties_by_name_or_id(h, name).n < 2 && !loan_has_two_parties_named(f, name))

@@ -7,20 +7,20 @@
 
 struct loan_history;
 struct party_in_history {
-    const char                  *key, *name; /* events refer to the party by `key` */
-    const char                  *label;      /* the display name (namesake_party_labels.h) */
-    bool                         is_guarantor;
-    enum loan_event_choice_value mode; /* joint or general guarantee */
+    const char                           *key, *name; /* events refer to the party by `key` */
+    const char                           *label; /* the display name (namesake_party_labels.h) */
+    bool                                  is_guarantor;
+    enum loan_event_multiple_choice_value mode; /* joint or general guarantee */
     /* The guarantee's maximum amount in fen, or 0 if it has none. The field is not stored in the
      * history's cache. */
-    int64_t                      max_guarantee_fen;
+    int64_t                               max_guarantee_fen;
     /* The day of the last demand for payment to this party, if its delivery is unproved. */
-    struct date                  unproved_on;
+    struct date                           unproved_on;
     /* The day of the party's death or deregistration. It is set only once a suit about the loan is
      * decided. */
-    struct date                  gone_on;
+    struct date                           gone_on;
     /* The party's aliases: other and former names and identity numbers. */
-    struct identifier_list       known_as;
+    struct identifier_list                known_as;
 };
 /* A record that names a party ambiguously, because several parties have that name. Such a record
  * restarts no limitation period or other time limit. */
@@ -45,13 +45,13 @@ const char *party_key_by_number_or_name(const struct loan_history *h, struct byt
 const char *loan_history_borrower_key(const struct loan_history *h);
 /* Returns the key of the party that a notice, repayment or status record names. Returns "" if the
  * record names nobody. */
-const char *loan_history_record_party_key(const struct loan_history *h, const struct loan_facts *f,
-                                          const struct voucher_record *r);
+const char *key_of_party_named_in_record(const struct loan_history *h, const struct loan_facts *f,
+                                         const struct voucher_record *r);
 
 /* Sets each party's display label, which tells apart parties with the same name. Call this once all
  * parties are known. */
 void loan_history_label_parties(struct loan_history *h);
 /* Lists in h->ambiguous_party_records the records that name a party ambiguously, and sets
  * h->unclear_on to the earliest one's day. Call this once the suits have their manual entries. */
-void loan_history_find_ambiguous_parties(struct loan_history *h, const struct loan_facts *f,
-                                         const struct loan_calc_result *a);
+void find_records_naming_party_ambiguously(struct loan_history *h, const struct loan_facts *f,
+                                           const struct loan_calc_result *a);

@@ -134,13 +134,13 @@ const struct manual_entry_form *manual_entry_form_of_event(const char *event)
     return NULL;
 }
 
-const struct manual_entry_form *manual_entry_form_for_resolution(
+const struct manual_entry_form *manual_entry_form_to_resolve_discrepancy(
     enum discrepancy_resolution_kind review)
 {
     return &review_forms[review];
 }
 
-enum discrepancy_resolution_kind discrepancy_resolution_of_form(
+enum discrepancy_resolution_kind discrepancy_resolution_chosen_by_form(
     const struct manual_entry_form *form)
 {
     enum discrepancy_resolution_kind review = REVIEW_CONFIRMS_SHORTFALL;
@@ -148,14 +148,14 @@ enum discrepancy_resolution_kind discrepancy_resolution_of_form(
     return review;
 }
 
-const struct manual_entry_form *manual_entry_form_of_loan_status(struct bytes status)
+const struct manual_entry_form *review_form_for_sale_or_write_off(struct bytes status)
 {
     for (size_t i = 0; i < COUNT_OF(status_forms); i++)
         if (bytes_eq(bytes_str(status_forms[i].title), status)) return &status_forms[i];
     return NULL;
 }
 
-const char *manual_entry_requested_loan_status(const json_t *entry)
+const char *manual_entry_sold_or_written_off_status(const json_t *entry)
 {
     for (size_t i = 0; i < COUNT_OF(status_forms); i++)
         if (json_member_is(entry, "event", status_forms[i].event)) return status_forms[i].title;
@@ -200,8 +200,8 @@ json_t *manual_entry_party_label(const struct loan_history *history, const char 
     return json_string(strcmp(key, "bank") == 0 ? ENTERED_BANK : "其他当事人");
 }
 
-static json_t *display_name_of_key(const struct loan_history   *history,
-                                   enum manual_entry_field_type type, const char *key)
+static json_t *party_note_or_asset_name_of_key(const struct loan_history   *history,
+                                               enum manual_entry_field_type type, const char *key)
 {
     if (type == ENTERED_PARTY) return manual_entry_party_label(history, key);
     const char *name = type == ENTERED_ASSET ? loan_history_asset_name(history, key) : "";
@@ -215,8 +215,8 @@ static void append_if_absent(json_t *list, const char *text)
     json_array_append_new(list, json_string(text));
 }
 
-static json_t *list_choice_keys(const struct loan_history   *history,
-                                enum manual_entry_field_type type)
+static json_t *list_party_note_or_asset_keys(const struct loan_history   *history,
+                                             enum manual_entry_field_type type)
 {
     json_t *keys = json_array();
     if (type == ENTERED_PARTY) {
@@ -230,24 +230,26 @@ static json_t *list_choice_keys(const struct loan_history   *history,
     return keys;
 }
 
-json_t *manual_entry_choice_labels(const struct loan_history   *history,
-                                   enum manual_entry_field_type type)
+json_t *list_party_note_or_asset_names(const struct loan_history   *history,
+                                       enum manual_entry_field_type type)
 {
-    json_t *list = list_choice_keys(history, type), *key;
+    json_t *list = list_party_note_or_asset_keys(history, type), *key;
     size_t  i;
     json_array_foreach(list, i, key)
-        json_array_set_new(list, i, display_name_of_key(history, type, json_string_value(key)));
+        json_array_set_new(list, i,
+                           party_note_or_asset_name_of_key(history, type, json_string_value(key)));
     return list;
 }
 
 /* Returns the key of the party, note or asset with this name as a new reference, or NULL if the
  * loan has none. */
-static json_t *find_choice_key_by_name(const struct loan_history   *history,
-                                       enum manual_entry_field_type type, const json_t *name)
+static json_t *find_party_note_or_asset_key_by_name(const struct loan_history   *history,
+                                                    enum manual_entry_field_type type,
+                                                    const json_t                *name)
 {
     DEFER(json_unref)
-    json_t *keys = list_choice_keys(history, type),
-           *names = manual_entry_choice_labels(history, type);
+    json_t *keys = list_party_note_or_asset_keys(history, type),
+           *names = list_party_note_or_asset_names(history, type);
     for (size_t i = 0; i < json_array_size(keys); i++)
         if (json_equal(json_array_get(keys, i), name) || json_equal(json_array_get(names, i), name))
             return json_incref(json_array_get(keys, i));
@@ -278,10 +280,10 @@ static json_t *join_name_list(const json_t *list)
     return text;
 }
 
-json_t *manual_entry_choice_labels_joined(const struct loan_history   *history,
-                                          enum manual_entry_field_type type)
+json_t *join_party_note_or_asset_names(const struct loan_history   *history,
+                                       enum manual_entry_field_type type)
 {
-    DEFER(json_unref) json_t *all = manual_entry_choice_labels(history, type);
+    DEFER(json_unref) json_t *all = list_party_note_or_asset_names(history, type);
     return join_name_list(all);
 }
 
@@ -290,12 +292,12 @@ json_t *manual_entry_value_text(const struct loan_history *history, const json_t
 {
     const char *text = json_member_str(entry, m->key);
     if (text[0] == 0) return NULL;
-    if (!m->is_list) return display_name_of_key(history, m->type, text);
+    if (!m->is_list) return party_note_or_asset_name_of_key(history, m->type, text);
     DEFER(json_unref) json_t *list = split_name_list(text);
     for (size_t i = 0; i < json_array_size(list); i++)
-        json_array_set_new(
-            list, i,
-            display_name_of_key(history, m->type, json_string_value(json_array_get(list, i))));
+        json_array_set_new(list, i,
+                           party_note_or_asset_name_of_key(
+                               history, m->type, json_string_value(json_array_get(list, i))));
     return join_name_list(list);
 }
 
@@ -303,16 +305,16 @@ json_t *manual_entry_value_text(const struct loan_history *history, const json_t
 
 /* The context passed to the callbacks that validate a form: the loan's history, and the field being
  * parsed. */
-struct field_parse_context {
+struct manual_entry_field_parse_context {
     const struct loan_history    *history;
     struct manual_form_field_spec field;
 };
 
-static enum gz_err reject_name_not_in_loan(struct form_value                *v,
-                                           const struct field_parse_context *x)
+static enum gz_err reject_name_not_in_loan(struct form_value                             *v,
+                                           const struct manual_entry_field_parse_context *x)
 {
     DEFER(json_unref)
-    json_t *names = manual_entry_choice_labels_joined(x->history, x->field.definition->type);
+    json_t *names = join_party_note_or_asset_names(x->history, x->field.definition->type);
     if (names == NULL) return GZ_MEMORY;
     TRY(buf_add_all(&v->error_message, "不属于该笔贷款：只能是",
                     json_string_length(names) == 0 ? ENTERED_NO_ASSET : json_string_value(names)));
@@ -323,18 +325,20 @@ static enum gz_err reject_name_not_in_loan(struct form_value                *v,
  * debtor, so a field for a single asset also accepts an unknown name. */
 static enum gz_err replace_names_with_keys(struct form_value *v)
 {
-    const struct field_parse_context *x = v->form->ctx;
-    const struct manual_entry_field  *m = x->field.definition;
-    const char                       *text = json_string_value(v->json);
+    const struct manual_entry_field_parse_context *x = v->form->ctx;
+    const struct manual_entry_field               *m = x->field.definition;
+    const char                                    *text = json_string_value(v->json);
     if (m->is_list && m->type == ENTERED_ASSET && strcmp(text, ENTERED_NO_ASSET) == 0) return GZ_OK;
     if (x->field.may_be_bank && (strcmp(text, "bank") == 0 || strcmp(text, ENTERED_BANK) == 0))
         return form_set_value(v, json_string("bank"));
     DEFER(json_unref)
-    json_t *whole = find_choice_key_by_name(x->history, m->type, v->json), *keys = json_array();
+    json_t *whole = find_party_note_or_asset_key_by_name(x->history, m->type, v->json),
+           *keys = json_array();
     DEFER(json_unref)
     json_t *names = m->is_list && whole == NULL ? split_name_list(text) : json_pack("[O]", v->json);
     JSON_EACH(name, names) {
-        DEFER(json_unref) json_t *key = find_choice_key_by_name(x->history, m->type, name);
+        DEFER(json_unref)
+        json_t *key = find_party_note_or_asset_key_by_name(x->history, m->type, name);
         if (key == NULL && m->type == ENTERED_ASSET && !m->is_list)
             return v->form->is_stored ? GZ_OK : form_check_text_length(v, ENTERED_TEXT_MAX);
         if (key == NULL) return reject_name_not_in_loan(v, x);
@@ -380,7 +384,7 @@ static void read_form_field(struct form *form, const struct manual_form_field_sp
     form_read_field(form, &f);
 }
 
-static enum gz_err read_reason_and_finish_entry(struct form *form, json_t *entry, struct buf *why)
+static enum gz_err read_form_with_optional_reason(struct form *form, json_t *entry, struct buf *why)
 {
     static const struct form_field reason[] = {
         {"reason", "说明或理由", TYPED_TEXT, .is_optional = true, .max = ENTERED_REASON_MAX}, {0}};
@@ -391,18 +395,18 @@ static enum gz_err read_reason_and_finish_entry(struct form *form, json_t *entry
 enum gz_err manual_entry_parse_reason(const json_t *input, json_t *entry, struct buf *why)
 {
     DEFER(form_fini) struct form form = {.body = input, .accepts_json_integers = true};
-    return read_reason_and_finish_entry(&form, entry, why);
+    return read_form_with_optional_reason(&form, entry, why);
 }
 
 enum gz_err manual_entry_parse_party_and_reason(const struct loan_history *history,
                                                 const json_t *input, json_t **out, struct buf *why)
 {
-    struct field_parse_context   x = {history,
-                                      {manual_entry_field_by_key("party"), .label = "当事人"}};
+    struct manual_entry_field_parse_context x = {
+        history, {manual_entry_field_by_key("party"), .label = "当事人"}};
     DEFER(form_fini) struct form form = {.body = input, .accepts_json_integers = true, .ctx = &x};
     DEFER(json_unref) json_t    *entry = json_object();
     read_form_field(&form, &x.field);
-    TRY(read_reason_and_finish_entry(&form, entry, why));
+    TRY(read_form_with_optional_reason(&form, entry, why));
     return json_assign_or_fail_if_null(out, json_incref(entry));
 }
 
@@ -411,15 +415,15 @@ static enum gz_err parse_manual_entry_form(const struct loan_history *history, s
 {
     const struct manual_entry_form *kind =
         manual_entry_form_of_event(json_member_str(input.body, "event"));
-    struct field_parse_context   x = {.history = history};
-    DEFER(form_fini) struct form form = input;
+    struct manual_entry_field_parse_context x = {.history = history};
+    DEFER(form_fini) struct form            form = input;
     if (kind == NULL) return refuse(why, GZ_MALFORMED, "事项类型不存在：请从“登记”中选择");
     DEFER(json_unref) json_t *entry = json_pack("{s:s}", "event", kind->event);
     form.ctx = &x;
     for (struct bytes rest = bytes_str(kind->field_list);
          manual_entry_form_next_field(&rest, &x.field);)
         read_form_field(&form, &x.field);
-    TRY(read_reason_and_finish_entry(&form, entry, why));
+    TRY(read_form_with_optional_reason(&form, entry, why));
     *out = json_incref(entry);
     return GZ_OK;
 }
@@ -431,14 +435,14 @@ enum gz_err manual_entry_parse(const struct loan_history *history, const json_t 
         history, (struct form){.body = input, .accepts_json_integers = true}, out, why);
 }
 
-enum gz_err manual_entry_parse_stored(const struct loan_history *history, const json_t *stored,
+enum gz_err parse_stored_manual_entry(const struct loan_history *history, const json_t *stored,
                                       json_t **out, struct buf *why)
 {
     return parse_manual_entry_form(history, (struct form){.body = stored, .is_stored = true}, out,
                                    why);
 }
 
-static json_t *field_text_to_event_json(const struct manual_entry_field *m, const char *text)
+static json_t *form_field_text_to_json_value(const struct manual_entry_field *m, const char *text)
 {
     if (m->is_list) return split_name_list(strcmp(text, ENTERED_NO_ASSET) == 0 ? "" : text);
     if (m->type == ENTERED_DAYS) return json_integer(strtol(text, NULL, 10));
@@ -454,7 +458,7 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
          m < entered_members + entered_members_n; m++)
         if (!m->is_informational && json_object_get(entry, m->key) != NULL)
             json_object_set_new(event, m->key,
-                                field_text_to_event_json(m, json_member_str(entry, m->key)));
+                                form_field_text_to_json_value(m, json_member_str(entry, m->key)));
     if (json_member_is(entry, "event", event_shapes[EVENT_ENFORCEMENT_NUMBERED].name))
         json_object_set(event, "code", json_object_get(entry, "case_no"));
     pool->has_failed |= event == NULL;

@@ -34,10 +34,10 @@ extern const size_t                   entered_forms_n;
 const struct manual_entry_form       *manual_entry_form_of_event(const char *event);
 /* Returns the form that asks a reviewer to confirm a sale or write-off, or NULL if this value of
  * loan.status needs no review. */
-const struct manual_entry_form       *manual_entry_form_of_loan_status(struct bytes status);
+const struct manual_entry_form       *review_form_for_sale_or_write_off(struct bytes status);
 /* Returns the loan status (sold or written off) that a manual entry requests, or NULL if the entry
  * is of another kind. */
-const char                           *manual_entry_requested_loan_status(const json_t *entry);
+const char                           *manual_entry_sold_or_written_off_status(const json_t *entry);
 
 /* The kinds of answer that a reviewer can give to a flagged discrepancy
  * (discrepancies_to_verify.h). Such an answer is stored as a manual entry, and can be revoked like
@@ -48,9 +48,9 @@ enum discrepancy_resolution_kind {
     REVIEW_VERIFIED,
     REVIEW_CONFIRMS_SHORTFALL
 };
-const struct manual_entry_form *manual_entry_form_for_resolution(
+const struct manual_entry_form *manual_entry_form_to_resolve_discrepancy(
     enum discrepancy_resolution_kind review);
-enum discrepancy_resolution_kind discrepancy_resolution_of_form(
+enum discrepancy_resolution_kind discrepancy_resolution_chosen_by_form(
     const struct manual_entry_form *form);
 
 enum manual_entry_field_type {
@@ -95,7 +95,7 @@ enum gz_err manual_entry_parse(const struct loan_history *history, const json_t 
                                json_t **out, struct buf *why);
 /* Parses a stored manual entry, whose texts are not validated again. GZ_MALFORMED: the entry no
  * longer fits the loan, for example because a correction has removed its party. */
-enum gz_err manual_entry_parse_stored(const struct loan_history *history, const json_t *stored,
+enum gz_err parse_stored_manual_entry(const struct loan_history *history, const json_t *stored,
                                       json_t **out, struct buf *why);
 /* Parses user input that has only the fields `party` and `reason` into a new entry. The party's
  * name is converted to its key. */
@@ -110,11 +110,11 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
 json_t           *manual_entry_value_text(const struct loan_history *history, const json_t *entry,
                                           const struct manual_entry_field *m);
 /* Returns a new array with the display names of all the loan's parties, notes or assets. */
-json_t           *manual_entry_choice_labels(const struct loan_history   *history,
-                                             enum manual_entry_field_type type);
+json_t           *list_party_note_or_asset_names(const struct loan_history   *history,
+                                                 enum manual_entry_field_type type);
 /* Returns the display names of all the loan's parties, loan notes or assets, joined into one text
  * as a user would type the list. */
-json_t           *manual_entry_choice_labels_joined(const struct loan_history   *history,
-                                                    enum manual_entry_field_type type);
+json_t           *join_party_note_or_asset_names(const struct loan_history   *history,
+                                                 enum manual_entry_field_type type);
 /* Returns a party's name, plus the end of its identity number if two parties share the name. */
 json_t           *manual_entry_party_label(const struct loan_history *history, const char *key);

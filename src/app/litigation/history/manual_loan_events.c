@@ -40,7 +40,7 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
     struct manual_entry e = {
         .form = manual_entry_form_of_event(json_member_str(members, "event")),
         .kind = loan_event_kind_from_name(event),
-        .loan_status = manual_entry_requested_loan_status(members),
+        .loan_status = manual_entry_sold_or_written_off_status(members),
         .on = json_member_date(members, "on"),
         .record = record,
         .first_record = record,
@@ -55,7 +55,7 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
             pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("court_days"))),
         .overpayment = json_member_money(members, "extra"),
         .field_values = members};
-    e.review = discrepancy_resolution_of_form(e.form);
+    e.review = discrepancy_resolution_chosen_by_form(e.form);
     (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.shortfall) == GZ_OK);
     e.voucher = bytes_starts(bytes_str(e.reason), BYTES_LIT(FEE_VOUCHER_FRONT))
                     ? e.reason + strlen(FEE_VOUCHER_FRONT)
@@ -88,7 +88,7 @@ static enum gz_err add_record_to_manual_entries(const struct voucher_record *r,
         e.review != REVIEW_NONE ? NULL
                                 : find_newest_entry_version(list, bytes_str(e.related_record));
     const size_t at = earlier == NULL ? list->n : (size_t)(earlier - list->all) + 1;
-    TRY(pool_check_allocations(&list->pool));
+    TRY(pool_check_for_failed_allocation(&list->pool));
     if (earlier != NULL && e.form == NULL) {
         if (json_member_is(e.field_values, "event", "taken_back")) earlier->state = ENTERED_REVOKED;
         earlier->answered_by = e.entered_by;
@@ -101,7 +101,7 @@ static enum gz_err add_record_to_manual_entries(const struct voucher_record *r,
     }
     if (e.form == NULL) return GZ_OK;
     POOL_APPEND(&list->pool, *list, &e);
-    TRY(pool_check_allocations(&list->pool));
+    TRY(pool_check_for_failed_allocation(&list->pool));
     memmove(&list->all[at + 1], &list->all[at], (list->n - 1 - at) * sizeof e);
     list->all[at] = e;
     return GZ_OK;
@@ -187,8 +187,8 @@ static bool is_court_fee_entry(const struct manual_entry *e)
     return e->kind == EVENT_FEE_DUE || e->kind == EVENT_FEE_PAID;
 }
 
-/* Applies an entered fee notice or fee payment to its suit. Returns whether it also becomes an
- * event. */
+/* Applies a court fee notice or fee payment that staff have entered to its suit. Returns true if
+ * the entry must also be added to the loan's history as an event. */
 static bool apply_fee_entry(const struct manual_entry *e, struct loan_history *history)
 {
     struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
@@ -211,8 +211,8 @@ static bool apply_fee_entry(const struct manual_entry *e, struct loan_history *h
     return is_event;
 }
 
-static enum gz_err flag_domicile_conflict(const struct loan_event *entered,
-                                          struct loan_history     *history)
+static enum gz_err flag_domicile_differing_from_docket(const struct loan_event *entered,
+                                                       struct loan_history     *history)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(buf_add_all(
@@ -243,17 +243,17 @@ static void add_reviewer_answer_to_history(const struct manual_entry *e,
             suit->difference = (struct optional_amount){true, e->shortfall};
 }
 
-static enum gz_err add_entry_to_history(const struct manual_entry *recorded,
-                                        struct loan_history       *history)
+static enum gz_err add_manual_entry_to_history(const struct manual_entry *recorded,
+                                               struct loan_history       *history)
 {
     DEFER(wiped_buf_fini) struct buf    why = {0};
     DEFER(pool_fini) struct memory_pool scratch = {0};
     DEFER(json_unref) json_t           *entry = NULL;
-    const enum gz_err e = manual_entry_parse_stored(history, recorded->field_values, &entry, &why);
+    const enum gz_err e = parse_stored_manual_entry(history, recorded->field_values, &entry, &why);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
     struct loan_event event = manual_entry_to_event(entry, &scratch);
     event.record = pool_copy_string(&history->pool, bytes_str(recorded->record));
-    TRY(pool_check_allocations(&scratch));
+    TRY(pool_check_for_failed_allocation(&scratch));
     if (event.kind == EVENT_FILED && event.suit.n == 0) return GZ_OK;
     if (loan_event_kind_is_in(&event, ON_ENFORCEMENT_STEPS)) {
         loan_event_list_add(&history->enforcement_steps, event);
@@ -265,7 +265,9 @@ static enum gz_err add_entry_to_history(const struct manual_entry *recorded,
         event.kind == EVENT_ABROAD ? suit_party_domicile_event(history, event.suit, event.party)
                                    : NULL;
     if (domicile != NULL)
-        return domicile->kind == EVENT_MAINLAND ? flag_domicile_conflict(&event, history) : GZ_OK;
+        return domicile->kind == EVENT_MAINLAND
+                   ? flag_domicile_differing_from_docket(&event, history)
+                   : GZ_OK;
     const bool is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_AWAITS_REVIEW;
     struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
     set_suit_details_from_entry(entry, history);
@@ -288,7 +290,7 @@ static enum gz_err add_fee_entries_to_history(const struct manual_entries *entri
         POOL_EACH(e, *entries) {
             const int32_t own = days_since_1970_or_zero(e->on);
             if (e->state != ENTERED_IN_FORCE || !is_court_fee_entry(e)) continue;
-            if (own == day) TRY(add_entry_to_history(e, history));
+            if (own == day) TRY(add_manual_entry_to_history(e, history));
             else if (own > day && own < next) next = own;
         }
     }
@@ -304,7 +306,7 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         const bool waits = e->state == ENTERED_AWAITS_REVIEW;
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
-        else if (e->loan_status == NULL) TRY(add_entry_to_history(e, history));
+        else if (e->loan_status == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
     return add_fee_entries_to_history(&entries, history);

@@ -1,6 +1,6 @@
 app_sources += files(
   'agreed_repayment_plan.c',
-  'court_sent_operative_part.c',
+  'operative_part_from_court.c',
   'debt_json.c',
   'docket_to_history_events.c',
   'manual_loan_events.c',
@@ -14,7 +14,7 @@ app_sources += files(
   'money_received_for_suit.c',
   'loan_debt.c',
   'loan_history.c',
-  'loan_history_parties.c',
+  'liable_parties_and_collateral.c',
   'repayment_settlement_store.c',
   'flag_payments_to_verify.c',
   'discrepancies_to_verify.c',

@@ -155,7 +155,7 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     POOL_EACH(m, transfers) insert_payment_by_day(&suit->received_payments, *m, pool);
 }
 
-int64_t received_payment_booked_fen(const struct received_payment *m)
+int64_t fen_of_payment_in_bank_books(const struct received_payment *m)
 {
     int64_t sum = m->is_staff_entered_transfer ? 0 : m->amount;
     POOL_EACH(share, m->matching_repayments) sum += share->amount;
@@ -174,7 +174,8 @@ json_t *received_payment_list_encode(struct received_payment_list list)
         json_t *row = JSON_OBJECT_OF(
             PUT("on", m->on), PUT("amount", money_of_fen(m->amount)), PUT("way", m->channel),
             PUT_IF(m->payer[0] != 0, "by", m->payer), PUT_IF(m->has_scan, "scan", m->record),
-            PUT_IF_ANY("seized_on", json_of_date_if_any(m->seized_on)), PUT("record", m->record),
+            PUT_IF_ANY("seized_on", json_of_date_unless_unset(m->seized_on)),
+            PUT("record", m->record),
             PUT_IF(m->is_staff_entered_transfer, "booked", json_incref(booked)),
             PUT_IF(!m->is_staff_entered_transfer, "principal", money_of_fen(m->principal)),
             PUT_IF(m->not_duplicate_record[0] != 0, "apart", m->not_duplicate_record));

@@ -60,4 +60,4 @@ int64_t                 fen_repaid_on_suit_notes(const struct suit_repayment_fil
 int64_t                 fen_waived_on_suit_notes(const struct suit_repayment_filter *scope,
                                                  const struct loan_entry            *e);
 /* Returns how many fen of the received sum `m` appear as repayments in the bank's books. */
-int64_t                 received_payment_booked_fen(const struct received_payment *m);
+int64_t                 fen_of_payment_in_bank_books(const struct received_payment *m);

@@ -75,14 +75,14 @@ struct settlement_offer settlement_offer_deduct_paid(const struct settlement_off
     return rest;
 }
 
-struct settlement_offer settlement_plan_with_reversed_payments(const struct repayment_settlement *s,
-                                                               struct settlement_instalment *buffer)
+struct settlement_offer add_reversed_payments_to_agreed_plan(const struct repayment_settlement *s,
+                                                             struct settlement_instalment *buffer)
 {
     return settlement_offer_raise_last_instalment(
         &s->agreed, s->progress.total - money_fen(s->agreed.sum), buffer);
 }
 
-void settlement_swap_with_previous_plan(struct repayment_settlement *s)
+void swap_agreed_plan_with_previous_plan(struct repayment_settlement *s)
 {
     const struct replaced_repayment_plan other = s->previous;
     s->previous = (struct replaced_repayment_plan){s->agreed, s->agreed_basis, s->agreed_on};
@@ -130,7 +130,7 @@ enum event_refusal settlement_check_event_allowed(const struct repayment_settlem
     struct loan_settlement        copy = s->state_machine;
     const struct settlement_event e = {kind, settlement_event_actor(who, copy.last_event_at),
                                        .offer_number = copy.newest_offer.number};
-    return settlement_handle_event(&copy, &e, &(struct settlement_effects){0});
+    return settlement_handle_event(&copy, &e, &(struct settlement_side_effects){0});
 }
 
 /* In a settlement's stored JSON, which the functions below encode and decode, amounts are in fen,
@@ -144,8 +144,8 @@ static const char *copy_json_text_field(const json_t *object, const char *name,
 
 /* Encodes a settlement offer as JSON. The field "paid_before" is written only because the previous
  * release reads it; it holds the payments made on the day of the offer. */
-static json_t *encode_offer(const struct settlement_offer            *o,
-                            const struct settlement_offer_debt_basis *basis)
+static json_t *encode_offer(const struct settlement_offer               *o,
+                            const struct debt_basis_of_settlement_offer *basis)
 {
     if (o->number == 0) return json_null();
     DEFER(json_unref) json_t *plan = json_array();
@@ -166,7 +166,7 @@ static json_t *encode_offer(const struct settlement_offer            *o,
 }
 
 static struct settlement_offer decode_offer(const json_t *stored, struct memory_pool *pool,
-                                            struct settlement_offer_debt_basis *basis)
+                                            struct debt_basis_of_settlement_offer *basis)
 {
     const json_t                 *list = json_object_get(stored, "plan");
     const size_t                  n = json_array_size(list);
@@ -177,10 +177,10 @@ static struct settlement_offer decode_offer(const json_t *stored, struct memory_
         plan[i].amount = money_of_fen(json_member_int(json_array_get(list, i), "amount"));
     }
     const json_t *known = json_object_get(stored, "paid_known");
-    *basis = (struct settlement_offer_debt_basis){.paid_fen = json_integer_value(known),
-                                                  .paid_on_offer_day =
-                                                      json_member_int(stored, "paid_before"),
-                                                  .is_total_paid_known = known != NULL};
+    *basis = (struct debt_basis_of_settlement_offer){.paid_fen = json_integer_value(known),
+                                                     .paid_on_offer_day =
+                                                         json_member_int(stored, "paid_before"),
+                                                     .is_total_paid_known = known != NULL};
     JSON_EACH(note, json_object_get(stored, "notes")) {
         const struct bytes key = bytes_str(pool_copy_string(pool, json_string_bytes(note)));
         POOL_APPEND(pool, basis->notes, &key);
@@ -191,8 +191,8 @@ static struct settlement_offer decode_offer(const json_t *stored, struct memory_
                                      .sum = money_of_fen(json_member_int(stored, "sum")),
                                      .owed = money_of_fen(json_member_int(stored, "owed")),
                                      .made_on = date_of_days(json_member_int(stored, "made_on")),
-                                     .has_customer_agreed = json_member_flag(stored, "customer"),
-                                     .has_bank_agreed = json_member_flag(stored, "bank")};
+                                     .has_customer_agreed = json_member_bool(stored, "customer"),
+                                     .has_bank_agreed = json_member_bool(stored, "bank")};
 }
 
 static json_t *encode_settlement_events(const struct repayment_settlement *s)
@@ -215,7 +215,7 @@ static void decode_settlement_events(const json_t *list, struct repayment_settle
             .kind = (enum settlement_event_kind)json_member_int(one, "kind"),
             .at = {.s = json_member_int(one, "at")},
             .offer_number = json_member_int(one, "number"),
-            .is_by_customer = json_member_flag(one, "customer"),
+            .is_by_customer = json_member_bool(one, "customer"),
             .by = copy_json_text_field(one, "by", &s->pool),
             .text = copy_json_text_field(one, "says", &s->pool)};
         POOL_APPEND(&s->pool, s->events, &m);
@@ -251,7 +251,7 @@ static json_t *encode_settlement(const struct repayment_settlement *s)
 
 /* Derives whether the repayment plan is running, fulfilled or breached, and since when. This is for
  * settlements saved by an older release, which stored only the state machine's state and events. */
-static void derive_legacy_plan_outcome(struct repayment_settlement *s)
+static void derive_plan_state_from_old_format(struct repayment_settlement *s)
 {
     const enum settlement_state state = s->state_machine.state;
     s->progress.state = s->agreed.number == 0 || s->is_mediated ? INSTALMENT_PLAN_NONE
@@ -265,7 +265,8 @@ static void derive_legacy_plan_outcome(struct repayment_settlement *s)
     s->progress.since = (int32_t)s->state_changed_day;
 }
 
-static void decode_cached_plan_status(json_t *stored, int64_t paid, struct repayment_settlement *s)
+static void decode_repayment_plan_status(json_t *stored, int64_t paid_fen,
+                                         struct repayment_settlement *s)
 {
     json_int_t                   remainder, changes, day, from, until, total = 0;
     int                          state, since, as, has_sent;
@@ -273,10 +274,10 @@ static void decode_cached_plan_status(json_t *stored, int64_t paid, struct repay
     const bool is_stored = json_unpack(stored, RESULTS, &state, &since, &remainder, &changes, &day,
                                        &as, &from, &until, &has_sent, &total) == 0;
     s->progress.total = total;
-    const struct settlement_offer due = settlement_plan_with_reversed_payments(s, room);
-    s->progress = settlement_offer_payment_status(&due, paid, NULL);
+    const struct settlement_offer due = add_reversed_payments_to_agreed_plan(s, room);
+    s->progress = settlement_offer_payment_status(&due, paid_fen, NULL);
     if (!is_stored) {
-        derive_legacy_plan_outcome(s);
+        derive_plan_state_from_old_format(s);
         return;
     }
     s->progress.state = (enum instalment_plan_state)state;
@@ -284,8 +285,8 @@ static void decode_cached_plan_status(json_t *stored, int64_t paid, struct repay
     s->remainder_to_waive = remainder;
     s->state_change_count = changes;
     s->state_changed_day = day;
-    s->misjudged = (struct wrong_plan_state_period){(enum instalment_plan_state)as, from, until,
-                                                    has_sent != 0};
+    s->misjudged = (struct period_of_misjudged_repayment_plan){(enum instalment_plan_state)as, from,
+                                                               until, has_sent != 0};
 }
 
 static enum gz_err decode_settlement(const json_t *stored, struct repayment_settlement *s)
@@ -303,20 +304,20 @@ static enum gz_err decode_settlement(const json_t *stored, struct repayment_sett
     s->officer = json_member_int(stored, "officer");
     s->approver = json_member_int(stored, "approver");
     s->consenting_customer = copy_json_text_field(stored, "customer", pool);
-    s->was_mediated = json_member_flag(stored, "was_mediated");
-    s->has_unacknowledged_outcome = json_member_flag(stored, "has_news");
+    s->was_mediated = json_member_bool(stored, "was_mediated");
+    s->has_unacknowledged_outcome = json_member_bool(stored, "has_news");
     decode_settlement_events(json_object_get(stored, "moves"), s);
     s->handle = copy_json_text_field(stored, "handle", pool);
     s->borrower = copy_json_text_field(stored, "borrower", pool);
     s->contract_no = copy_json_text_field(stored, "contract_no", pool);
     s->suit = copy_json_text_field(stored, "suit", pool);
     s->claimed_payments_text = copy_json_text_field(stored, "claims", pool);
-    s->needs_confirmation_motion = json_member_flag(stored, "needs_request");
-    s->is_mediated = json_member_flag(stored, "is_mediated");
+    s->needs_confirmation_motion = json_member_bool(stored, "needs_request");
+    s->is_mediated = json_member_bool(stored, "is_mediated");
     s->total_changed_s = json_member_int(stored, "total_changed_s");
-    decode_cached_plan_status(json_object_get(stored, "results"), json_member_int(stored, "paid"),
-                              s);
-    return pool_check_allocations(pool);
+    decode_repayment_plan_status(json_object_get(stored, "results"),
+                                 json_member_int(stored, "paid"), s);
+    return pool_check_for_failed_allocation(pool);
 }
 
 /* --- reading and writing the encrypted settlement in the database ----------------------------- */
@@ -356,7 +357,7 @@ enum gz_err repayment_settlement_write(const struct bank *bank, struct db *db,
 {
     DEFER(wiped_buf_fini) struct buf sealed = {0}, text = {0};
     DEFER(json_unref) json_t        *stored = encode_settlement(s);
-    TRY(stored == NULL ? GZ_MEMORY : pool_check_allocations(&s->pool));
+    TRY(stored == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&s->pool));
     TRY(json_add_text(stored, &text));
     TRY(loan_text_encrypt(bank, db, s->loan_id, bytes_str(sealed_as), buf_bytes(&text), &sealed));
     const struct settlement_row row = {.loan_id = s->loan_id,

@@ -18,7 +18,7 @@ struct settlement_history_event {
 };
 
 /* The loan notes and payments from which the debt in a settlement offer was calculated. */
-struct settlement_offer_debt_basis {
+struct debt_basis_of_settlement_offer {
     struct identifier_list
             notes; /* the keys of the loan notes covered; older releases stored none */
     /* The fen known to be paid on the offer's loan notes: in total, and on the day of the offer.
@@ -28,11 +28,11 @@ struct settlement_offer_debt_basis {
 };
 
 /* The days (since 1970) during which the bank wrongly saw a plan as fulfilled or breached. */
-struct wrong_plan_state_period {
+struct period_of_misjudged_repayment_plan {
     enum instalment_plan_state
-            assumed_state; /* INSTALMENT_PLAN_NONE if no error awaits acknowledgement */
+            assumed_state; /* INSTALMENT_PLAN_NONE: staff have no misjudgment to acknowledge */
     int64_t from_day, until_day;
-    bool    was_acted_on; /* a letter, suit or motion was sent, or a waiver booked, meanwhile */
+    bool    was_acted_on; /* a letter, suit, motion or waiver was issued in this period */
 };
 
 /* A loan's settlement: its offers, agreed repayment plan and progress. Texts are never NULL. */
@@ -41,13 +41,13 @@ struct repayment_settlement {
     struct loan_settlement  state_machine;
     struct settlement_offer agreed; /* the last agreed plan, even if fulfilled or breached */
     struct date             agreed_on;
-    struct settlement_offer_debt_basis newest_basis, agreed_basis;
+    struct debt_basis_of_settlement_offer newest_basis, agreed_basis;
     /* The previous plan, if it was replaced before it was known to be fulfilled. If late records
      * show that the previous plan was fulfilled, it becomes the agreed plan again. */
     struct replaced_repayment_plan {
-        struct settlement_offer            offer;
-        struct settlement_offer_debt_basis basis;
-        struct date                        agreed_on;
+        struct settlement_offer               offer;
+        struct debt_basis_of_settlement_offer basis;
+        struct date                           agreed_on;
     } previous;
     int64_t     officer, approver;   /* account IDs; 0 if none */
     const char *consenting_customer; /* the person who last agreed on behalf of the borrower */
@@ -68,7 +68,7 @@ struct repayment_settlement {
     /* How often the agreed plan's state has changed, and the day of the last change. */
     int64_t state_change_count, state_changed_day;
     int64_t total_changed_s; /* when a reversed payment last changed the plan's total; 0: never */
-    struct wrong_plan_state_period misjudged;
+    struct period_of_misjudged_repayment_plan misjudged;
 
     struct memory_pool pool;
 };
@@ -86,27 +86,27 @@ enum gz_err repayment_settlement_write(const struct bank *bank, struct db *db,
                                        const struct repayment_settlement *s, int64_t checked_day,
                                        int64_t checked_version);
 
-/* Returns the offer's instalments, with unadjusted dates, in `buffer` (OWED_INSTALMENTS_MAX). */
+/* Copies the offer's instalments, dates unchanged, to `buffer` (size OWED_INSTALMENTS_MAX). */
 struct dated_sums          settlement_offer_instalments(const struct settlement_offer *o,
                                                         struct dated_sum              *buffer);
 /* Converts the offer to debt calculation terms. `buffer` holds OWED_INSTALMENTS_MAX items. */
 struct judgment_debt_terms settlement_offer_to_debt_terms(const struct settlement_offer *o,
                                                           struct dated_sum              *buffer);
-/* Adds `extra_fen`, if positive, to the last instalment, in `buffer` (OWED_INSTALMENTS_MAX). */
+/* Adds `extra_fen` (if > 0) to the last instalment of a copy in buffer[OWED_INSTALMENTS_MAX]. */
 struct settlement_offer    settlement_offer_raise_last_instalment(
        const struct settlement_offer *o, int64_t extra_fen, struct settlement_instalment *buffer);
 /* Returns the offer with `paid` fen deducted from its first instalments, omitting paid ones. */
 struct settlement_offer settlement_offer_deduct_paid(const struct settlement_offer *o, int64_t paid,
                                                      struct settlement_instalment *buffer);
-/* Returns the agreed plan, plus any payments that were deducted from it but reversed later. */
-struct settlement_offer settlement_plan_with_reversed_payments(
-    const struct repayment_settlement *s, struct settlement_instalment *buffer);
-void                          settlement_swap_with_previous_plan(struct repayment_settlement *s);
+/* Returns the agreed plan, adding payments that were later reversed to its last instalment. */
+struct settlement_offer add_reversed_payments_to_agreed_plan(const struct repayment_settlement *s,
+                                                             struct settlement_instalment *buffer);
+void                    swap_agreed_plan_with_previous_plan(struct repayment_settlement *s);
 /* Returns which of the offer's instalments `paid_fen` covers, ignoring the dates of payment. */
 struct instalment_plan_status settlement_offer_payment_status(const struct settlement_offer *o,
                                                               int64_t                   paid_fen,
                                                               struct instalment_status *statuses);
-/* First date not overdue: yesterday until core banking's nightly files are due, then today. */
+/* Returns today's date, or yesterday's until core banking's nightly payment files are due. */
 struct date earliest_due_date_not_overdue(const struct bank *bank, struct time now);
 
 bool               settlement_has_open_offer(const struct repayment_settlement *s);

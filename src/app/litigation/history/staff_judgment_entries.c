@@ -82,7 +82,7 @@ static bool is_current_operative_part(const json_t *stored)
 /* Applies the staff entry `later` to the earlier entries about the same judgment, which it may
  * revoke or replace. A newer operative part replaces an older one of the same court instance, even
  * if two people entered them at once. */
-static void apply_later_judgment_entry(json_t *entries, json_t *later)
+static void apply_judgment_entry_to_earlier_entries(json_t *entries, json_t *later)
 {
     const bool is_undoing = json_member_is(later, "event", "taken_back");
     JSON_EACH(entry, entries) {
@@ -109,7 +109,7 @@ json_t *judgment_entries_of_suit(const struct loan_facts *f, const char *suit)
             !bytes_eq(voucher_recorded(r, BYTES_LIT("suit")), bytes_str(suit)))
             continue;
         DEFER(json_unref) json_t *entry = record_to_judgment_entry_json(r);
-        apply_later_judgment_entry(entries, entry);
+        apply_judgment_entry_to_earlier_entries(entries, entry);
     }
     return entries;
 }

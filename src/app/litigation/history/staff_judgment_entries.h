@@ -8,8 +8,8 @@
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
  * - rate_text: a named rate in the decision's words; older entries lack it. `rate` has it as a
  *   yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
- * - accrues: how interest accrues (app/operative_part_json.h), unless `rate` says everything.
- * - operative: the SM3 of the court's file that the officer saw (court_sent_operative_part.h).
+ * - accrues: how interest accrues (app/judgment_orders_json.h), unless `rate` says everything.
+ * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
  * - record, by, at: the entry's evidence number, the account that entered it, and when.
  * - scan: the same evidence number, if the record has a scan.
  * - state: "counts", "replaced" or "taken_back"; the last adds `answer`: {"by", "at", "reason"}. */

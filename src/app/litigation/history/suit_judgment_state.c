@@ -1,6 +1,6 @@
 #include "app/litigation/history/suit_judgment_state.h"
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
@@ -93,7 +93,7 @@ static int32_t day_payment_reduces_debt(const struct received_payment *m,
     return seized > open ? seized : open;
 }
 
-size_t payment_index_in_recoveries(const struct suit_in_history *suit, size_t payment_index)
+size_t payment_index_by_debt_reduction_day(const struct suit_in_history *suit, size_t payment_index)
 {
     const int32_t own =
         day_payment_reduces_debt(&suit->received_payments.all[payment_index], suit->part);
@@ -105,8 +105,9 @@ size_t payment_index_in_recoveries(const struct suit_in_history *suit, size_t pa
     return place;
 }
 
-static void add_payment_to_recoveries(struct loan_history           *history,
-                                      const struct received_payment *m, struct operative_part *part)
+static void add_recovered_payment_to_operative_part(struct loan_history           *history,
+                                                    const struct received_payment *m,
+                                                    struct operative_part         *part)
 {
     const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
     const struct bytes     payer = bytes_str(key == NULL ? "" : key);
@@ -137,7 +138,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     }
     part->terms.late.rate.newer_announcements = part->terms.compound_floating.newer_announcements =
         part->terms.floating.newer_announcements;
-    POOL_EACH(m, suit->received_payments) add_payment_to_recoveries(history, m, part);
+    POOL_EACH(m, suit->received_payments) add_recovered_payment_to_operative_part(history, m, part);
 }
 
 static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
@@ -148,7 +149,7 @@ static void decode_judgment_entries(struct suit_in_history *suit, struct memory_
     }
 }
 
-void judgment_restore_from_cache(struct loan_history *history, struct suit_in_history *suit)
+void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit)
 {
     decode_judgment_entries(suit, &history->pool);
     JSON_EACH(row, json_object_get(suit->judgment_json, "came_in")) {
@@ -227,8 +228,8 @@ static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
  * settlement takes effect when the last party signs for its receipt, which many courts do not
  * report. Until that day is known, no instalment is overdue and the time limit for enforcement does
  * not run. */
-static enum gz_err flag_missing_effective_date(const struct loan_history *history,
-                                               struct suit_in_history    *suit)
+static enum gz_err flag_settlement_lacking_effective_date(const struct loan_history *history,
+                                                          struct suit_in_history    *suit)
 {
     const struct suit_decision_summary j = suit_summarise_decision(history, suit->reference);
     const enum decision_document_kind  paper =
@@ -278,7 +279,7 @@ static void mark_dead_or_deregistered_parties(const struct loan_facts       *f,
               loan_entry_text_is(e, LOAN_STATUS, "注销")))
             continue;
         const char *key =
-            loan_history_record_party_key(history, f, &f->rows.records[e->record_index]);
+            key_of_party_named_in_record(history, f, &f->rows.records[e->record_index]);
         if (key != NULL && key[0] == 0) key = loan_history_borrower_key(history);
         POOL_EACH(party, history->parties)
             if (party->key == key) party->gone_on = date_of_days(e->day);
@@ -309,14 +310,14 @@ enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_f
                                 json_of_money(money_of_fen(suit->waived_fen)));
         mark_dead_or_deregistered_parties(f, calculation, history);
         set_current_operative_part(history, suit);
-        TRY(loan_history_check_allocations(history));
+        TRY(loan_history_check_out_of_memory(history));
         if (suit->part != NULL) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
             TRY(set_judgment_payment_dates(history, suit));
         }
-        TRY(operative_part_compare_with_courts(history, suit));
-        TRY(flag_missing_effective_date(history, suit));
+        TRY(compare_staff_and_court_operative_parts(history, suit));
+        TRY(flag_settlement_lacking_effective_date(history, suit));
     }
     return GZ_OK;
 }

@@ -23,7 +23,7 @@ static inline bool suit_has_known_decision(const struct loan_history *history, c
 /* Restores a decided suit's staff entries and received payments from the cached JSON in
  * suit->judgment_json, because the debt calculation needs them. The history must already have its
  * events and parties. */
-void judgment_restore_from_cache(struct loan_history *history, struct suit_in_history *suit);
+void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
 
 /* judgment_last_entered_operative_part returns the newest operative part that staff have entered,
  * even if an appeal has replaced that decision. judgment_current_operative_part returns that entry
@@ -49,4 +49,5 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
 /* Returns the index that a received payment has in the operative part's list `recoveries`, which is
  * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
  * index in suit->received_payments. */
-size_t payment_index_in_recoveries(const struct suit_in_history *suit, size_t payment_index);
+size_t                       payment_index_by_debt_reduction_day(const struct suit_in_history *suit,
+                                                                 size_t                        payment_index);

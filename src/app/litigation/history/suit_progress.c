@@ -71,7 +71,7 @@ bool suit_was_filed_at_counter(const struct loan_history *history, const char *s
     return loan_history_suit_by_reference(history, suit)->is_at_counter;
 }
 
-bool loan_has_other_counter_filed_suit(const struct loan_history *history, const char *suit)
+bool loan_has_other_suit_filed_on_paper(const struct loan_history *history, const char *suit)
 {
     POOL_EACH(other, history->suits)
         if (strcmp(other->reference, suit) != 0 && other->is_at_counter &&

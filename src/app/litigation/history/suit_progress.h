@@ -31,7 +31,7 @@ bool suit_has_current_defendant(const struct loan_history *history, const char *
 bool suit_was_filed_at_counter(const struct loan_history *history, const char *suit);
 /* Returns whether the loan has a pending or decided suit, other than `suit`, that was filed at the
  * court's counter. `suit` may be "" to include all suits. */
-bool loan_has_other_counter_filed_suit(const struct loan_history *history, const char *suit);
+bool loan_has_other_suit_filed_on_paper(const struct loan_history *history, const char *suit);
 
 /* Returns whether a suit filed by this program has ended without a judgment, whatever state the
  * court reports. Returns false if the loan cannot be read. This function reads the loan from the

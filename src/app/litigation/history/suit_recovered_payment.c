@@ -51,7 +51,7 @@ static void move_fen_between_breakdowns(struct payment_breakdown *from, int64_t 
 /* Finds the next payment in the steps of a debt calculation, and returns its split into principal,
  * interest and costs. Advances *step_index past that step. A payment made when nothing was owed has
  * no step, and counts entirely as excess. */
-static struct payment_breakdown take_next_payment_breakdown(
+static struct payment_breakdown next_payment_split_from_debt_steps(
     const struct debt_calculation_steps *steps, size_t *step_index, int64_t amount)
 {
     while (*step_index < steps->n && steps->all[*step_index].kind != DEBT_STEP_PAYMENT)
@@ -66,9 +66,9 @@ static struct payment_breakdown take_next_payment_breakdown(
                                       .excess = amount - step->amount};
 }
 
-static enum gz_err split_payments_by_judgment(struct recovered_payments_builder    *x,
-                                              const struct suit_in_history         *suit,
-                                              struct suit_payments_with_breakdowns *money)
+static enum gz_err split_payments_into_judgment_debt_parts(
+    struct recovered_payments_builder *x, const struct suit_in_history *suit,
+    struct suit_payments_with_breakdowns *money)
 {
     DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
     const size_t                                         n = money->payments.n;
@@ -83,15 +83,15 @@ static enum gz_err split_payments_by_judgment(struct recovered_payments_builder 
     for (size_t i = 0, at = 0; i < n; i++) {
         const struct dated_sum paid = suit->part->recoveries.all[i];
         if (paid.amount > 0 && loan_debt_deducts_payment(suit->part, paid, x->history->day))
-            applied[i] = take_next_payment_breakdown(&steps, &at, paid.amount);
+            applied[i] = next_payment_split_from_debt_steps(&steps, &at, paid.amount);
     }
     for (size_t i = 0; i < n; i++)
-        money->breakdowns[i] = applied[payment_index_in_recoveries(suit, i)];
+        money->breakdowns[i] = applied[payment_index_by_debt_reduction_day(suit, i)];
     return GZ_OK;
 }
 
-static enum gz_err split_repayments_by_contract(struct recovered_payments_builder *x,
-                                                const struct loan_calc_input      *q)
+static enum gz_err split_repayments_into_contract_debt_parts(struct recovered_payments_builder *x,
+                                                             const struct loan_calc_input      *q)
 {
     const size_t                 n = x->calculation->entries_n;
     struct repayment_allocation *applied = pool_alloc(&x->scratch, (n + 1) * sizeof *applied);
@@ -101,7 +101,7 @@ static enum gz_err split_repayments_by_contract(struct recovered_payments_builde
     for (size_t i = 0; i < x->history->suits.n; i++)
         if (x->suits[i].scope.since_day != 0 && x->suits[i].scope.since_day < since)
             since = x->suits[i].scope.since_day;
-    TRY(repayment_allocate_all_recorded(q, x->calculation, since, applied));
+    TRY(repayment_split_all_recorded_payments(q, x->calculation, since, applied));
     for (size_t i = 0; i < n; i++)
         x->unassigned_repayments[i] = (struct payment_breakdown){.principal = applied[i].principal,
                                                                  .interest = applied[i].interest,
@@ -113,9 +113,9 @@ static enum gz_err split_repayments_by_contract(struct recovered_payments_builde
 
 /* Finds the money received for a suit that has no decision now. Transfers that staff entered under
  * a judgment still count if that judgment was set aside. */
-static enum gz_err find_undecided_suit_payments(struct recovered_payments_builder    *x,
-                                                const char                           *reference,
-                                                struct suit_payments_with_breakdowns *money)
+static enum gz_err find_payments_for_suit_without_judgment(
+    struct recovered_payments_builder *x, const char *reference,
+    struct suit_payments_with_breakdowns *money)
 {
     DEFER(json_unref) json_t *entries = judgment_entries_of_suit(x->facts, reference);
     struct suit_in_history    suit = {0};
@@ -130,7 +130,7 @@ static enum gz_err find_undecided_suit_payments(struct recovered_payments_builde
     }
     if (suit.entries.n > 0) suit_collect_received_money(&money->scope, &suit, &x->scratch);
     money->payments = suit.received_payments;
-    return pool_check_allocations(&x->scratch);
+    return pool_check_for_failed_allocation(&x->scratch);
 }
 
 /* Adds the received sum `m` to the payments that a suit has recovered. The sum is split into
@@ -159,8 +159,8 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
  * with which the bank's books record the same money are marked as assigned. If another suit's
  * transfer has already been matched to such a repayment, both transfers are the same money, which
  * counts only once. */
-static void add_transfer_to_recoveries(struct recovered_payments_builder *x, size_t suit_index,
-                                       size_t payment_index)
+static void add_manual_transfer_to_recovered_payments(struct recovered_payments_builder *x,
+                                                      size_t suit_index, size_t payment_index)
 {
     struct received_payment  m = x->suits[suit_index].payments.all[payment_index];
     struct payment_breakdown booked = {0};
@@ -168,14 +168,14 @@ static void add_transfer_to_recoveries(struct recovered_payments_builder *x, siz
         for (size_t i = 0; i < x->calculation->entries_n; i++)
             if (bytes_equal_c_string(x->facts->rows.records[i].id, share->record))
                 move_fen_between_breakdowns(&x->unassigned_repayments[i], share->amount, &booked);
-    m.amount -= received_payment_booked_fen(&m) - payment_breakdown_total(booked);
+    m.amount -= fen_of_payment_in_bank_books(&m) - payment_breakdown_total(booked);
     add_recovered_payment(x, suit_index, &m, x->suits[suit_index].breakdowns[payment_index],
                           booked);
 }
 
 /* Returns how a repayment is split into principal, interest and costs by the newest operative part
  * that covers the repayment. */
-static struct payment_breakdown find_breakdown_under_judgment(
+static struct payment_breakdown find_repayment_split_under_judgment(
     const struct recovered_payments_builder *x, const char *record)
 {
     for (size_t suit = x->history->suits.n; suit-- > 0;) {
@@ -192,7 +192,8 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
                                      const struct loan_entry           *e)
 {
     size_t  newest = SIZE_MAX;
-    /* Starting at day 1 excludes suits that were never filed, because their `since_day` is 0. */
+    /* `since` tracks the latest day from which a suit claims repayments. It starts at 1 to exclude
+     * suits that were never filed, for which that day is 0. */
     int32_t since = 1;
     for (size_t i = 0; i < x->history->suits.n; i++) {
         const struct suit_repayment_filter *scope = &x->suits[i].scope;
@@ -204,7 +205,7 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
     struct received_payment m = received_payment_from_repayment(
         &x->suits[newest].scope, e, &x->history->suits.all[newest], &x->scratch);
     m.amount = payment_breakdown_total(x->unassigned_repayments[e->record_index]);
-    add_recovered_payment(x, newest, &m, find_breakdown_under_judgment(x, m.record),
+    add_recovered_payment(x, newest, &m, find_repayment_split_under_judgment(x, m.record),
                           x->unassigned_repayments[e->record_index]);
 }
 
@@ -223,16 +224,16 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
         money->scope = suit_repayment_filter_build(f, calculation, history, suit->reference);
         money->payments = suit->received_payments;
         if (suit->judgment_json == NULL)
-            TRY(find_undecided_suit_payments(&x, suit->reference, money));
-        TRY(split_payments_by_judgment(&x, suit, money));
+            TRY(find_payments_for_suit_without_judgment(&x, suit->reference, money));
+        TRY(split_payments_into_judgment_debt_parts(&x, suit, money));
     }
-    TRY(split_repayments_by_contract(&x, input));
+    TRY(split_repayments_into_contract_debt_parts(&x, input));
     for (size_t suit = 0; suit < history->suits.n; suit++)
         for (size_t i = 0; i < x.suits[suit].payments.n; i++)
             if (x.suits[suit].payments.all[i].is_staff_entered_transfer)
-                add_transfer_to_recoveries(&x, suit, i);
+                add_manual_transfer_to_recovered_payments(&x, suit, i);
     for (size_t i = 0; i < calculation->entries_n; i++)
         if (payment_breakdown_total(x.unassigned_repayments[i]) > 0)
             assign_repayment_to_suit(&x, &calculation->entries[i]);
-    return pool_check_allocations(&x.scratch);
+    return pool_check_for_failed_allocation(&x.scratch);
 }

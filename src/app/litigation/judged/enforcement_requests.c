@@ -26,7 +26,7 @@ enum gz_err describe_awarded_rates(const struct operative_part *part,
     POOL_EACH(a, part->accruals) {
         if (a->base_kind == ACCRUES_ON_INTEREST && balances[OWED_INTEREST] == 0) continue;
         TRY(buf_add_all(out, out->n == start ? "以" : "，并以", bases[a->base_kind]));
-        if (find_only_interest_on_full_awarded_sum(part->accruals, a->base_kind, part->sums) ==
+        if (find_sole_interest_accruing_on_whole_award(part->accruals, a->base_kind, part->sums) ==
             NULL) {
             TRY(append_prefixed_yuan("（文书所定的", a->base, out));
             TRY(buf_add_str(out, "部分）"));
@@ -251,8 +251,8 @@ enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d
     return write_request_sentences(d, sentences, &d->orders);
 }
 
-enum gz_err enforcement_requests_write_for_arrears(const struct judgment_debt_summary *d,
-                                                   json_t                            **out)
+enum gz_err enforcement_requests_for_overdue_instalments(const struct judgment_debt_summary *d,
+                                                         json_t                            **out)
 {
     static const order_writer sentences[] = {write_overdue_instalments_request,
                                              write_guarantor_requests, write_other_relief_request,

@@ -8,8 +8,8 @@
 enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d);
 /* Writes the requests for enforcing only the overdue instalments, while others are not due yet.
  * *out is a new array of sentences. */
-enum gz_err enforcement_requests_write_for_arrears(const struct judgment_debt_summary *d,
-                                                   json_t                            **out);
+enum gz_err enforcement_requests_for_overdue_instalments(const struct judgment_debt_summary *d,
+                                                         json_t                            **out);
 /* The sums that an operative part awards, including the court fee, each with its display name. */
 struct labelled_awarded_sums {
     struct {

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"
@@ -15,14 +15,14 @@
 
 /* --- storing a case.judgment record with its audit entry -------------------------------------- */
 
-struct judgment_record_and_audit_labels {
+struct judgment_entry_names_for_storage {
     const char                          *event, *title, *audit_action;
     const struct judgment_entry_request *request;
 };
 
 static enum gz_err audit_judgment_record(void *labels, const char *record)
 {
-    const struct judgment_record_and_audit_labels *s = labels;
+    const struct judgment_entry_names_for_storage *s = labels;
     const struct judgment_entry_request           *x = s->request;
     char                                           detail[SUIT_REFERENCE_MAX + ENTRY_ID_SIZE + 2];
     (void)snprintf(detail, sizeof detail, "%s %s", x->suit.reference, record);
@@ -34,7 +34,7 @@ static enum gz_err audit_judgment_record(void *labels, const char *record)
 }
 
 static enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
-                                         struct judgment_record_and_audit_labels labels)
+                                         struct judgment_entry_names_for_storage labels)
 {
     DEFER(json_unref) json_t *fields = judgment_entry_to_record_fields(entry);
     if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", labels.event, "title",
@@ -71,8 +71,8 @@ static enum gz_err store_operative_part_record(struct judgment_entry_request *x,
     return store_judgment_record(
         x, entry,
         old == NULL
-            ? (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x}
-            : (struct judgment_record_and_audit_labels){"part", "更正判项", "judgment_corrected",
+            ? (struct judgment_entry_names_for_storage){"part", "登记判项", "judgment_entered", x}
+            : (struct judgment_entry_names_for_storage){"part", "更正判项", "judgment_corrected",
                                                         x});
 }
 
@@ -104,7 +104,7 @@ enum gz_err enter_court_settlement(struct judgment_entry_request *x)
 
 /* Returns whether a judgment's operative part is still to be entered and the court has sent none as
  * data. Only then may staff use the shortcuts "granted in full" and "upheld on appeal". */
-static bool may_enter_judgment_without_form(const struct decided_suit_context *s)
+static bool may_use_judgment_entry_shortcuts(const struct decided_suit_context *s)
 {
     return s->debt->operative_part == NULL &&
            court_operative_part_to_prefill(s->debt->suit) == NULL &&
@@ -114,7 +114,7 @@ static bool may_enter_judgment_without_form(const struct decided_suit_context *s
 bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s)
 {
     const struct filed_claim *asked = &s->debt->claim;
-    return may_enter_judgment_without_form(s) &&
+    return may_use_judgment_entry_shortcuts(s) &&
            judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
            asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&
            asked->interest_until.year != 0;
@@ -122,7 +122,7 @@ bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s
 
 bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
 {
-    return may_enter_judgment_without_form(s) &&
+    return may_use_judgment_entry_shortcuts(s) &&
            judgment_last_entered_operative_part(s->history, s->reference) != NULL &&
            s->debt->is_decided_on_appeal;
 }
@@ -197,7 +197,7 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
                       "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
     return store_judgment_record(
         x, entry,
-        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
+        (struct judgment_entry_names_for_storage){"transfer", "登记执行款", "transfer_entered", x});
 }
 
 enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
@@ -208,7 +208,7 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
             DEFER(json_unref)
             json_t *entry = json_pack("{s:s}", "about", booked->record);
             return store_judgment_record(x, entry,
-                                         (struct judgment_record_and_audit_labels){
+                                         (struct judgment_entry_names_for_storage){
                                              "apart", "还款不是执行款", "repayment_set_apart", x});
         }
     return refuse(x->why, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
@@ -219,13 +219,13 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
 enum gz_err enter_tip_on_debtor_assets(struct judgment_entry_request *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
-    TRY(read_judgment_entry_form(x, judgment_form_define_asset_lead, &entry));
+    TRY(read_judgment_entry_form(x, judgment_form_define_tip_on_debtor_assets, &entry));
     const struct judgment_entry e = judgment_entry_decode(entry, NULL);
     if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_ASSET_LEAD, &e))
         return refuse(x->why, GZ_CONFLICT, "该线索已登记");
     return store_judgment_record(
         x, entry,
-        (struct judgment_record_and_audit_labels){"lead", "登记财产线索", "lead_entered", x});
+        (struct judgment_entry_names_for_storage){"lead", "登记财产线索", "lead_entered", x});
 }
 
 enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
@@ -237,7 +237,7 @@ enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
         if (!old->is_in_force) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
         json_object_set_new(entry, "about", json_string(old->record));
         return store_judgment_record(x, entry,
-                                     (struct judgment_record_and_audit_labels){
+                                     (struct judgment_entry_names_for_storage){
                                          "taken_back", "撤销登记", "judged_entry_taken_back", x});
     }
     return refuse(x->why, GZ_MALFORMED, "本案未登记过该条记录：请刷新页面");

@@ -213,7 +213,7 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     TRY(loaded_suit_get_filings(s, &filings));
     POOL_EACH(f, *filings) TRY(update_claim_from_filing(&x, f));
     TRY(apply_amendments_filed_at_counter(&x));
-    return pool_check_allocations(pool);
+    return pool_check_for_failed_allocation(pool);
 }
 
 json_t *filed_claim_encode(const struct filed_claim *a)
@@ -230,7 +230,7 @@ json_t *filed_claim_encode(const struct filed_claim *a)
         PUT("penalty", money_of_fen(a->sums.penalty)),
         PUT("compound", money_of_fen(a->sums.compound)), PUT("costs", money_of_fen(a->sums.costs)),
         PUT("total", money_of_fen(a->total)), PUT("first_total", money_of_fen(a->original_total)),
-        PUT_IF_ANY("counted_until", json_of_date_if_any(a->interest_until)),
+        PUT_IF_ANY("counted_until", json_of_date_unless_unset(a->interest_until)),
         PUT_IF(a->penalty_rate[0] != 0, "rate", a->penalty_rate),
         PUT_IF(a->compound_rate[0] != 0, "compound_rate", a->compound_rate),
         PUT("day_base", json_sprintf("%d", a->days_per_year)),

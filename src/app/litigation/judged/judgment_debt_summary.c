@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/judged/enforcement_requests.h"
-#include "app/litigation/judged/repayment_plan_to_settlement.h"
+#include "app/litigation/judged/court_settlement_from_plan.h"
 
 void judgment_debt_summary_fini(struct judgment_debt_summary *d)
 {
@@ -46,7 +46,7 @@ static enum gz_err add_liable_parties(const struct loan_history    *history,
             .bankrupt_on = own.bankrupt_on};
         POOL_APPEND(&d->pool, d->liable, &one);
     }
-    return pool_check_allocations(&d->pool);
+    return pool_check_for_failed_allocation(&d->pool);
 }
 
 static bool is_awarded_rate_below_claimed(const char *claimed_rate, int64_t fixed,
@@ -139,6 +139,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
     }
     if (entry != NULL) return set_debt_from_operative_part(history, entry->part, out);
     const bool may_be_agreed = j.document_kind != DECIDED_BY_JUDGMENT || j.is_decided_on_appeal;
-    return may_be_agreed ? settlement_terms_from_repayment_plan(l, s->row->matter_id, history, out)
-                         : GZ_OK;
+    return may_be_agreed
+               ? court_settlement_terms_from_agreed_plan(l, s->row->matter_id, history, out)
+               : GZ_OK;
 }

@@ -38,7 +38,8 @@ struct judgment_debt_summary {
     struct loan_debt              calculated;
     /* The first day on which the decision can be enforced, assuming that nobody appeals. */
     struct date                   enforce_from;
-    /* The debt is cleared, by payments and any shortfall confirmed after enforcement */
+    /* True if the judgment debt is cleared. An amount that enforcement left unpaid counts as
+     * cleared once a reviewer has confirmed it. */
     bool                          is_paid;
     struct received_payment_list  received;  /* the money received from the filing up to `day` */
     int64_t                       recovered; /* the total of the money received, in fen */

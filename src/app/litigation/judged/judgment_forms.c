@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -94,9 +94,10 @@ static struct liable_party liable_party_from_sued_party(const struct sued_party 
 
 /* How the form prefills the liability of a defendant whom the operative part does not name: as the
  * bank claimed it, or blank. */
-enum unnamed_defendant_prefill { UNNAMED_AS_SUED, UNNAMED_LEFT_OPEN };
+enum prefill_for_defendant_not_in_judgment { UNNAMED_AS_SUED, UNNAMED_LEFT_OPEN };
 static void prefill_party_liabilities(const struct filed_claim *claim, struct liable_parties named,
-                                      enum unnamed_defendant_prefill unnamed, json_t *answers)
+                                      enum prefill_for_defendant_not_in_judgment unnamed,
+                                      json_t                                    *answers)
 {
     POOL_EACH(sued, claim->liable) {
         struct liable_party party = liable_party_from_sued_party(sued);
@@ -104,16 +105,16 @@ static void prefill_party_liabilities(const struct filed_claim *claim, struct li
         POOL_EACH(one, named)
             if (strcmp(one->key, sued->key) == 0) party = *one;
         party.party_number = (int)(sued - claim->liable.all) + 1;
-        judgment_form_set_party_answers(&party, answers);
+        judgment_form_prefill_party_liability(&party, answers);
     }
 }
 
 static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
                                            const json_t *stored, const struct operative_part *part,
-                                           enum unnamed_defendant_prefill unnamed)
+                                           enum prefill_for_defendant_not_in_judgment unnamed)
 {
     json_t *known = json_deep_copy(stored);
-    judgment_form_set_rate_answers(part->accruals, part->sums, known);
+    judgment_form_prefill_interest_rates(part->accruals, part->sums, known);
     prefill_party_liabilities(&s->debt->claim, part->liable, unnamed, known);
     return known;
 }
@@ -259,7 +260,8 @@ void judgment_form_define_money_received(struct form *form, const struct decided
     form_declare_and_read_field(form, &proof_field, NULL);
 }
 
-void judgment_form_define_asset_lead(struct form *form, const struct decided_suit_context *s)
+void judgment_form_define_tip_on_debtor_assets(struct form                       *form,
+                                               const struct decided_suit_context *s)
 {
     json_t     *names = debtor_names(s);
     const char *only =

@@ -24,7 +24,8 @@ struct decided_suit_context {
 void judgment_form_define_judgment(struct form *form, const struct decided_suit_context *s);
 void judgment_form_define_settlement(struct form *form, const struct decided_suit_context *s);
 void judgment_form_define_money_received(struct form *form, const struct decided_suit_context *s);
-void judgment_form_define_asset_lead(struct form *form, const struct decided_suit_context *s);
+void judgment_form_define_tip_on_debtor_assets(struct form                       *form,
+                                               const struct decided_suit_context *s);
 void judgment_form_define_reason_field(struct form *form, const struct decided_suit_context *s);
 typedef void judgment_form_builder(struct form *form, const struct decided_suit_context *s);
 

@@ -4,7 +4,7 @@ app_sources += files(
   'judgment_debt_summary.c',
   'judgment_forms.c',
   'enforcement_requests.c',
-  'repayment_plan_to_settlement.c',
+  'court_settlement_from_plan.c',
   'parse_operative_part_form.c',
   'print_recovered_payments.c',
 )

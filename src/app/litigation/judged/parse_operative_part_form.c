@@ -1,6 +1,6 @@
 #include "app/litigation/judged/parse_operative_part_form.h"
 
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"

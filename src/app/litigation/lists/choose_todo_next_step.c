@@ -16,8 +16,8 @@ static bool is_date_earlier(struct date a, struct date b)
 
 /* Merges the suit's open tasks of the given kinds into the deadline's row, so that they are not
  * listed twice. Returns the next step of the most important such task, or NULL if there is none. */
-static const struct todo_next_step *merge_tasks_into_deadline(struct deadline_todo_context *r,
-                                                              uint64_t                      kinds)
+static const struct todo_next_step *merge_suit_tasks_into_deadline_todo(
+    struct deadline_todo_context *r, uint64_t kinds)
 {
     const uint64_t found = r->has_suit_page ? r->suit_state->tasks & kinds : 0;
     if (found == 0) return NULL;
@@ -28,11 +28,11 @@ static const struct todo_next_step *merge_tasks_into_deadline(struct deadline_to
                                                    : todo_next_step_for_task_kind(kind);
 }
 
-static const struct todo_next_step *merge_filing_tasks_into_deadline(
+static const struct todo_next_step *merge_filing_tasks_into_deadline_todo(
     struct deadline_todo_context *r)
 {
-    const struct todo_next_step *step = merge_tasks_into_deadline(r, OF_PAPERS);
-    if (step == NULL) step = merge_tasks_into_deadline(r, OF_SENDING);
+    const struct todo_next_step *step = merge_suit_tasks_into_deadline_todo(r, OF_PAPERS);
+    if (step == NULL) step = merge_suit_tasks_into_deadline_todo(r, OF_SENDING);
     if (step != NULL && is_date_earlier(r->todo.due_on, r->suit_state->task_facts.filing_due))
         r->suit_state->task_facts.filing_due = r->todo.due_on;
     return step;
@@ -44,11 +44,12 @@ static int compare_loan_ids(const void *a, const void *b)
     return *x < *y ? -1 : *x > *y;
 }
 
-/* Returns the to-do item's next step for a right that the bank preserves by suing. */
-static const struct todo_next_step *next_step_for_suing(struct todo_list             *l,
-                                                        struct deadline_todo_context *r)
+/* Returns the to-do item's next step for a deadline, such as a limitation period, that the bank
+ * meets by suing. */
+static const struct todo_next_step *next_step_for_deadline_to_sue(struct todo_list             *l,
+                                                                  struct deadline_todo_context *r)
 {
-    const struct todo_next_step *step = merge_filing_tasks_into_deadline(r);
+    const struct todo_next_step *step = merge_filing_tasks_into_deadline_todo(r);
     const size_t                 n = l->unsued_loans.n / sizeof(struct unsued_loan);
     if (step != NULL) return step;
     if (r->has_suit_page && r->suit_state->task_facts.is_filed &&
@@ -78,19 +79,20 @@ static const struct todo_next_step *next_step_for_guarantee(struct todo_list    
     const bool is_joint = party->mode == GUARANTEE_MODE_JOINT;
     if (r->todo.is_held) return todo_next_step_by_id(is_joint ? NEXT_HELD_GUARANTOR : NEXT_HELD);
     if (r->todo.urgency == TODO_OVERDUE || party->mode == GUARANTEE_MODE_GENERAL)
-        return next_step_for_suing(l, r);
+        return next_step_for_deadline_to_sue(l, r);
     if (r->loan->history->plan.standing.state == INSTALMENT_PLAN_RUNNING && !is_unproved)
         return todo_next_step_by_id(NEXT_LETTER_UNDER_PLAN);
     if (is_joint) return todo_next_step_by_id(is_unproved ? NEXT_PROVE_DEMAND : NEXT_ASK_GUARANTOR);
-    const struct todo_next_step *papers = merge_filing_tasks_into_deadline(r);
+    const struct todo_next_step *papers = merge_filing_tasks_into_deadline_todo(r);
     return papers != NULL ? papers : todo_next_step_by_id(NEXT_UNKNOWN_GUARANTEE);
 }
 
 static const struct todo_next_step *next_step_for_supplement(struct deadline_todo_context *r)
 {
     if (!r->has_suit_page) return todo_next_step_by_id(NEXT_OF_SUIT);
-    const struct todo_next_step *asked = merge_tasks_into_deadline(r, DAY_BIT(DAY_SUPPLEMENT));
-    const struct todo_next_step *papers = merge_filing_tasks_into_deadline(r);
+    const struct todo_next_step *asked =
+        merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_SUPPLEMENT));
+    const struct todo_next_step *papers = merge_filing_tasks_into_deadline_todo(r);
     r->suit_state->task_facts.supplement_due = r->todo.due_on;
     if (papers != NULL) return papers;
     if (filed_suit_is_being_sent(r->suit_state->progress) ||
@@ -104,13 +106,13 @@ static const struct todo_next_step *next_step_for_court_fee(struct deadline_todo
     const struct court_fee_status *fee = &find_suit_figures_in_loan(r->loan, r->row->suit)->fee;
     if (r->row->is_paid) {
         todo_set_amount(&r->todo, money_of_fen(fee->unconfirmed_payment.amount), "已付诉讼费");
-        (void)merge_tasks_into_deadline(r, DAY_BIT(DAY_FEE));
+        (void)merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_FEE));
         return todo_next_step_by_id(NEXT_FEE_SENT);
     }
     todo_set_amount(&r->todo, money_of_fen(fee->unpaid), daily_todo_amount_label(DAY_FEE));
     if (!r->has_suit_page || money_fen(r->suit_state->task_facts.fee) == 0)
         return todo_next_step_by_id(NEXT_OF_SUIT);
-    (void)merge_tasks_into_deadline(r, DAY_BIT(DAY_FEE));
+    (void)merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_FEE));
     r->suit_state->task_facts.fee_due = r->todo.due_on;
     r->todo.amount = r->suit_state->task_facts.fee;
     return todo_next_step_for_task_kind(DAY_FEE);
@@ -140,7 +142,7 @@ static const struct todo_next_step *next_step_for_hearing(const struct todo_list
 static const struct todo_next_step *next_step_for_open_motion(struct suit_todo_state *w,
                                                               enum motion_kind        kind)
 {
-    const enum motion_state state = unfiled_motion_state(&w->motions, kind);
+    const enum motion_state state = motion_state_if_not_yet_filed(&w->motions, kind);
     if (state == 0) return NULL;
     if (state == MOTION_SENDING) return todo_next_step_by_id(NEXT_MOTION_SENDING);
     if (state == MOTION_REVIEW) return todo_next_step_by_id(NEXT_MOTION_IN_REVIEW);
@@ -148,14 +150,14 @@ static const struct todo_next_step *next_step_for_open_motion(struct suit_todo_s
     return todo_next_step_by_id(NEXT_MOTION_DRAFTED);
 }
 
-const struct todo_next_step *next_step_for_changed_loan_records(struct suit_todo_state *w)
+const struct todo_next_step *next_step_for_suit_whose_loan_changed(struct suit_todo_state *w)
 {
     const struct todo_next_step *step = next_step_for_open_motion(w, MOTION_WITHDRAWAL);
     if (step == NULL) step = next_step_for_open_motion(w, MOTION_AMENDMENT);
     return step != NULL ? step : todo_next_step_for_task_kind(DAY_CHANGED);
 }
 
-const struct todo_next_step *next_step_for_docket_task(struct deadline_todo_context *r)
+const struct todo_next_step *next_step_for_todo_arising_from_docket(struct deadline_todo_context *r)
 {
     const enum daily_todo_kind   task = r->todo.task;
     const struct todo_next_step *step = NULL;
@@ -173,7 +175,7 @@ static const struct todo_next_step *next_step_for_motion(struct deadline_todo_co
         next_step_for_open_motion(r->suit_state, r->todo.motion->kind);
     if (step == todo_next_step_by_id(NEXT_MOTION_IN_REVIEW) &&
         (r->suit_state->viewer_review_tasks & DAY_BIT(DAY_MOTION_REVIEW)) != 0)
-        return merge_tasks_into_deadline(r, DAY_BIT(DAY_MOTION_REVIEW));
+        return merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_MOTION_REVIEW));
     if (step == todo_next_step_by_id(NEXT_MOTION_IN_REVIEW))
         r->suit_state->tasks_shown_by_deadline |= DAY_BIT(DAY_MOTION_REVIEW);
     if (step != NULL) return step;
@@ -191,7 +193,8 @@ static const struct todo_next_step *next_step_for_deadline(const struct todo_lis
     if (r->row->code == LAST_DAY_SUPPLEMENT) return next_step_for_supplement(r);
     if (r->row->code == LAST_DAY_FEE) return next_step_for_court_fee(r);
     if (r->row->code == LAST_DAY_HEARING) return next_step_for_hearing(l, r);
-    if (r->row->code == LAST_DAY_REFUSAL) (void)merge_tasks_into_deadline(r, DAY_BIT(DAY_STOPPED));
+    if (r->row->code == LAST_DAY_REFUSAL)
+        (void)merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_STOPPED));
     r->todo.motion = r->has_suit_page ? motion_that_meets_deadline(r->loan->history, r->row) : NULL;
     if (r->todo.motion != NULL) return next_step_for_motion(r);
     if (r->row->code == LAST_DAY_REFUSAL || r->row->code == LAST_DAY_APPEAL ||
@@ -220,7 +223,7 @@ const struct todo_next_step *choose_next_step_for_deadline_todo(struct todo_list
                                                 : NEXT_HELD);
     if (!has_suit &&
         (is_debt || is_surety || r->row->code == LAST_DAY_MORTGAGE || r->row->code == LAST_DAY_SUE))
-        return next_step_for_suing(l, r);
+        return next_step_for_deadline_to_sue(l, r);
     if (r->todo.urgency == TODO_OVERDUE) return todo_next_step_by_id(NEXT_DECIDE);
     return next_step_for_deadline(l, r);
 }

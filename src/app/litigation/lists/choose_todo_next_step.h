@@ -1,13 +1,14 @@
-/* Chooses the next step (todo_next_step.h) for a deadline row, depending on how far the bank's work
- * has progressed. */
+/* Chooses the next step that the to-do page offers to staff for a deadline (todo_next_step.h),
+ * depending on how far the bank's work has progressed. */
 #pragma once
 #include "app/litigation/lists/todo_list.h"
 
-/* A deadline row with the context needed to choose its next step. */
+/* A deadline, with the data needed to choose the next step that its to-do item offers to staff. */
 struct deadline_todo_context {
     const struct loan_deadlines_view *loan;
     const struct deadline            *row;
-    /* The row's suit, or else the loan's newest suit. NULL: there is none. */
+    /* The suit that the deadline belongs to, or else the loan's newest suit; NULL if there is
+     * none. */
     struct suit_todo_state           *suit_state;
     /* True if the loan has a suit that the deadline can link to: the suit that the deadline names,
      * or the newest suit if it names none. */
@@ -25,9 +26,11 @@ const struct todo_next_step *choose_next_step_for_deadline_todo(struct todo_list
                                                                 struct deadline_todo_context *r);
 /* Returns the next step for a suit whose loan's records have changed. If a motion to amend or
  * withdraw is under way, the step is to finish it, and that motion gets no to-do item of its own.
- * next_step_for_docket_task does the same for tasks that follow from the court's docket. */
-const struct todo_next_step *next_step_for_changed_loan_records(struct suit_todo_state *w);
-const struct todo_next_step *next_step_for_docket_task(struct deadline_todo_context *r);
+ * next_step_for_todo_arising_from_docket does the same for tasks that follow from the court's
+ * docket. */
+const struct todo_next_step *next_step_for_suit_whose_loan_changed(struct suit_todo_state *w);
+const struct todo_next_step *next_step_for_todo_arising_from_docket(
+    struct deadline_todo_context *r);
 /* Sets the to-do item's amount to the expected refund of the suit's court fee, and returns that
  * refund in fen: 0 if there is none, and -1 if its amount is unknown. */
-int64_t                      todo_set_fee_refund_amount(struct deadline_todo_context *r);
+int64_t todo_set_fee_refund_amount(struct deadline_todo_context *r);

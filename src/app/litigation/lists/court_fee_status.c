@@ -34,9 +34,10 @@ static enum court_fee_refund_cause find_refund_cause(const struct loan_history  
  * A suit that is deemed withdrawn for an unpaid fee costs nothing, or half of any partial payment
  * that the court has received. If the fee arrived in time, or a hearing date had come, the suit
  * ended for another reason and costs as much as a withdrawal. */
-static void set_deemed_withdrawal_fee(const struct loan_history    *h,
-                                      const struct suit_in_history *suit, struct date paid_on,
-                                      struct court_fee_status *fee)
+static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history    *h,
+                                                    const struct suit_in_history *suit,
+                                                    struct date                   paid_on,
+                                                    struct court_fee_status      *fee)
 {
     const char              *reference = suit->reference;
     const struct loan_event *notice = suit_last_event_of_kinds(h, reference, ON(FEE_DUE));
@@ -68,9 +69,10 @@ static void set_unrefunded_fee_from_judgment(const struct operative_part *part,
  * A withdrawal or a settlement halves the fee, and a suit that is not tried costs nothing. The
  * court does not refund the part that the operative part orders the defendants to pay to the
  * bank. */
-static void set_fee_refund(const struct loan_history *h, const struct suit_in_history *suit,
-                           const struct deadline *row, struct date paid_on,
-                           struct court_fee_status *fee)
+static void set_refund_in_court_fee_status(const struct loan_history    *h,
+                                           const struct suit_in_history *suit,
+                                           const struct deadline *row, struct date paid_on,
+                                           struct court_fee_status *fee)
 {
     const struct loan_event *accepted = suit_last_event_of_kinds(h, suit->reference, ON(ACCEPTED));
     fee->refund_from = row->from;
@@ -82,7 +84,8 @@ static void set_fee_refund(const struct loan_history *h, const struct suit_in_hi
         loan_event_has_choice_value(accepted, PROCEDURE_TYPE_SMALL_CLAIM);
     if (fee->cause == REFUND_JUDGMENT || fee->cause == REFUND_SETTLEMENT)
         set_unrefunded_fee_from_judgment(suit->part, fee);
-    if (fee->cause == REFUND_DEEMED_WITHDRAWAL) set_deemed_withdrawal_fee(h, suit, paid_on, fee);
+    if (fee->cause == REFUND_DEEMED_WITHDRAWAL)
+        set_court_fee_for_suit_deemed_withdrawn(h, suit, paid_on, fee);
 }
 
 struct court_fee_status court_fee_status_of_suit(const struct loan_history    *h,
@@ -113,7 +116,7 @@ struct court_fee_status court_fee_status_of_suit(const struct loan_history    *h
         fee.pay_by = payment->last;
         if (!fee.unconfirmed_payment.is_whole) fee.notice_on = payment->from;
     }
-    if (refund != NULL) set_fee_refund(h, suit, refund, paid.first_paid_on, &fee);
+    if (refund != NULL) set_refund_in_court_fee_status(h, suit, refund, paid.first_paid_on, &fee);
     return fee;
 }
 

@@ -1,6 +1,6 @@
 /* The status of a suit's court fee: unpaid, in transit to the court, or to be refunded. */
 #pragma once
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* The causes of a refund: constant, name in the API, and the first sentence of the refund task. */
 #define REFUND_CAUSES(X)                                                                           \

@@ -41,7 +41,7 @@ struct cached_deadlines_for_day {
     struct optional_amount owed;
     /* The debts as JSON texts, keyed by suit reference, with the key "" for the whole loan. */
     json_t                *debts;
-    struct buf             stage_inputs; /* array of struct suit_stage_facts_entry */
+    struct buf             stage_inputs; /* array of struct stage_inputs_of_one_suit */
     /* Array of struct suit_figures, in the order of the history's suits. */
     struct buf             figures;
     /* The rows for the list of cases in enforcement, as JSON texts keyed by suit reference. */
@@ -72,7 +72,7 @@ struct deadline_cache {
     uint64_t changes; /* counts changes to the cached loans */
     /* Describes the last refresh that brought every loan up to date: the value of `changes` at that
      * time, and the days for which deadlines were calculated. */
-    struct last_complete_cache_refresh {
+    struct last_full_deadline_cache_refresh {
         uint64_t changes;
         int64_t  first_day;
         int      days;
@@ -196,7 +196,7 @@ static bool is_deadline_shown_in_calendar(const struct deadline *deadline)
 
 /* Returns the placeholder for a loan whose deadlines cannot be calculated. Any of those deadlines
  * may expire on any day, so the placeholder is due today. */
-struct deadline deadline_unknown_placeholder(struct date today)
+struct deadline placeholder_for_incalculable_deadlines(struct date today)
 {
     static const struct deadline_wording wording = {
         "uncounted", "无法计算期限",
@@ -222,7 +222,7 @@ static enum gz_err calculate_listed_deadlines(const struct cached_loan        *h
      * they do not own. */
     struct deadline_rows                listed = {0}, ahead = {0};
     const struct date                   day = date_of_days(to->day);
-    const struct deadline               uncounted = deadline_unknown_placeholder(day);
+    const struct deadline               uncounted = placeholder_for_incalculable_deadlines(day);
     const enum gz_err                   e =
         history == NULL ? GZ_CORRUPT : deadline_rows_calculate(history, day, NULL, all);
     if (e == GZ_MEMORY) return e;
@@ -234,13 +234,14 @@ static enum gz_err calculate_listed_deadlines(const struct cached_loan        *h
         if (is_todo_list_deadline(row)) POOL_APPEND(&pool, listed, row);
         else if (is_deadline_shown_in_calendar(row)) POOL_APPEND(&pool, ahead, row);
     }
-    TRY(pool_check_allocations(&pool));
+    TRY(pool_check_for_failed_allocation(&pool));
     TRY(deadline_rows_copy(listed.all, listed.n, &to->todo_rows));
     return deadline_rows_copy(ahead.all, ahead.n, &to->calendar_rows);
 }
 
 /* Decodes the cached loan's history from its JSON text. *out stays NULL if the text is damaged. */
-static enum gz_err load_history(const struct cached_loan *h, struct loan_history **out)
+static enum gz_err decode_history_of_cached_loan(const struct cached_loan *h,
+                                                 struct loan_history     **out)
 {
     DEFER(json_unref)
     json_t           *json = json_parse(buf_bytes(&h->history_json));
@@ -274,15 +275,16 @@ static enum gz_err cache_loan_and_suit_debts(const struct loan_history       *hi
     return cache_debt_as_json(history, NULL, to);
 }
 
-static enum gz_err calculate_suit_stages_and_figures(int64_t                          loan_id,
-                                                     const struct loan_history       *history,
-                                                     const struct deadline_rows      *deadlines,
-                                                     struct cached_deadlines_for_day *to)
+static enum gz_err cache_suit_stages_and_report_figures(int64_t                          loan_id,
+                                                        const struct loan_history       *history,
+                                                        const struct deadline_rows      *deadlines,
+                                                        struct cached_deadlines_for_day *to)
 {
     POOL_EACH(suit, history->suits) {
-        struct suit_stage_facts_entry one = {.loan_id = loan_id};
+        struct stage_inputs_of_one_suit one = {.loan_id = loan_id};
         (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
-        TRY(suit_stage_gather_facts(history, suit->reference, date_of_days(to->day), &one.facts));
+        TRY(suit_stage_inputs_from_history(history, suit->reference, date_of_days(to->day),
+                                           &one.facts));
         TRY(buf_add(&to->stage_inputs, (struct bytes){(const uint8_t *)&one, sizeof one}));
         struct suit_figures figures = {.fee = court_fee_status_of_suit(history, suit, deadlines)};
         TRY(suit_figures_calculate(history, suit, &one.facts, date_of_days(to->day), &figures));
@@ -295,30 +297,33 @@ static enum gz_err calculate_suit_stages_and_figures(int64_t                    
     return GZ_OK;
 }
 
-static enum gz_err calculate_loan_for_day(struct cached_loan *h, const struct loan_history *history,
-                                          int64_t day)
+static enum gz_err cache_deadlines_and_debts_for_day(struct cached_loan        *h,
+                                                     const struct loan_history *history,
+                                                     int64_t                    day)
 {
     DEFER(cached_day_fini) struct cached_deadlines_for_day made = {.day = day};
     DEFER(deadline_rows_fini) struct deadline_rows         deadlines = {0};
     TRY(calculate_listed_deadlines(h, history, &made, &deadlines));
     made.has_refund = deadline_rows_find(&deadlines, LAST_DAY_REFUND, NULL) != NULL;
     if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
-    if (history != NULL) TRY(calculate_suit_stages_and_figures(h->id, history, &deadlines, &made));
+    if (history != NULL)
+        TRY(cache_suit_stages_and_report_figures(h->id, history, &deadlines, &made));
     cached_day_fini(&h->days[day % DAYS_HELD]);
     h->days[day % DAYS_HELD] = made;
     made = (struct cached_deadlines_for_day){0};
     return GZ_OK;
 }
 
-/* Calculates the loan's deadlines and debts for each of the n days from `first`, skipping days that
- * are already cached. */
-static enum gz_err calculate_loan_for_days(struct cached_loan *h, int64_t first, int n)
+/* Calculates and caches the loan's deadlines and debts for `day_count` days from `first_day`,
+ * skipping days that are already cached. */
+static enum gz_err cache_deadlines_and_debts_for_days(struct cached_loan *h, int64_t first_day,
+                                                      int day_count)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    for (int64_t day = first; day < first + n; day++) {
+    for (int64_t day = first_day; day < first_day + day_count; day++) {
         if (is_day_cached(h, day)) continue;
-        if (history == NULL) TRY(load_history(h, &history));
-        TRY(calculate_loan_for_day(h, history, day));
+        if (history == NULL) TRY(decode_history_of_cached_loan(h, &history));
+        TRY(cache_deadlines_and_debts_for_day(h, history, day));
     }
     return GZ_OK;
 }
@@ -331,7 +336,7 @@ struct history_load_context {
     size_t                 n;
 };
 
-static bool has_undated_task(const struct loan_history *history)
+static bool loan_has_todo_without_deadline(const struct loan_history *history)
 {
     POOL_EACH(suit, history->suits)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
@@ -343,22 +348,23 @@ static bool has_undated_task(const struct loan_history *history)
 
 /* Reads a loan's database row. A damaged row leaves *m empty instead of failing, so that one loan
  * cannot hide all others. */
-static enum gz_err read_loan_matter(struct db *db, int64_t id, struct matter *m)
+static enum gz_err read_loan_row_or_empty_if_corrupt(struct db *db, int64_t id, struct matter *m)
 {
     const enum gz_err e = matter_get_id(db, id, m);
     if (e == GZ_CORRUPT) *m = (struct matter){0};
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 
-/* Gives a loan whose history is unreadable an empty history, which holds only the loan's handle. */
-static enum gz_err set_empty_history(struct db *db, struct cached_loan *h)
+/* Gives a loan whose history is unreadable an empty history, which holds only the loan's random
+ * identifier. */
+static enum gz_err give_loan_empty_history(struct db *db, struct cached_loan *h)
 {
     struct matter m;
-    TRY(read_loan_matter(db, h->id, &m));
+    TRY(read_loan_row_or_empty_if_corrupt(db, h->id, &m));
     h->history = loan_history_new();
     if (h->history == NULL) return GZ_MEMORY;
     h->history->id = pool_copy_string(&h->history->pool, bytes_str(m.handle));
-    return loan_history_check_allocations(h->history);
+    return loan_history_check_out_of_memory(h->history);
 }
 
 static enum gz_err decrypt_history(const struct history_load_context *x,
@@ -373,37 +379,38 @@ static enum gz_err decrypt_history(const struct history_load_context *x,
                               : loan_text_decrypt(x->b->bank, x->b->db, h->id, CACHED_HISTORY_ABOUT,
                                                   kept->encrypted_history, &h->history_json);
     if (e != GZ_OK && e != GZ_CORRUPT) return e;
-    if (e == GZ_OK) TRY(load_history(h, &h->history));
-    for (int i = 0; i < DAYS_HELD; i++) TRY(calculate_loan_for_day(h, h->history, x->today + i));
-    if (h->history == NULL) TRY(set_empty_history(x->b->db, h));
+    if (e == GZ_OK) TRY(decode_history_of_cached_loan(h, &h->history));
+    for (int i = 0; i < DAYS_HELD; i++)
+        TRY(cache_deadlines_and_debts_for_day(h, h->history, x->today + i));
+    if (h->history == NULL) TRY(give_loan_empty_history(x->b->db, h));
     loan_event_list_fini(&h->history->events);
-    h->has_undated_task = has_undated_task(h->history);
+    h->has_undated_task = loan_has_todo_without_deadline(h->history);
     return put_loan_in_cache(x->b, &h);
 }
 
-static enum gz_err load_changed_history(void *ctx, const struct cached_loan_history *kept)
+static enum gz_err load_changed_loan_history(void *ctx, const struct cached_loan_history *stored)
 {
     struct history_load_context *x = ctx;
-    const enum gz_err            e = kept->encrypted_history.n == 0 && !kept->has_refresh_failed
+    const enum gz_err            e = stored->encrypted_history.n == 0 && !stored->has_refresh_failed
                                          ? GZ_ERASED
-                                         : decrypt_history(x, kept);
-    if (e == GZ_ERASED) remove_cached_loan(x->b, kept->loan_id);
+                                         : decrypt_history(x, stored);
+    if (e == GZ_ERASED) remove_cached_loan(x->b, stored->loan_id);
     else TRY(e);
-    x->b->history_log_position = kept->change_number;
+    x->b->history_log_position = stored->change_number;
     x->n++;
     return GZ_OK;
 }
 
 /* Loads new and changed loan histories in batches. *has_more is set if until_ms passed before all
  * were loaded. */
-static enum gz_err load_changed_histories(struct deadline_cache *b, int64_t today, int64_t until_ms,
-                                          bool *has_more)
+static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t today,
+                                               int64_t until_ms, bool *has_more)
 {
     do {
         DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
         struct history_load_context            x = {b, today, 0};
         TRY(cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
-                                        load_changed_history, &x));
+                                        load_changed_loan_history, &x));
         *has_more = x.n == BATCH_HISTORIES;
     } while (*has_more && clock_monotonic_ms() < until_ms);
     return GZ_OK;
@@ -426,8 +433,8 @@ static enum gz_err mark_changed_loans_stale(struct deadline_cache *b)
     struct branch_record branch_records[LOAN_BRANCH_BATCH];
     TRY(loan_change_feed_visit_after(b->db, &b->loan_change_position, mark_cached_loan_stale, b));
     for (size_t n = LOAN_BRANCH_BATCH; n == LOAN_BRANCH_BATCH;) {
-        TRY(contract_and_correction_records_after(b->db, b->branch_record_position, branch_records,
-                                                  &n));
+        TRY(list_contracts_and_corrections_after_id(b->db, b->branch_record_position,
+                                                    branch_records, &n));
         for (size_t i = 0; i < n; i++) {
             TRY(mark_cached_loan_stale(b, branch_records[i].matter_id));
             b->branch_record_position = branch_records[i].id;
@@ -442,7 +449,7 @@ static enum gz_err mark_changed_loans_stale(struct deadline_cache *b)
 static enum gz_err refresh_loan_branch(const struct deadline_cache *b, struct cached_loan *h)
 {
     struct matter m;
-    TRY(read_loan_matter(b->db, h->id, &m));
+    TRY(read_loan_row_or_empty_if_corrupt(b->db, h->id, &m));
     if (matter_is_erased(&m)) return GZ_ERASED;
     const enum gz_err e = loan_branch_of(b->bank, b->db, h->id, &h->lent_by);
     if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
@@ -450,12 +457,13 @@ static enum gz_err refresh_loan_branch(const struct deadline_cache *b, struct ca
     return GZ_OK;
 }
 
-/* Loads changes, then calculates `days` days from today for every loan, until the time until_ms.
- * After an error the next call resumes where this one stopped. */
-static enum gz_err refresh_within_time_limit(struct deadline_cache *b, int64_t today, int days,
-                                             int64_t until_ms, bool *has_more)
+/* Loads changed loans from the database, then calculates each loan's deadlines for `days` days from
+ * today. Stops at the time until_ms. After an error the next call resumes where this one
+ * stopped. */
+static enum gz_err refresh_deadline_cache_until_timeout(struct deadline_cache *b, int64_t today,
+                                                        int days, int64_t until_ms, bool *has_more)
 {
-    TRY(load_changed_histories(b, today, until_ms, has_more));
+    TRY(load_changed_loan_histories(b, today, until_ms, has_more));
     TRY(mark_changed_loans_stale(b));
     if (b->last_refresh.changes == b->changes && b->last_refresh.first_day == today &&
         b->last_refresh.days >= days)
@@ -466,12 +474,12 @@ static enum gz_err refresh_within_time_limit(struct deadline_cache *b, int64_t t
         if (!h->is_stale && is_day_cached(h, today) && is_day_cached(h, today + days - 1)) continue;
         const enum gz_err e = h->is_stale ? refresh_loan_branch(b, h) : GZ_OK;
         if (e == GZ_ERASED) remove_cached_loan(b, h->id);
-        else TRY(e == GZ_OK ? calculate_loan_for_days(h, today, days) : e);
+        else TRY(e == GZ_OK ? cache_deadlines_and_debts_for_days(h, today, days) : e);
         if (clock_monotonic_ms() < until_ms) continue;
         *has_more = true;
         return GZ_OK;
     }
-    b->last_refresh = (struct last_complete_cache_refresh){b->changes, today, days};
+    b->last_refresh = (struct last_full_deadline_cache_refresh){b->changes, today, days};
     return GZ_OK;
 }
 
@@ -480,8 +488,8 @@ enum gz_err deadline_cache_refresh(struct deadline_cache *b, struct date today, 
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
-    return refresh_within_time_limit(b, date_to_days(today), DAYS_HELD, clock_monotonic_ms() + ms,
-                                     has_more);
+    return refresh_deadline_cache_until_timeout(b, date_to_days(today), DAYS_HELD,
+                                                clock_monotonic_ms() + ms, has_more);
 }
 
 enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, uint64_t *out)
@@ -489,7 +497,7 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     bool                                          has_more;
     pthread_mutex_lock(held);
-    TRY(refresh_within_time_limit(b, date_to_days(today), 1, INT64_MAX, &has_more));
+    TRY(refresh_deadline_cache_until_timeout(b, date_to_days(today), 1, INT64_MAX, &has_more));
     *out = b->changes;
     return GZ_OK;
 }
@@ -501,7 +509,7 @@ enum gz_err deadline_cache_each(struct deadline_cache *b, const struct permissio
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
     pthread_mutex_lock(held);
-    TRY(refresh_within_time_limit(b, day, 1, INT64_MAX, &has_more));
+    TRY(refresh_deadline_cache_until_timeout(b, day, 1, INT64_MAX, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan              *h = b->loans[i];
         const struct cached_deadlines_for_day *d = &h->days[day % DAYS_HELD];
@@ -543,15 +551,15 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
     pthread_mutex_lock(held);
-    TRY(refresh_within_time_limit(b, day, 1, INT64_MAX, &has_more));
+    TRY(refresh_deadline_cache_until_timeout(b, day, 1, INT64_MAX, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan  *h = b->loans[i];
         const struct buf          *kept = &h->days[day % DAYS_HELD].figures;
         const struct suit_figures *all = (const void *)kept->p;
         if (kept->n == 0 || !loan_branch_is_in_user_scope(who, &h->lent_by)) continue;
         for (size_t k = 0; k < kept->n / sizeof *all; k++) {
-            struct suit_figures_view m = {h->history, &h->history->suits.all[k], &h->lent_by,
-                                          .figures = &all[k]};
+            struct suit_report_figures_with_history m = {h->history, &h->history->suits.all[k],
+                                                         &h->lent_by, .figures = &all[k]};
             m.enforcement_row_json = json_string_value(
                 json_object_get(h->days[day % DAYS_HELD].enforcements, m.suit->reference));
             if (all[k].filed_on.year != 0) TRY(visit(ctx, &m));
@@ -600,7 +608,8 @@ enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date toda
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
     pthread_mutex_lock(held);
-    TRY(refresh_within_time_limit(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS, &has_more));
+    TRY(refresh_deadline_cache_until_timeout(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS,
+                                             &has_more));
     for (size_t i = 0; i < b->n; i++) {
         json_t *debts = b->loans[i]->days[day % DAYS_HELD].debts;
         char    id[24];
@@ -612,14 +621,16 @@ enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date toda
     return all == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err deadline_cache_copy_stage_facts(struct deadline_cache *b, struct date today,
-                                            uint64_t version, struct suit_stage_facts_snapshot *out)
+enum gz_err deadline_cache_copy_suit_stage_inputs(struct deadline_cache *b, struct date today,
+                                                  uint64_t                          version,
+                                                  struct stage_inputs_of_all_suits *out)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
     bool                                          has_more;
     pthread_mutex_lock(held);
-    TRY(refresh_within_time_limit(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS, &has_more));
+    TRY(refresh_deadline_cache_until_timeout(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS,
+                                             &has_more));
     if (!has_more && version == b->changes + 1) return GZ_OK;
     for (size_t i = 0; i < b->n; i++)
         if (is_day_cached(b->loans[i], day))

@@ -12,11 +12,11 @@
 #include "litigation/case/case_status.h"
 #include "store/litigation/suit_table.h"
 #include "store/people/loan_branch.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* Returns the placeholder deadline for a loan whose deadlines cannot be calculated. It has the
  * highest urgency, is due today, and is the only cached deadline with the code LAST_DAY_CODES. */
-struct deadline deadline_unknown_placeholder(struct date today);
+struct deadline placeholder_for_incalculable_deadlines(struct date today);
 
 struct deadline_cache;
 /* Creates an empty cache. It borrows `bank`, which must have a connection pool. */
@@ -29,16 +29,16 @@ void        deadline_cache_free(
 enum gz_err deadline_cache_refresh(struct deadline_cache *b, struct date today, int ms,
                                    bool *has_more);
 
-/* Loads changes and returns a counter that grows whenever a loan in the cache is added, changed or
- * removed. A new day alone does not change the counter. Thread-safe. */
+/* Loads changed loans from the database, and returns a counter that grows whenever a cached loan is
+ * added, changed or removed. A new day alone does not change the counter. Thread-safe. */
 enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, uint64_t *out);
 
 /* One loan's deadlines, as passed to a visitor. The pointers are valid only during the callback. */
 struct loan_deadlines_view {
     int64_t                    loan_id;
     const struct loan_history *history; /* The loan's history, whose list of events may be empty. */
-    /* The deadlines for the to-do list: those that are near enough to be urgent, and the court's
-     * own deadlines once they are no longer running. */
+    /* The deadlines for the to-do list: those that are near enough to be urgent, and deadlines that
+     * the court itself must meet, once they are no longer running. */
     struct deadline_rows       todo_rows;
     const struct loan_branch  *lent_by;
     struct deadline_rows       calendar_rows; /* further deadlines, shown only in the calendar */
@@ -57,7 +57,7 @@ enum gz_err deadline_cache_each(struct deadline_cache *b, const struct permissio
 
 /* One suit's report figures, as passed to a visitor. The pointers are valid only during the
  * callback. */
-struct suit_figures_view {
+struct suit_report_figures_with_history {
     const struct loan_history    *history; /* The loan's history, without its events. */
     const struct suit_in_history *suit;
     const struct loan_branch     *lent_by;
@@ -66,7 +66,8 @@ struct suit_figures_view {
      * another stage. */
     const char                   *enforcement_row_json;
 };
-typedef enum gz_err (*suit_report_item_visitor)(void *ctx, const struct suit_figures_view *s);
+typedef enum gz_err (*suit_report_item_visitor)(void                                          *ctx,
+                                                const struct suit_report_figures_with_history *s);
 /* Visits every suit that a court has received and that `who` may access. Thread-safe; the cache
  * stays locked while `visit` runs. */
 enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct permission_request *who,
@@ -92,22 +93,22 @@ struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct
 enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out);
 
 /* The facts that determine a filed suit's stage, copied from its loan's history. */
-struct suit_stage_facts_entry {
+struct stage_inputs_of_one_suit {
     int64_t                          loan_id;
     char                             reference[SUIT_REFERENCE_MAX + 1];
     /* What the loan's history says about the suit's progress and debt. */
     struct case_status_known_to_bank facts;
 };
-struct suit_stage_facts_snapshot {
-    /* The cache's version when it was copied. 0: the copy is incomplete and never counts as
-     * current. */
+struct stage_inputs_of_all_suits {
+    /* The deadline cache's version when this copy was made. 0: the copy is incomplete, and never
+     * counts as current. */
     uint64_t    version;
     struct date day;
-    struct buf  all; /* array of struct suit_stage_facts_entry, sorted by loan */
+    struct buf  all; /* array of struct stage_inputs_of_one_suit, sorted by loan */
 };
-/* Copies the facts that determine each suit's stage. Pass the version of the caller's copy for
- * today, or 0; if that copy is current, *out stays empty. The caller frees out->all. Just after
- * start-up some loans may be missing. Thread-safe. */
-enum gz_err deadline_cache_copy_stage_facts(struct deadline_cache *b, struct date today,
-                                            uint64_t                          version,
-                                            struct suit_stage_facts_snapshot *out);
+/* Copies the facts that determine each suit's stage. `version` is that of the caller's existing
+ * copy for today, or 0; if that copy is current, *out stays empty. The caller frees out->all. Just
+ * after start-up some loans may be missing. Thread-safe. */
+enum gz_err deadline_cache_copy_suit_stage_inputs(struct deadline_cache *b, struct date today,
+                                                  uint64_t                          version,
+                                                  struct stage_inputs_of_all_suits *out);

@@ -39,8 +39,8 @@ enum gz_err deadline_metrics_update(struct deadline_cache *b, struct time now,
                                               [DEADLINE_ORANGE] = ALARM_ORANGE,
                                               [DEADLINE_RED] = ALARM_RED};
     const struct date             today = date_in_beijing(now);
-    const char                   *uncounted = deadline_unknown_placeholder(today).wording->api_name;
-    const uint64_t                before = *reported_codes;
+    const char    *uncounted = placeholder_for_incalculable_deadlines(today).wording->api_name;
+    const uint64_t before = *reported_codes;
     struct nearest_deadlines_by_kind n = {0};
     TRY(deadline_cache_each(b, NULL, today, update_nearest_deadlines_from_loan, &n));
     metric_set(METRIC_FILINGS_UNANSWERED, "", n.unanswered);

@@ -1,6 +1,6 @@
-/* Publishes monitoring data about deadlines (docs/reference/alarms.md): the metric
- * filings_unanswered and, for each deadline code that has a row with an urgency level, the metric
- * deadline_seconds and the alarm right_near. */
+/* Publishes monitoring data (docs/reference/alarms.md). For each kind of deadline with an urgent
+ * item, the metric deadline_seconds and the alarm right_near report the nearest deadline. The
+ * module also sets the metric filings_unanswered. */
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
 #include "base/time.h"

@@ -1,5 +1,5 @@
-/* Lets other lists show the borrower of a loan in default, taken from the loan's overview
- * (loan_and_suit_overviews.h). */
+/* Lets other lists show the borrower of a loan in default. The name comes from the loan's stored
+ * list summary. */
 #pragma once
 #include <jansson.h>
 
@@ -8,5 +8,5 @@
 
 /* Sets the field "borrower" in `to` if the loan is on the list of loans in default. The caller must
  * not hold the lock on the encryption keys (key_gate.h). */
-void overview_copy_borrower_name(const struct bank *bank, struct db *db, int64_t loan_id,
-                                 json_t *to);
+void copy_borrower_name_from_list_summary(const struct bank *bank, struct db *db, int64_t loan_id,
+                                          json_t *to);

@@ -82,9 +82,9 @@ static struct case_milestones completed_case_steps(const struct loan_history *h,
 
 /* Adds the state of a decided suit's debt to the facts that determine its stage. An operative part
  * that cannot be read counts as not entered, so that the suit's page still opens. */
-static enum gz_err add_debt_state_to_stage_facts(const struct loan_history *h, const char *suit,
-                                                 struct date                       day,
-                                                 struct case_status_known_to_bank *facts)
+static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_history *h,
+                                                           const char *suit, struct date day,
+                                                           struct case_status_known_to_bank *facts)
 {
     const struct operative_part *part = loan_history_suit_by_reference(h, suit)->part;
     struct loan_debt             debt;
@@ -109,18 +109,20 @@ static enum gz_err add_debt_state_to_stage_facts(const struct loan_history *h, c
     return GZ_OK;
 }
 
-enum gz_err suit_stage_gather_facts(const struct loan_history *h, const char *reference,
-                                    struct date day, struct case_status_known_to_bank *out)
+enum gz_err suit_stage_inputs_from_history(const struct loan_history *h, const char *reference,
+                                           struct date day, struct case_status_known_to_bank *out)
 {
     struct case_status_known_to_bank bank = {
         .milestones = completed_case_steps(h, reference),
         .is_court_fee_in_transit = loan_history_suit_by_reference(h, reference)->fee_sent.is_whole};
-    if (bank.milestones.is_decided) TRY(add_debt_state_to_stage_facts(h, reference, day, &bank));
+    if (bank.milestones.is_decided)
+        TRY(add_judgment_debt_status_to_case_status(h, reference, day, &bank));
     *out = bank;
     return GZ_OK;
 }
 
-struct filing_progress_flags filing_progress_flags_of(const struct suit_status *status)
+struct filing_progress_flags filing_progress_flags_from_suit_status(
+    const struct suit_status *status)
 {
     return (struct filing_progress_flags){
         .is_abandoned = status->progress.stage == STAGE_WITHDRAWN,
@@ -148,14 +150,15 @@ enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
 {
     struct suit_status               at = {.status = &no_filing.status};
     struct case_status_known_to_bank facts;
-    TRY(suit_stage_gather_facts(h, reference, day, &facts));
+    TRY(suit_stage_inputs_from_history(h, reference, day, &facts));
     if (!facts.milestones.is_accepted) TRY(suit_status_read(s, &at));
-    *out = suit_stage_from_facts(facts, s->row->state, filing_progress_flags_of(&at), day);
+    *out = suit_stage_from_facts(facts, s->row->state, filing_progress_flags_from_suit_status(&at),
+                                 day);
     return GZ_OK;
 }
 
-enum gz_err suit_stage_add_to_json(struct loaded_suit *s, const struct loan_history *h,
-                                   struct date day, json_t *page)
+enum gz_err add_suit_stage_to_page_json(struct loaded_suit *s, const struct loan_history *h,
+                                        struct date day, json_t *page)
 {
     struct case_status status;
     TRY(suit_stage_read(s, s->row->reference, h, day, &status));

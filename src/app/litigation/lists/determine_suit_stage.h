@@ -12,20 +12,21 @@ enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
                             const struct loan_history *h, struct date day, struct case_status *out);
 /* Determines a stored suit's stage on `day`, and writes it to the JSON field "progress" of
  * `page`. */
-enum gz_err suit_stage_add_to_json(struct loaded_suit *s, const struct loan_history *h,
-                                   struct date day, json_t *page);
+enum gz_err add_suit_stage_to_page_json(struct loaded_suit *s, const struct loan_history *h,
+                                        struct date day, json_t *page);
 
 /* Gathers what the loan's history says about the suit's stage on `day`, as input for
  * suit_stage_from_facts. Leaves out->draft_state unset. Lists cache these facts separately from the
  * suit's filings, because the two change at different times. */
-enum gz_err suit_stage_gather_facts(const struct loan_history *h, const char *reference,
-                                    struct date day, struct case_status_known_to_bank *out);
-/* What the bank knows about a suit's stage from its own filings, before the court's docket shows
- * it. */
+enum gz_err suit_stage_inputs_from_history(const struct loan_history *h, const char *reference,
+                                           struct date day, struct case_status_known_to_bank *out);
+/* What the bank knows about a suit's stage before the court's docket shows it: that the bank has
+ * given up the filing, or has sent the requested supplement. */
 struct filing_progress_flags {
     bool is_abandoned, is_supplement_sent;
 };
-struct filing_progress_flags filing_progress_flags_of(const struct suit_status *status);
+struct filing_progress_flags filing_progress_flags_from_suit_status(
+    const struct suit_status *status);
 
 struct case_status suit_stage_from_facts(struct case_status_known_to_bank facts,
                                          enum suit_draft_state            draft,

@@ -43,12 +43,13 @@ struct review_queue {
     uint64_t                opened_n;
 };
 
-enum gz_err find_close_review_reasons(struct loaded_suit             *s,
-                                      const struct screening_results *findings, unsigned *out)
+enum gz_err find_reasons_to_review_draft_closely(struct loaded_suit             *s,
+                                                 const struct screening_results *findings,
+                                                 unsigned                       *out)
 {
-    DEFER(suit_fini) struct suit             former = {0};
-    DEFER(suit_edits_fini) struct suit_edits edits = {0};
-    const enum gz_err                        e = suit_get_reviewed_version(s->db, s->row, &former);
+    DEFER(suit_fini) struct suit                                      former = {0};
+    DEFER(suit_edits_fini) struct suit_manual_edits_and_court_replies edits = {0};
+    const enum gz_err e = suit_get_last_reviewed_draft(s->db, s->row, &former);
     if (e != GZ_MISSING) TRY(e);
     unsigned marks = e == GZ_OK ? REVIEW_AGAIN : 0;
     TRY(loaded_suit_read_manual_edits(s, &edits));
@@ -135,11 +136,11 @@ static void sample_new_drafts_for_review(struct reviewer_drafts *drafts)
     }
 }
 
-/* Picks another ordinary draft of the same batch for close review, to replace a sampled draft that
+/* Picks another draft suit of the same batch for a spot check. It replaces a sampled draft that
  * left the queue without this reviewer's decision. */
-static void pick_replacement_for_close_review(uint64_t                 batch_number,
-                                              enum close_review_reason reason,
-                                              struct waiting_draft *list, size_t n)
+static void pick_other_draft_for_spot_check(uint64_t                            batch_number,
+                                            enum reason_to_review_draft_closely reason,
+                                            struct waiting_draft *list, size_t n)
 {
     struct waiting_draft *drawn = NULL;
     size_t                usual = 0;
@@ -157,35 +158,37 @@ static void pick_replacement_for_close_review(uint64_t                 batch_num
 
 /* The state of one update of a reviewer's queue. The queue is locked from lock_queue_for_update to
  * review_queue_update_fini. */
-struct review_queue_update {
+struct reviewer_queue_update_context {
     const struct review_queue_viewer *by;
     struct buf                       *text; /* receives the drafts' JSON; NULL: not needed */
     struct reviewer_drafts           *drafts;
-    /* How far the search has advanced in the reviewer's previous list of drafts. */
+    /* The index that find_draft_in_previous_queue has reached in the reviewer's old list of
+     * drafts. */
     size_t                            search_position;
     struct buf                        found; /* array of struct waiting_draft */
 };
 
-static void review_queue_update_fini(struct review_queue_update *x)
+static void review_queue_update_fini(struct reviewer_queue_update_context *x)
 {
     buf_fini(&x->found);
     pthread_mutex_unlock(&x->by->queue->lock);
 }
 
-static struct review_queue_update lock_queue_for_update(const struct review_queue_viewer *r,
-                                                        struct buf                       *text)
+static struct reviewer_queue_update_context lock_queue_for_update(
+    const struct review_queue_viewer *r, struct buf *text)
 {
     pthread_mutex_lock(&r->queue->lock);
-    return (struct review_queue_update){.by = r, .text = text};
+    return (struct reviewer_queue_update_context){.by = r, .text = text};
 }
 
 /* Finds the suit's draft in the reviewer's previous list of drafts, or returns NULL. Successive
  * calls must pass descending suit ids. */
-static struct waiting_draft *find_previous_draft(struct review_queue_update *x, int64_t id)
+static struct waiting_draft *find_draft_in_previous_queue(struct reviewer_queue_update_context *x,
+                                                          int64_t suit_id)
 {
-    while (x->search_position < x->drafts->n && x->drafts->list[x->search_position].id > id)
+    while (x->search_position < x->drafts->n && x->drafts->list[x->search_position].id > suit_id)
         x->search_position++;
-    return x->search_position < x->drafts->n && x->drafts->list[x->search_position].id == id
+    return x->search_position < x->drafts->n && x->drafts->list[x->search_position].id == suit_id
                ? &x->drafts->list[x->search_position]
                : NULL;
 }
@@ -201,9 +204,9 @@ static void carry_over_review_state(struct waiting_draft *previous, struct waiti
 
 static enum gz_err add_waiting_draft(void *ctx, const struct cached_suit *s)
 {
-    struct review_queue_update   *x = ctx;
-    const struct suit_todo_input *c = &s->derived.task_facts;
-    struct waiting_draft         *known = find_previous_draft(x, s->metadata.id);
+    struct reviewer_queue_update_context *x = ctx;
+    const struct suit_todo_input         *c = &s->derived.task_facts;
+    struct waiting_draft                 *known = find_draft_in_previous_queue(x, s->metadata.id);
     if (known != NULL)
         known->is_accounted_for = known->is_opened && (s->metadata.state == SUIT_APPROVED ||
                                                        s->metadata.state == SUIT_RETURNED);
@@ -230,7 +233,7 @@ static enum gz_err add_waiting_draft(void *ctx, const struct cached_suit *s)
 
 /* Rebuilds the reviewer's list with the drafts that await review now, and samples the new ones for
  * close review. */
-static enum gz_err rebuild_review_queue(struct review_queue_update *x)
+static enum gz_err rebuild_review_queue(struct reviewer_queue_update_context *x)
 {
     struct review_queue     *q = x->by->queue;
     struct reviewer_drafts **at = &q->first_reviewer;
@@ -249,8 +252,8 @@ static enum gz_err rebuild_review_queue(struct review_queue_update *x)
     for (size_t i = 0; i < x->drafts->n; i++)
         if ((x->drafts->list[i].review_reasons & DRAWN) != 0 &&
             !x->drafts->list[i].is_accounted_for)
-            pick_replacement_for_close_review(x->drafts->list[i].batch_number,
-                                              x->drafts->list[i].review_reasons & DRAWN, list, n);
+            pick_other_draft_for_spot_check(x->drafts->list[i].batch_number,
+                                            x->drafts->list[i].review_reasons & DRAWN, list, n);
     free(x->drafts->list);
     x->drafts->list = list;
     x->drafts->n = n;
@@ -258,7 +261,7 @@ static enum gz_err rebuild_review_queue(struct review_queue_update *x)
     return GZ_OK;
 }
 
-/* --- writing the queue as JSON ---------------------------------------------------------------- */
+/* --- writing the reviewer's queue of draft suits as JSON -------------------------------------- */
 
 static int compare_drafts_by_deadline(const void *a, const void *b)
 {
@@ -289,10 +292,11 @@ static enum gz_err write_waiting_draft_json(const struct waiting_draft *d, struc
 
 enum review_scrutiny_level { GROUP_CLOSE_REVIEW, GROUP_ORDINARY };
 
-/* Writes up to `max` drafts of one group. A draft that the reviewer has opened from another page is
- * listed even beyond that limit. */
-static enum gz_err write_draft_group_json(const struct review_queue_update *x,
-                                          const struct waiting_draft       *sorted,
+/* Writes as JSON up to `max` draft suits of one group: those that need close review, or the
+ * ordinary ones. A draft that the reviewer has opened from another page is listed even beyond that
+ * limit. */
+static enum gz_err write_draft_group_json(const struct reviewer_queue_update_context *x,
+                                          const struct waiting_draft                 *sorted,
                                           enum review_scrutiny_level group, size_t max,
                                           struct buf *out)
 {
@@ -309,9 +313,10 @@ static enum gz_err write_draft_group_json(const struct review_queue_update *x,
 enum gz_err review_queue_list(const struct review_queue_viewer *r, struct date today,
                               size_t group_max, struct buf *out)
 {
-    DEFER(wiped_buf_fini) struct buf                           text = {0};
-    DEFER(review_queue_update_fini) struct review_queue_update x = lock_queue_for_update(r, &text);
-    size_t                                                     due = 0;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    DEFER(review_queue_update_fini)
+    struct reviewer_queue_update_context x = lock_queue_for_update(r, &text);
+    size_t                               due = 0;
     TRY(rebuild_review_queue(&x));
     struct waiting_draft *sorted = calloc(x.drafts->n + 1, sizeof *sorted);
     if (sorted == NULL) return GZ_MEMORY;
@@ -328,8 +333,9 @@ enum gz_err review_queue_list(const struct review_queue_viewer *r, struct date t
 
 /* --- opening and approving a draft ------------------------------------------------------------ */
 
-static enum gz_err find_waiting_draft(struct review_queue_update *x, struct bytes reference,
-                                      uint64_t version, struct waiting_draft **out, struct buf *why)
+static enum gz_err find_waiting_draft(struct reviewer_queue_update_context *x,
+                                      struct bytes reference, uint64_t version,
+                                      struct waiting_draft **out, struct buf *why)
 {
     TRY(rebuild_review_queue(x));
     for (struct waiting_draft *d = x->drafts->list; d < x->drafts->list + x->drafts->n; d++) {
@@ -344,20 +350,22 @@ static enum gz_err find_waiting_draft(struct review_queue_update *x, struct byte
 enum gz_err review_queue_mark_opened(const struct review_queue_viewer *r, const struct suit *s,
                                      struct buf *why)
 {
-    DEFER(review_queue_update_fini) struct review_queue_update x = lock_queue_for_update(r, NULL);
-    struct waiting_draft                                      *d;
+    DEFER(review_queue_update_fini)
+    struct reviewer_queue_update_context x = lock_queue_for_update(r, NULL);
+    struct waiting_draft                *d;
     TRY(find_waiting_draft(&x, bytes_str(s->reference), s->version, &d, why));
     r->queue->opened_n += !d->is_opened;
     d->is_opened = true;
     return GZ_OK;
 }
 
-enum gz_err review_queue_check_approval(const struct review_queue_viewer *r, struct bytes reference,
-                                        uint64_t version, enum draft_approval_method method,
-                                        struct buf *why)
+enum gz_err review_queue_check_may_approve_draft(const struct review_queue_viewer *r,
+                                                 struct bytes reference, uint64_t version,
+                                                 enum draft_approval_method method, struct buf *why)
 {
-    DEFER(review_queue_update_fini) struct review_queue_update x = lock_queue_for_update(r, NULL);
-    struct waiting_draft                                      *d;
+    DEFER(review_queue_update_fini)
+    struct reviewer_queue_update_context x = lock_queue_for_update(r, NULL);
+    struct waiting_draft                *d;
     TRY(find_waiting_draft(&x, reference, version, &d, why));
     if (method == REVIEW_SINGLY)
         return d->is_opened ? GZ_OK

@@ -14,10 +14,11 @@
 
 enum {
     REVIEW_ONE_IN = 10,
-    REVIEW_LISTED_MAX = 200, /* rows listed per group, and drafts approved at once */
+    REVIEW_LISTED_MAX = 200, /* the most drafts listed per group, or approved at once */
 };
 
-/* The reasons why a draft needs close review. Stored overviews contain these bit numbers. */
+/* The reasons why a reviewer must examine a draft suit closely. The bit numbers are stored in the
+ * database, in the suits' list summaries. */
 #define REVIEW_MARKS(X)                                                                            \
     X(0, AGAIN, "again")                                                                           \
     X(1, OWN_TEXT, "own_text")                                                                     \
@@ -27,17 +28,18 @@ enum {
     X(5, GREATEST, "greatest")                                                                     \
     X(6, CHANCE, "chance")
 
-enum close_review_reason {
+enum reason_to_review_draft_closely {
 #define REVIEW_MARK_ENUM(bit, constant, name) REVIEW_##constant = 1 << (bit),
     REVIEW_MARKS(REVIEW_MARK_ENUM)
 #undef REVIEW_MARK_ENUM
 };
 
-/* Sets *out to the reasons (bits of enum close_review_reason) why the draft needs close review,
- * apart from random sampling. `findings` must hold all screening results for the loan and for the
- * draft's documents. */
-enum gz_err find_close_review_reasons(struct loaded_suit             *s,
-                                      const struct screening_results *findings, unsigned *out);
+/* Sets *out to the reasons (bits of enum reason_to_review_draft_closely) why the draft needs close
+ * review, apart from random sampling. `findings` must hold all screening results for the loan and
+ * for the draft's documents. */
+enum gz_err find_reasons_to_review_draft_closely(struct loaded_suit             *s,
+                                                 const struct screening_results *findings,
+                                                 unsigned                       *out);
 
 struct review_queue;
 /* Creates an empty review queue, which borrows the suit list cache. */
@@ -67,6 +69,7 @@ enum draft_approval_method { REVIEW_SINGLY, REVIEW_TOGETHER };
 /* Checks that the reviewer may approve the draft suit; otherwise returns GZ_CONFLICT with *why. To
  * approve one draft, he must have opened its documents. To approve in bulk, neither this draft nor
  * any waiting draft that arrived in the same or an earlier batch may need close review. */
-enum gz_err review_queue_check_approval(const struct review_queue_viewer *r, struct bytes reference,
-                                        uint64_t version, enum draft_approval_method method,
-                                        struct buf *why);
+enum gz_err review_queue_check_may_approve_draft(const struct review_queue_viewer *r,
+                                                 struct bytes reference, uint64_t version,
+                                                 enum draft_approval_method method,
+                                                 struct buf                *why);

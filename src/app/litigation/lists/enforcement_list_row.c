@@ -104,7 +104,7 @@ enum gz_err enforcement_row_add_to_json(const struct loan_history    *h,
                                  PUT("recovered", money_of_fen(suit_recovered_fen(suit))),
                                  PUT("measures", enforcement_measures_to_json(measures)),
                                  PUT_IF(next.on.year != 0, "next", next_deadline_json(next)));
-    TRY(row == NULL ? GZ_MEMORY : pool_check_allocations(&pool));
+    TRY(row == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&pool));
     TRY(json_add_text(row, &text));
     if (*rows == NULL) *rows = json_object();
     return json_put(*rows, reference, json_of_bytes(buf_bytes(&text)));

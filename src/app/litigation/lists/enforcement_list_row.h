@@ -1,7 +1,7 @@
 /* A suit's row in the list of cases in enforcement: `Enforcement` in
  * data/api/pages/bank/enforcement.json. The deadline cache keeps it as JSON text for each day. */
 #pragma once
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "litigation/case/case_status.h"
 
 /* Returns whether suits at this stage appear in the list of cases in enforcement: enforceable

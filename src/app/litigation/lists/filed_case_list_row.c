@@ -6,7 +6,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/case_registration_correction.h"
 #include "litigation/court_filing_state.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 
 enum gz_err court_filing_rules_read(struct db *db, json_t **out)
 {
@@ -43,7 +43,7 @@ static json_t *join_reason_labels(const json_t *rules, const json_t *reasons)
 
 /* Returns true if the request for a supplement is free text from a court's website, and not a list
  * of codes. */
-static bool is_free_text_supplement_request(const json_t *reasons)
+static bool is_supplement_request_free_text(const json_t *reasons)
 {
     const char *code = json_string_value(json_object_get(json_array_get(reasons, 0), "code"));
     return code != NULL && strcmp(code, "site") == 0;
@@ -67,7 +67,7 @@ static json_t *case_status_text(const json_t *rules, const struct suit_status *s
     if (filed_suit_is_being_sent(s->progress)) return json_string("正在提交法院");
     switch (stage) {
     case STAGE_SUPPLEMENT:
-        return is_free_text_supplement_request(reasons) ? json_string("点击查看补正要求")
+        return is_supplement_request_free_text(reasons) ? json_string("点击查看补正要求")
                                                         : join_reason_labels(rules, reasons);
     case STAGE_RECEIVED:
         if (s->changes_deadline.year != 0) return json_string("记录有变更，点击查看处理方法");
@@ -99,15 +99,16 @@ static struct date next_deadline_for_bank(const struct suit_status *s)
 bool case_needs_bank_action(const struct suit_status *s)
 {
     if (!s->is_filed || s->open_tasks != 0) return true;
-    const enum filed_suit_api_stage stage = filed_suit_api_stage_of(s->progress);
+    const enum suit_stage_shown_in_api stage = filed_suit_stage_as_shown_in_api(s->progress);
     return stage == CASE_UNSENT || stage == CASE_SUPPLEMENT || stage == CASE_FEE;
 }
 
-json_t *case_row_json(const json_t *rules, const struct filed_case_row_input *c)
+json_t *case_row_json(const json_t *rules, const struct inputs_for_filed_case_list_row *c)
 {
     const struct suit_status *s = c->status;
     const char               *stage =
-        s->is_filed ? filed_suit_api_stage_name(filed_suit_api_stage_of(s->progress)) : "ready";
+        s->is_filed ? name_of_suit_stage_shown_in_api(filed_suit_stage_as_shown_in_api(s->progress))
+                                  : "ready";
 
     json_t *row = JSON_OBJECT_OF(PUT("reference", c->reference), PUT("batch", s->batch),
                                  PUT("stage", stage), PUT("says", case_status_text(rules, s)),

@@ -10,10 +10,10 @@ enum gz_err court_filing_rules_read(struct db *db, json_t **out);
  * borrowed from the rules, or static. */
 const char *court_reason_label(const json_t *rules, const char *code);
 
-struct filed_case_row_input {
+struct inputs_for_filed_case_list_row {
     const char               *reference;
     const struct suit_status *status;
-    /* The suit's overview, with "borrower", "contract_no" and "court". */
+    /* The suit's list summary, with the fields "borrower", "contract_no" and "court". */
     const json_t             *overview;
     struct money              total;
     /* True if newer records of the loan have made the suit's unsubmitted documents outdated. */
@@ -24,4 +24,4 @@ struct filed_case_row_input {
 bool    case_needs_bank_action(const struct suit_status *s);
 /* Builds the case's row for the page of filings. Returns a new reference, or NULL if memory runs
  * out. */
-json_t *case_row_json(const json_t *rules, const struct filed_case_row_input *c);
+json_t *case_row_json(const json_t *rules, const struct inputs_for_filed_case_list_row *c);

@@ -68,8 +68,9 @@ void hearing_list_fini(struct hearing_list *l)
     buf_fini(&l->hearings);
 }
 
-static enum gz_err add_hearing_rows(struct hearing_list *l, const struct loan_deadlines_view *loan,
-                                    const struct deadline_rows *rows)
+static enum gz_err add_hearings_from_deadline_rows(struct hearing_list              *l,
+                                                   const struct loan_deadlines_view *loan,
+                                                   const struct deadline_rows       *rows)
 {
     POOL_EACH(row, *rows) {
         if (row->code != LAST_DAY_HEARING) continue;
@@ -85,8 +86,8 @@ static enum gz_err add_hearing_rows(struct hearing_list *l, const struct loan_de
 
 enum gz_err hearing_list_add_loan(void *list, const struct loan_deadlines_view *loan)
 {
-    TRY(add_hearing_rows(list, loan, &loan->todo_rows));
-    return add_hearing_rows(list, loan, &loan->calendar_rows);
+    TRY(add_hearings_from_deadline_rows(list, loan, &loan->todo_rows));
+    return add_hearings_from_deadline_rows(list, loan, &loan->calendar_rows);
 }
 
 static int compare_hearings(const void *x, const void *y)

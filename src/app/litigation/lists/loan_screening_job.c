@@ -3,13 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/flag_payments_to_verify.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/settlement/settlement_refresh.h"
+#include "app/litigation/settlement/refresh_settlement_status.h"
 #include "app/loan/join_matters.h"
 #include "app/loan/opened_rows.h"
 #include "app/loan/party_named_in_record.h"
@@ -25,7 +25,7 @@
 #include "store/litigation/loan_change_feed.h"
 #include "store/litigation/pre_suit_screening_queue.h"
 #include "store/litigation/newest_loan_record.h"
-#include "store/litigation/completeness_marker_schedule.h"
+#include "store/litigation/end_of_loan_records_marker_schedule.h"
 
 enum {
     BATCH_LOANS = 100,
@@ -55,15 +55,15 @@ static uint64_t hash_of_json(const json_t *value)
  * healthy loans. */
 struct screening_settings_hashes screening_settings_hashes_of(const json_t *settings)
 {
-    DEFER(json_unref) json_t *terms = suit_settings_all_interest_rules(settings);
+    DEFER(json_unref) json_t *terms = suit_settings_rows_deciding_interest_rules(settings);
     return (struct screening_settings_hashes){hash_of_json(terms), hash_of_json(settings)};
 }
 
-static enum gz_err read_change_feed_positions(struct db                        *db,
-                                              struct screening_settings_hashes  hashes,
-                                              struct screening_queue_progress  *from,
-                                              struct screening_queue_progress  *to,
-                                              struct loan_screening_run_result *out)
+static enum gz_err read_range_of_loan_changes_to_screen(struct db                        *db,
+                                                        struct screening_settings_hashes  hashes,
+                                                        struct screening_queue_progress  *from,
+                                                        struct screening_queue_progress  *to,
+                                                        struct loan_screening_run_result *out)
 {
     *to = (struct screening_queue_progress){.default_rules_hash = hashes.loan_terms,
                                             .settings_hash = hashes.all_settings,
@@ -85,16 +85,16 @@ static enum gz_err queue_changed_loans_for_screening(struct db                  
 {
     DEFER(db_rollback) struct db   *open = NULL;
     struct screening_queue_progress from, to;
-    TRY(read_change_feed_positions(db, hashes, &from, &to, out));
+    TRY(read_range_of_loan_changes_to_screen(db, hashes, &from, &to, out));
     if (out->new_records_n == 0 && to.last_change_number == from.last_change_number &&
         to.day == from.day && to.default_rules_hash == from.default_rules_hash &&
         to.settings_hash == from.settings_hash)
         return GZ_OK;
     TRY(db_begin_early(db));
     open = db;
-    TRY(read_change_feed_positions(db, hashes, &from, &to, out));
+    TRY(read_range_of_loan_changes_to_screen(db, hashes, &from, &to, out));
     TRY(screening_queue_enqueue_changed_loans(db, &from, &to));
-    TRY(completeness_markers_set_rollout_time(db, time_to_ms(clock_now())));
+    TRY(set_time_when_completeness_markers_began(db, time_to_ms(clock_now())));
     open = NULL;
     return db_commit(db);
 }
@@ -103,7 +103,7 @@ static enum gz_err queue_changed_loans_for_screening(struct db                  
 
 struct loan_screening_outcome {
     struct cached_list_entry overview;
-    bool    should_store_overview; /* `overview` is to be stored, replacing any earlier one */
+    bool    should_store_overview; /* true: store the new list summary, replacing any earlier one */
     int64_t next_screening_ms;
 
     bool                 needs_history; /* the loan may have deadlines, so its history is needed */
@@ -112,7 +112,7 @@ struct loan_screening_outcome {
     bool                 should_store_history, has_history_failed;
     /* The earliest day of default among the loan notes that the bank could still sue on; 0 if there
      * is none. It decides when the loan gets records that prove its evidence complete
-     * (completeness_marker.h). */
+     * (prove_no_loan_record_is_missing.h). */
     int64_t              default_day;
 };
 
@@ -173,14 +173,16 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
  * - it is in default;
  * - it is unclear whether it is in default, but a debtor was sent a notice; or
  * - it is too large to calculate, which the list must show. */
-static enum gz_err prescreen_loan(const struct litigation_context *l, struct bytes handle,
-                                  const struct loan_screening_flags *flags, bool *needs_screening,
-                                  struct loan_screening_outcome *x)
+static enum gz_err check_if_loan_needs_full_screening(
+    const struct litigation_context *l, struct bytes loan_handle,
+    const struct loan_facts_for_pre_suit_screening *flags, bool *needs_screening,
+    struct loan_screening_outcome *x)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     const char                              *why;
-    enum gz_err e = loan_facts_read_with_unpublished(l->bank, l->db, false, handle, &f, &why);
+    enum gz_err                              e =
+        loan_facts_read_with_unpublished_records(l->bank, l->db, false, loan_handle, &f, &why);
     if (e == GZ_OK)
         e = loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f),
                                  date_in_beijing(clock_now()), &c);
@@ -201,11 +203,12 @@ static enum gz_err prescreen_loan(const struct litigation_context *l, struct byt
 
 /* Sets *next_ms to the time for screening the loan again while its records await the courts'
  * cosignatures. The longer the newest record has waited, the longer the delay. */
-static enum gz_err calculate_cosigning_retry_time(struct db *db, int64_t loan_id, int64_t *next_ms)
+static enum gz_err next_screening_ms_while_awaiting_cosigning(struct db *db, int64_t loan_id,
+                                                              int64_t *next_ms)
 {
     struct newest_loan_record newest;
     const int64_t             now_ms = time_to_ms(clock_now());
-    TRY(newest_record_received_until(db, loan_id, INT64_MAX, &newest));
+    TRY(newest_loan_record_received_by_time(db, loan_id, INT64_MAX, &newest));
     const int64_t ms = (now_ms - newest.received_ms) / 4;
     *next_ms = now_ms + (ms < WAIT_LEAST_MS  ? WAIT_LEAST_MS
                          : ms > WAIT_MOST_MS ? WAIT_MOST_MS
@@ -224,9 +227,9 @@ static bool is_debt_ended_by_plan(const struct loan_history *history, struct dat
            debt.sums.total == 0;
 }
 
-static enum gz_err screen_loan_for_defaulted_loans_list(const struct litigation_context   *l,
-                                                        const struct loan_screening_flags *flags,
-                                                        struct loan_screening_outcome     *x)
+static enum gz_err screen_loan_for_suit_if_in_default(
+    const struct litigation_context *l, const struct loan_facts_for_pre_suit_screening *flags,
+    struct loan_screening_outcome *x)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     DEFER(buf_fini) struct buf                     why = {0};
@@ -234,7 +237,8 @@ static enum gz_err screen_loan_for_defaulted_loans_list(const struct litigation_
     struct matter                                  m;
     bool                                           needs_screening = flags->has_list_entry;
     TRY(matter_get_id(l->db, x->overview.matter_id, &m));
-    if (!needs_screening) TRY(prescreen_loan(l, bytes_str(m.handle), flags, &needs_screening, x));
+    if (!needs_screening)
+        TRY(check_if_loan_needs_full_screening(l, bytes_str(m.handle), flags, &needs_screening, x));
     if (!needs_screening) return GZ_OK;
     x->needs_history = true;
     TRY(loan_screen_for_suit(
@@ -245,22 +249,22 @@ static enum gz_err screen_loan_for_defaulted_loans_list(const struct litigation_
     s.history = NULL;
     if (x->history == NULL) TRY(build_loan_history(l, &s.facts, &s.claim, x));
     if (screened_loan_is_in_default(&s) && !is_debt_ended_by_plan(x->history, today)) {
-        TRY(build_screened_loan_overview(l, today, &s, x->history, &x->overview));
+        TRY(build_list_summary_of_screened_loan(l, today, &s, x->history, &x->overview));
         x->should_store_overview = true;
         x->next_screening_ms = next_midnight_ms();
     }
     return s.facts.rows.unpublished == 0
                ? GZ_OK
-               : calculate_cosigning_retry_time(l->db, m.id, &x->next_screening_ms);
+               : next_screening_ms_while_awaiting_cosigning(l->db, m.id, &x->next_screening_ms);
 }
 
 /* Screens a loan for the list of loans in default. A loan with faulty data is logged and retried
  * tomorrow, so that it does not block the others. */
-static enum gz_err screen_loan_or_retry_tomorrow(const struct litigation_context   *l,
-                                                 const struct loan_screening_flags *flags,
-                                                 struct loan_screening_outcome     *x)
+static enum gz_err screen_loan_or_retry_tomorrow(
+    const struct litigation_context *l, const struct loan_facts_for_pre_suit_screening *flags,
+    struct loan_screening_outcome *x)
 {
-    const enum gz_err e = screen_loan_for_defaulted_loans_list(l, flags, x);
+    const enum gz_err e = screen_loan_for_suit_if_in_default(l, flags, x);
     if (!is_loan_data_error(e)) return e;
     if (e != GZ_ERASED)
         log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld", err_name(e),
@@ -290,9 +294,9 @@ static bool has_arrears(const struct loan_history *history)
     return false;
 }
 
-static enum gz_err encrypt_loan_history_for_cache(const struct litigation_context   *l,
-                                                  const struct loan_screening_flags *flags,
-                                                  struct loan_screening_outcome     *x)
+static enum gz_err encrypt_loan_history_for_cache(
+    const struct litigation_context *l, const struct loan_facts_for_pre_suit_screening *flags,
+    struct loan_screening_outcome *x)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct date                today = date_in_beijing(clock_now());
@@ -313,9 +317,9 @@ static enum gz_err encrypt_loan_history_for_cache(const struct litigation_contex
 
 /* Prepares the loan's history for the deadline cache. If that fails, it raises an alarm and marks
  * the loan as failed, so that staff are warned. */
-static enum gz_err prepare_history_for_deadline_cache(const struct litigation_context   *l,
-                                                      const struct loan_screening_flags *flags,
-                                                      struct loan_screening_outcome     *x)
+static enum gz_err prepare_history_for_deadline_cache(
+    const struct litigation_context *l, const struct loan_facts_for_pre_suit_screening *flags,
+    struct loan_screening_outcome *x)
 {
     const enum gz_err e = flags->is_not_destroyed_or_merged && x->needs_history
                               ? encrypt_loan_history_for_cache(l, flags, x)
@@ -334,8 +338,8 @@ static enum gz_err prepare_history_for_deadline_cache(const struct litigation_co
 /* Brings the loan's next screening forward to the time when the next instalment of its repayment
  * plan would count as missed. That is when the core banking system has delivered its nightly files
  * for the due date. */
-static void schedule_instalment_screening(const struct litigation_context *l,
-                                          struct loan_screening_outcome   *x)
+static void schedule_screening_at_next_instalment(const struct litigation_context *l,
+                                                  struct loan_screening_outcome   *x)
 {
     const struct date day = agreed_plan_next_breach_day(x->history);
     if (day.year == 0) return;
@@ -361,7 +365,7 @@ static int64_t default_day_of_note(const struct loan_history *history, const cha
 /* Returns the earliest day of default among the loan notes that the bank could still sue on: those
  * not sold, written off or decided by a court. Returns 0 if there are none, or if a repayment plan
  * has ended the debt. */
-static int64_t default_day_of_undecided_notes(const struct loan_history *history)
+static int64_t first_default_day_of_suable_notes(const struct loan_history *history)
 {
     int64_t first = 0;
     if (history == NULL) return 0;
@@ -378,9 +382,9 @@ static int64_t default_day_of_undecided_notes(const struct loan_history *history
 static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t loan_id,
                                    bool rebuild_suit_overviews, struct loan_screening_outcome *x)
 {
-    struct loan_screening_flags flags;
-    TRY(loan_screening_flags_get(l->db, loan_id, &flags));
-    if (flags.has_suits && rebuild_suit_overviews) TRY(overviews_rebuild_for_loan(l, loan_id));
+    struct loan_facts_for_pre_suit_screening flags;
+    TRY(get_loan_facts_for_pre_suit_screening(l->db, loan_id, &flags));
+    if (flags.has_suits && rebuild_suit_overviews) TRY(list_summaries_rebuild_for_loan(l, loan_id));
     *x = (struct loan_screening_outcome){
         .overview = {.matter_id = loan_id, .source_version = 1},
         .should_store_overview = flags.has_list_entry && !(flags.has_drawdown && flags.is_sued),
@@ -390,8 +394,8 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
                          (flags.has_debtor_notice && !flags.has_drawdown)};
     if (flags.has_drawdown && !flags.is_sued) TRY(screen_loan_or_retry_tomorrow(l, &flags, x));
     TRY(prepare_history_for_deadline_cache(l, &flags, x));
-    if (x->history != NULL) schedule_instalment_screening(l, x);
-    x->default_day = default_day_of_undecided_notes(x->history);
+    if (x->history != NULL) schedule_screening_at_next_instalment(l, x);
+    x->default_day = first_default_day_of_suable_notes(x->history);
     return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
 }
 
@@ -424,10 +428,12 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
                                        &is_overtaken));
         if (is_overtaken) continue;
         if (x->should_store_overview) TRY(list_cache_put(db, &x->overview));
-        /* Update the schedule for the records that prove the loan's evidence complete
-         * (completeness_marker.h). If the loan's data is unreadable, keep the old schedule. */
+        /* Reschedule when the bank next records a proof that the loan's evidence is complete
+         * (prove_no_loan_record_is_missing.h). If the loan's data is unreadable, keep the old
+         * schedule. */
         if (x->needs_history && !x->has_history_failed)
-            TRY(marker_schedule_set_overdue_since(db, batch->due_loans[i].loan_id, x->default_day));
+            TRY(schedule_completeness_markers_for_loan(db, batch->due_loans[i].loan_id,
+                                                       x->default_day));
         if (x->should_store_history)
             TRY(cached_history_put(db, &(struct cached_loan_history){
                                            .loan_id = batch->due_loans[i].loan_id,
@@ -481,8 +487,8 @@ enum gz_err loans_in_default_each(const struct litigation_context *l,
         TRY(queue_changed_loans_for_screening(l->db, marks, &r));
     for (int64_t behind = 0;;) {
         DEFER(screening_batch_fini) struct screening_batch batch = {.due_loans[0].loan_id = behind};
-        TRY(screening_queue_list_due_by_id(l->db, until_ms, batch.due_loans, BATCH_LOANS,
-                                           &batch.n));
+        TRY(screening_queue_list_due_in_loan_id_order(l->db, until_ms, batch.due_loans, BATCH_LOANS,
+                                                      &batch.n));
         if (batch.n == 0) return list_cache_visit_unsued_loans(l->db, visit, ctx);
         TRY(screen_loan_batch(l, &batch));
         behind = batch.due_loans[batch.screened_n - 1].loan_id;

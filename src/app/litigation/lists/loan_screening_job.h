@@ -3,8 +3,9 @@
  * on which it could default. Screening also:
  * - stores the list summary of each loan in default and of its suits;
  * - stores the history of any loan that may have deadlines (deadline_cache.h);
- * - schedules the records that prove a loan's evidence complete (app/loan/completeness_marker.h).
- * store/litigation/screening_queue.h defines the order in which loans are screened. */
+ * - schedules the records that prove a loan's evidence complete
+ * (app/loan/prove_no_loan_record_is_missing.h). store/litigation/screening_queue.h defines the
+ * order in which loans are screened. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "base/time.h"
@@ -24,7 +25,7 @@ struct loan_screening_run_result {
     size_t loans_due_n; /* loans that are still due for screening */
     /* True if too many suits awaited an update, so that only their deadlines and stages were
      * updated. The caller must then rebuild their list summaries with
-     * overviews_rebuild_stale_suits. */
+     * list_summaries_rebuild_for_stale_suits. */
     bool   defers_suit_overviews;
 };
 /* Screens the most urgent loans that are due, for about 100 ms. */
@@ -33,6 +34,6 @@ enum gz_err screen_next_batch_of_loans(const struct litigation_context  *l,
                                        struct loan_screening_run_result *out);
 
 /* Screens all loans that are due, even if another thread is screening too, so that the result is
- * complete. Then visits the overview of each loan in default that has no suit, in id order. */
+ * complete. Then visits the list summary of each loan in default that has no suit, in id order. */
 enum gz_err loans_in_default_each(const struct litigation_context *l,
                                   cached_list_entry_visitor visit, void *ctx);

@@ -49,7 +49,7 @@ enum gz_err officer_caseloads_read(struct suit_list_cache          *suit_cache,
                                    const struct permission_request *who, struct date today,
                                    struct officer_caseloads *out)
 {
-    TRY(suit_list_cache_load_stages(suit_cache, deadlines, today));
+    TRY(suit_list_cache_update_suit_stages(suit_cache, deadlines, today));
     TRY(suit_list_cache_each(suit_cache, who, &(struct list_cache_cursor){0}, copy_assigned_suit,
                              &out->suits));
     struct assigned_suit *all = (void *)out->suits.p;

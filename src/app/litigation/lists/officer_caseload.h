@@ -1,5 +1,5 @@
-/* The case load: a copy of the suit list cache that says who has which suit, for handing suits over
- * (reassign_suits.h) and for counting a person's open cases. */
+/* Lists which officer is responsible for which suit, for handing suits over (reassign_suits.h) and
+ * for counting a person's open cases. The data is copied from the suit list cache. */
 #pragma once
 #include "app/litigation/lists/suit_list_cache.h"
 #include "store/people/user_account.h"

@@ -105,7 +105,7 @@ static enum gz_err reassign_suit(const struct suit_reassignment *h, const struct
                                       .by_account = h->by->id,
                                       .at_ms = time_to_ms(h->now),
                                       .reason = h->reason};
-    audit_note_set_next_suit(bytes_str(s->reference));
+    audit_note_set_suit_for_next_loan(bytes_str(s->reference));
     audit_note_loan(s->matter_id);
     TRY(suit_handover_add(h->db, &row));
     TRY(loan_mark_changed(h->db, s->matter_id));

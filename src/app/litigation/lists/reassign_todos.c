@@ -98,9 +98,9 @@ enum gz_err todos_mark_seen(const struct todo_list *l)
     TRY(db_begin_early(db));
     DEFER(db_rollback) struct db *open = db;
     for (size_t i = 0; i < todo_list_size(l); i++) {
-        const struct todo_item         *d = todo_list_at(l, i);
-        const struct todo_item_seen_key item = {d->loan_id, d->code, d->due_on, d->urgency,
-                                                l->viewer->id};
+        const struct todo_item                *d = todo_list_at(l, i);
+        const struct todo_item_seen_by_account item = {d->loan_id, d->code, d->due_on, d->urgency,
+                                                       l->viewer->id};
         if (!d->is_pending_task && (d->assignee == 0 || d->assignee == l->viewer->id))
             TRY(todo_item_mark_seen(db, &item));
     }

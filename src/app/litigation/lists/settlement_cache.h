@@ -13,8 +13,8 @@ struct cached_settlement {
 struct settlement_cache {
     struct cached_settlement *all; /* sorted by loan */
     size_t                    n;
-    /* The day of the last refresh (0: never refreshed), and the change counter's value at that
-     * time. */
+    /* The day on which the cache was last refreshed (0: never), and the count of changes to
+     * settlements at that time. */
     int64_t                   day;
     uint64_t                  changes;
 };

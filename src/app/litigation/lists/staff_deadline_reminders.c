@@ -14,14 +14,14 @@
 
 enum {
     RETRY_MS_MAX = 15 * 60 * 1000,
-    /* How long to remember since when nobody has looked at a deadline, in seconds. No deadline
-     * stays at one urgency level for this long. */
+    /* The program stores since when nobody has looked at a deadline, and deletes that time after
+     * this many seconds. No deadline stays at one urgency level for this long. */
     UNSEEN_KEPT_S = 60 * 24 * 3600,
 };
 
 /* A deadline that may need a reminder. Deadlines of one loan whose lines in a message would be
  * identical get the same `name`, so that they are reported once. */
-struct deadline_to_remind_of {
+struct deadline_needing_reminder {
     int64_t                          loan_id;
     const char                      *suit;
     enum todo_urgency                urgency;
@@ -40,8 +40,8 @@ struct staff_reminder_run {
     struct reminder_time_settings  clock;
     struct memory_pool             pool; /* owns the list of due deadlines and their texts */
     struct {
-        struct deadline_to_remind_of *all;
-        size_t                        n;
+        struct deadline_needing_reminder *all;
+        size_t                            n;
     } due_todos;
     /* Scratch space for one message, with room for a line per due deadline. */
     struct reminder_message_deadline *lines;
@@ -59,8 +59,8 @@ static void staff_reminder_run_fini(struct staff_reminder_run *x)
 
 /* --- collecting due deadlines ----------------------------------------------------------------- */
 
-/* Converts a deadline to the input for deciding on a reminder. The result counts as unassigned and
- * unseen until read_todo_assignees fills that in. */
+/* Converts a deadline to the facts that decide whether a reminder is sent. The result has no
+ * assignee and counts as not yet seen by staff; read_todo_assignees sets both later. */
 static struct reminder_deadline deadline_to_reminder_input(const struct deadline *row)
 {
     struct reminder_deadline d = {.urgency = row->level == DEADLINE_RED      ? REMINDER_RED
@@ -82,8 +82,8 @@ static enum gz_err collect_deadlines_to_remind(void *ctx, const struct loan_dead
     POOL_EACH(row, loan->todo_rows) {
         const struct suit_in_history *suit =
             loan_history_suit_by_reference(loan->history, row->suit);
-        struct deadline_to_remind_of d = {loan->loan_id, .lent_by = *loan->lent_by,
-                                          .reminder_input = deadline_to_reminder_input(row)};
+        struct deadline_needing_reminder d = {loan->loan_id, .lent_by = *loan->lent_by,
+                                              .reminder_input = deadline_to_reminder_input(row)};
         if (row->level == DEADLINE_QUIET || row->last.year == 0 ||
             reminder_reason_for_deadline(&d.reminder_input, x->clock) == REMINDER_NONE)
             continue;
@@ -104,7 +104,7 @@ static enum gz_err collect_deadlines_to_remind(void *ctx, const struct loan_dead
                        deadline_warning_level_name(row->level), row->suit);
         POOL_APPEND(&x->pool, x->due_todos, &d);
     }
-    return pool_check_allocations(&x->pool);
+    return pool_check_for_failed_allocation(&x->pool);
 }
 
 static bool has_mailbox(const struct staff_reminder_run *x, int64_t account)
@@ -121,10 +121,10 @@ static enum gz_err read_todo_assignees(struct staff_reminder_run *x)
     const struct assignee_lookup_context at = {
         x->context->bank, x->db, x->context->bank_name_of_unit(x->context->ctx, BYTES_LIT(""))};
     POOL_EACH(d, x->due_todos) {
-        const struct todo_item_seen_key item = {d->loan_id, d->line.code, d->reminder_input.due_on,
-                                                d->urgency, 0};
-        struct todo_assignee            holder;
-        const enum gz_err               e = todo_assignee_get(&at, item, d->suit, &holder);
+        const struct todo_item_seen_by_account item = {d->loan_id, d->line.code,
+                                                       d->reminder_input.due_on, d->urgency, 0};
+        struct todo_assignee                   holder;
+        const enum gz_err                      e = todo_assignee_get(&at, item, d->suit, &holder);
         if (e == GZ_MISSING || e == GZ_CORRUPT) continue;
         TRY(e);
         d->reminder_input.is_seen_by_staff = holder.has_seen;
@@ -146,7 +146,7 @@ static enum gz_err read_mailbox_accounts(struct staff_reminder_run *x)
     return GZ_OK;
 }
 
-/* --- storing when reminders were sent, and since when deadlines are unseen -------------------- */
+/* --- storing when reminders were sent, and since when nobody has looked at a deadline --------- */
 
 struct recipient_reminder_times {
     json_t *by_todo;
@@ -172,13 +172,13 @@ static enum gz_err read_reminder_times(struct db *db, const char *recipient,
     return sent_reminders_list(db, recipient, collect_reminder_time, out);
 }
 
-static int64_t stored_reminder_time(const struct recipient_reminder_times *m,
-                                    const struct deadline_to_remind_of    *d)
+static int64_t stored_reminder_time(const struct recipient_reminder_times  *m,
+                                    const struct deadline_needing_reminder *d)
 {
     return json_member_int(m->by_todo, d->name);
 }
 
-static enum gz_err store_when_deadlines_became_unseen(struct staff_reminder_run *x)
+static enum gz_err store_since_when_deadlines_are_unread(struct staff_reminder_run *x)
 {
     DEFER(recipient_reminder_times_fini) struct recipient_reminder_times marks = {0};
     bool                                                                 has_changed = false;
@@ -186,7 +186,7 @@ static enum gz_err store_when_deadlines_became_unseen(struct staff_reminder_run 
     POOL_EACH(d, x->due_todos) {
         d->reminder_input.unseen_since_s = stored_reminder_time(&marks, d);
         d->reminder_input.unseen_since_s =
-            reminder_time_since_deadline_unseen(&d->reminder_input, x->clock);
+            unix_time_deadline_is_unseen_since(&d->reminder_input, x->clock);
         has_changed =
             has_changed || d->reminder_input.unseen_since_s != stored_reminder_time(&marks, d);
     }
@@ -250,7 +250,8 @@ static size_t collect_reminders_for_recipient(struct staff_reminder_run         
     return is_reminder_due ? n : 0;
 }
 
-/* Sends the first n of x->lines to the mailbox, or to the chat if box is NULL. */
+/* Sends the first `lines_n` reminder lines of x->lines as one message to the mailbox, or to the
+ * bank's group chat if `box` is NULL. */
 static enum gz_err send_reminder_digest(const struct staff_reminder_run *x,
                                         const struct account_mailbox *box, size_t lines_n,
                                         struct buf *why)
@@ -266,7 +267,7 @@ static enum gz_err send_reminder_digest(const struct staff_reminder_run *x,
     return mail_send(&w->mail, &m, why);
 }
 
-/* Sends a reminder message, if one is due, to the mailbox with the index i. The index after the
+/* Sends a reminder message, if one is due, to the mailbox at `mailbox_index`. The index after the
  * last mailbox means the bank's group chat. */
 static enum gz_err send_reminder_if_due(struct staff_reminder_run *x, size_t mailbox_index)
 {
@@ -325,9 +326,9 @@ enum gz_err staff_reminders_send_due(struct staff_reminder_context *r, struct ti
     if (x.lines == NULL) return GZ_MEMORY;
     TRY(read_mailbox_accounts(&x));
     TRY(read_todo_assignees(&x));
-    /* Send the reminders even if storing which deadlines are unseen fails, and return that error
-     * afterwards. */
-    const enum gz_err marked = store_when_deadlines_became_unseen(&x);
+    /* Send the reminders even if the database fails to store which deadlines nobody has looked at,
+     * and return that error afterwards. */
+    const enum gz_err marked = store_since_when_deadlines_are_unread(&x);
     if (w->chat.connection.url[0] != 0) TRY(send_reminder_if_due(&x, w->mailboxes_n));
     for (size_t i = 0; i < w->mailboxes_n && !x.is_mail_server_down; i++)
         if (x.staff[i].id != 0) TRY(send_reminder_if_due(&x, i));

@@ -3,7 +3,7 @@
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
 #include "app/litigation/litigation_context.h"
-#include "app/reminder_channels.h"
+#include "app/reminder_mail_and_chat_settings.h"
 
 struct staff_reminder_context {
     const struct bank              *bank;

@@ -18,9 +18,9 @@ static void add_fee_payment_to_json(const struct unconfirmed_fee_payment *paymen
         json_object_set_new(to, "fee_sent", json_string(unconfirmed_fee_describe(payment).text));
 }
 
-static enum gz_err read_entered_outcome_into_json(const struct litigation_context *l,
-                                                  const struct suit *s, const struct matter *m,
-                                                  json_t *to)
+static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_context *l,
+                                                     const struct suit *s, const struct matter *m,
+                                                     json_t *to)
 {
     DEFER(loan_facts_fini) struct loan_facts         f = {0};
     DEFER(manual_entries_fini) struct manual_entries entries = {0};
@@ -54,6 +54,7 @@ enum gz_err copy_staff_entered_suit_outcome(const struct litigation_context *l,
 {
     bool has_entries;
     TRY(loan_has_record_of_kind(l->db, s->matter_id, BYTES_LIT(ENTERED_KIND), &has_entries));
-    const enum gz_err e = has_entries ? read_entered_outcome_into_json(l, s, m, row_json) : GZ_OK;
+    const enum gz_err e =
+        has_entries ? add_staff_entered_outcome_to_json(l, s, m, row_json) : GZ_OK;
     return e == GZ_CORRUPT ? GZ_OK : e;
 }

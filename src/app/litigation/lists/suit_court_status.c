@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing/changed_loan_staff_task.h"
+#include "app/litigation/filing/staff_task_for_loan_changes.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/filing_todo.h"
@@ -41,7 +41,7 @@ static bool is_filing_of_motion(const struct suit_status_reader *r, const struct
     return false;
 }
 
-static void set_motion_waiting_since_times(const struct suit_status_reader *r)
+static void set_since_when_motions_await_action(const struct suit_status_reader *r)
 {
     const struct motion_head *heads;
     for (size_t i = motion_summaries_as_array(&r->motions, &heads); i-- > 0;) {
@@ -105,8 +105,8 @@ enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
     DEFER(suit_status_reader_fini) struct suit_status_reader r = {.db = db, .out = &s};
     (void)snprintf(s.batch, sizeof s.batch, "%s", first->row.batch);
     if (filings->suit_id != 0) TRY(motion_heads_of_suit(db, filings->suit_id, &r.motions));
-    set_motion_waiting_since_times(&r);
-    s.motions = latest_motion_states_of(&r.motions);
+    set_since_when_motions_await_action(&r);
+    s.motions = newest_motion_state_per_kind(&r.motions);
     POOL_EACH(f, *filings) TRY(add_filing_to_suit_status(&r, f));
     s.is_filed = r.filed.filing != 0;
     r.filed.court_state = s.status->progress.state;
@@ -146,7 +146,7 @@ static void apply_entered_fee_payment(struct suit_status *s, const json_t *overv
     if (s->progress.stage == STAGE_FEE) s->progress.stage = STAGE_SERVICE;
 }
 
-void suit_status_apply_manual_entries(struct suit_status *s, const json_t *overview)
+void override_suit_status_with_staff_entries(struct suit_status *s, const json_t *overview)
 {
     apply_entered_fee_payment(s, overview);
     const char                     *event = json_member_str(overview, "entered_end");
@@ -180,7 +180,7 @@ bool suit_has_requested_corrections(const struct suit *s, const struct suit_stat
     return suit_documents_changed_since_sent(s, status) &&
            (!hash_eq(s->content_hash, status->submitted_version_hash) ||
             status->progress.stage != STAGE_SUPPLEMENT ||
-            court_status_lacks_only_seal(status->status));
+            court_status_asks_only_for_missing_seal(status->status));
 }
 
 bool suit_has_unsent_documents(const struct suit *s, const struct suit_status *status)

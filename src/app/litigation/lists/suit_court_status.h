@@ -2,7 +2,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/lists/motions_for_deadlines.h"
+#include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/date.h"
 #include "base/money.h"
@@ -47,7 +47,7 @@ enum gz_err suit_status_read(struct loaded_suit *s, struct suit_status *out);
 /* Overrides the status reported by the court's system with what staff have entered by hand: a
  * ruling on paper that ended the suit, or a payment of the court fee. `overview` is the suit's list
  * summary, which holds these entries; `s` borrows from it. */
-void        suit_status_apply_manual_entries(struct suit_status *s, const json_t *overview);
+void        override_suit_status_with_staff_entries(struct suit_status *s, const json_t *overview);
 /* Returns true if the court is waiting for corrected documents. */
 bool        suit_needs_corrected_documents(const struct suit_status *s);
 /* Returns true if the approved documents, or their seals, differ from those sent to the court. */

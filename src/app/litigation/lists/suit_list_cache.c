@@ -6,12 +6,12 @@
 #include <string.h>
 
 #include "app/litigation/lists/filed_case_list_row.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/loan/loan_access_scope.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 #include "store/litigation/loan_change_feed.h"
 #include "host/json_type_conversions.h"
 
@@ -25,14 +25,14 @@ enum loan_screening_verdict {
 static const char *const result_names[VERDICTS_N] = {"", "ready", "attention", "stop"};
 
 /* The branch that a row belongs to, for access checks. */
-struct row_owner_branch {
+struct branch_owning_list_row {
     bool               is_known; /* false: the loan was destroyed, or cannot be read */
     struct loan_branch lent_by;
 };
 struct loan_list_row {
     int64_t                     matter_id;
     uint64_t                    log_position;
-    /* When the first of the bank's rights on the loan expires, in days since 1970; INT64_MAX:
+    /* The loan's earliest limitation or guarantee deadline, in days since 1970; INT64_MAX:
      * unknown. */
     int64_t                     first_expiry_day;
     enum loan_screening_verdict verdict;
@@ -40,13 +40,13 @@ struct loan_list_row {
     struct money total;
     char        *row_json; /* the row's JSON fields; NULL: nothing to list */
     char         id[ENTRY_MATTER_SIZE + 1];
-    struct row_owner_branch owner;
+    struct branch_owning_list_row owner;
 };
 struct suit_list_row {
     /* True if the cached suit has to be rebuilt, and its branch looked up again. */
-    bool                    is_stale;
-    struct cached_suit      cached;
-    struct row_owner_branch owner;
+    bool                          is_stale;
+    struct cached_suit            cached;
+    struct branch_owning_list_row owner;
 };
 
 struct suit_list_cache {
@@ -64,12 +64,12 @@ struct suit_list_cache {
     struct buf rules_text; /* the courts' filing rules, unparsed */
     json_t    *rules;
 
-    struct suit_stage_facts_snapshot stage_inputs;
+    struct stage_inputs_of_all_suits stage_inputs;
 
     bool                   has_stale, is_unsorted;
     size_t                 loans_n, loans_cap;
     struct loan_list_row  *loans; /* sorted by the loans' database IDs (matter_id) */
-    /* Pointers to all cached loans, sorted by when the first of the bank's rights expires. */
+    /* Pointers to all cached loans, sorted by their earliest limitation or guarantee deadline. */
     struct loan_list_row **by_first_expiry;
     size_t                 suits_n;
     struct suit_list_row **suits; /* indexed by suit id; NULL for an unused id */
@@ -77,7 +77,8 @@ struct suit_list_cache {
      * changes. */
     uint64_t               suit_change_count;
     uint64_t               load_count;
-    /* A client that last fetched before this value of the change counter needs the full list. */
+    /* Clients poll for changed suits by sending the change counter of their last fetch. A client
+     * whose counter is below this value needs the full list. */
     uint64_t               full_reload_stamp;
 };
 
@@ -211,9 +212,9 @@ static enum gz_err sort_and_deduplicate_loans(struct suit_list_cache *b)
     return GZ_OK;
 }
 
-static struct loan_list_row *find_loan(const struct suit_list_cache *b, int64_t matter_id)
+static struct loan_list_row *find_cached_loan_row(const struct suit_list_cache *b, int64_t loan_id)
 {
-    const struct loan_list_row key = {.matter_id = matter_id};
+    const struct loan_list_row key = {.matter_id = loan_id};
     return b->loans_n == 0
                ? NULL
                : bsearch(&key, b->loans, b->loans_n, sizeof key, compare_loans_by_matter_id);
@@ -248,52 +249,53 @@ static enum gz_err update_suit_metadata(void *ctx, const struct suit_metadata *m
 
 /* --- loading changes from the database -------------------------------------------------------- */
 
-/* Caches a changed overview. An overview that cannot be decrypted, such as that of a destroyed
- * loan, takes the row off the list. */
-static enum gz_err load_overview_into_cache(void *ctx, const struct cached_list_entry *o)
+/* Caches a changed list summary of a loan or suit. If the summary cannot be decrypted, as for a
+ * destroyed loan, its row is taken off the list. */
+static enum gz_err load_list_summary_into_cache(void *ctx, const struct cached_list_entry *o)
 {
     struct suit_list_cache *b = ctx;
     struct cached_suit     *s;
     json_t                 *opened = NULL;
-    const enum gz_err       e =
-        o->encrypted_entry.n == 0 ? GZ_ERASED : overview_decrypt(b->bank, b->db, o, &opened, NULL);
+    const enum gz_err       e = o->encrypted_entry.n == 0
+                                    ? GZ_ERASED
+                                    : list_summary_decrypt(b->bank, b->db, o, &opened, NULL);
     if (e != GZ_OK && e != GZ_ERASED && e != GZ_CORRUPT) return e;
     DEFER(json_unref) json_t *row = e == GZ_OK ? opened : NULL;
-    /* Overviews stored by earlier releases have this unused field */
+    /* List summaries stored by earlier releases have the field "lender", which is unused. */
     json_object_del(row, "lender");
     if (o->suit_id == 0) TRY(append_listed_loan(b, o, row));
     else {
         TRY(mark_suit_stale(b, o->suit_id, &s));
-        TRY(cached_suit_set_overview(s, row));
+        TRY(cached_suit_set_list_summary(s, row));
     }
     b->overview_log_position = o->change_number;
     return GZ_OK;
 }
 
-static enum gz_err load_changed_overviews(struct suit_list_cache *b)
+static enum gz_err load_changed_list_summaries(struct suit_list_cache *b)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-    TRY(list_cache_visit_changed_entries(b->db, b->overview_log_position, load_overview_into_cache,
-                                         b));
+    TRY(list_cache_visit_changed_entries(b->db, b->overview_log_position,
+                                         load_list_summary_into_cache, b));
     return b->is_unsorted ? sort_and_deduplicate_loans(b) : GZ_OK;
 }
 
 static enum gz_err mark_loan_and_suits_stale(void *ctx, int64_t matter_id)
 {
     struct suit_list_cache *b = ctx;
-    struct loan_list_row   *l = find_loan(b, matter_id);
+    struct loan_list_row   *l = find_cached_loan_row(b, matter_id);
     if (l != NULL) l->is_stale = b->has_stale = true;
     return suit_list_metadata_of_loan(b->db, matter_id, update_suit_metadata, b);
 }
 
-/* Marks loans as stale if a new record may have moved them to another sub-branch, so that access
- * rights follow the move at once, even before the loans' overviews are rebuilt. */
+/* Marks loans as stale if a new record may have moved them to another sub-branch. Access rights
+ * then follow the move at once, even before the loans' list summaries are rebuilt. */
 static enum gz_err mark_loans_stale_on_branch_change(struct suit_list_cache *b)
 {
     struct branch_record branch_records[LOAN_BRANCH_BATCH];
     for (size_t n = LOAN_BRANCH_BATCH; n == LOAN_BRANCH_BATCH;) {
-        TRY(contract_and_correction_records_after(b->db, b->branch_record_position, branch_records,
-                                                  &n));
+        TRY(list_contracts_and_corrections_after_id(b->db, b->branch_record_position,
+                                                    branch_records, &n));
         for (size_t i = 0; i < n; i++) {
             TRY(mark_loan_and_suits_stale(b, branch_records[i].matter_id));
             b->branch_record_position = branch_records[i].id;
@@ -304,7 +306,7 @@ static enum gz_err mark_loans_stale_on_branch_change(struct suit_list_cache *b)
 
 /* Fills the cache for the first time. The positions in the database's change logs are read before
  * the data, so that a concurrent change is loaded twice rather than missed. */
-static enum gz_err load_initial_state(struct suit_list_cache *b)
+static enum gz_err fill_suit_list_cache_initially(struct suit_list_cache *b)
 {
     TRY(loan_change_feed_last_position(b->db, &b->loan_change_position));
     TRY(newest_contract_or_correction_id(b->db, &b->branch_record_position));
@@ -331,18 +333,19 @@ static enum gz_err reload_court_rules(struct suit_list_cache *b)
     return buf_add(&b->rules_text, buf_bytes(&feed.court_rules));
 }
 
-static enum gz_err find_row_owner_branch(const struct suit_list_cache *b, int64_t matter_id,
-                                         struct row_owner_branch *out)
+static enum gz_err find_branch_owning_list_row(const struct suit_list_cache *b, int64_t loan_id,
+                                               struct branch_owning_list_row *out)
 {
-    struct row_owner_branch owner = {0};
-    const enum gz_err       e = loan_branch_of(b->bank, b->db, matter_id, &owner.lent_by);
+    struct branch_owning_list_row owner = {0};
+    const enum gz_err             e = loan_branch_of(b->bank, b->db, loan_id, &owner.lent_by);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     owner.is_known = e == GZ_OK;
     *out = owner;
     return GZ_OK;
 }
 
-static bool is_same_owner_branch(const struct row_owner_branch *a, const struct row_owner_branch *b)
+static bool is_same_owner_branch(const struct branch_owning_list_row *a,
+                                 const struct branch_owning_list_row *b)
 {
     return a->is_known == b->is_known && strcmp(a->lent_by.lender, b->lent_by.lender) == 0 &&
            strcmp(a->lent_by.sub_branch, b->lent_by.sub_branch) == 0;
@@ -352,9 +355,9 @@ static bool is_same_owner_branch(const struct row_owner_branch *a, const struct 
  * the stage has changed. */
 static bool refresh_suit_stage(const struct suit_list_cache *b, struct cached_suit *s)
 {
-    const struct suit_stage_facts_entry *all = (const void *)b->stage_inputs.all.p;
-    const size_t                         n = b->stage_inputs.all.n / sizeof *all;
-    size_t                               at = 0;
+    const struct stage_inputs_of_one_suit *all = (const void *)b->stage_inputs.all.p;
+    const size_t                           n = b->stage_inputs.all.n / sizeof *all;
+    size_t                                 at = 0;
     for (size_t end = n; at < end;) {
         const size_t middle = at + (end - at) / 2;
         if (all[middle].loan_id < s->loan_id) at = middle + 1;
@@ -371,10 +374,10 @@ static bool refresh_suit_stage(const struct suit_list_cache *b, struct cached_su
  * never had access to it. */
 static enum gz_err rebuild_listed_suit(struct suit_list_cache *b, struct suit_list_row *s)
 {
-    struct row_owner_branch owner;
-    const bool              was_listed = s->cached.last_change_count != 0;
-    bool                    differs = false;
-    TRY(find_row_owner_branch(b, s->cached.metadata.matter_id, &owner));
+    struct branch_owning_list_row owner;
+    const bool                    was_listed = s->cached.last_change_count != 0;
+    bool                          differs = false;
+    TRY(find_branch_owning_list_row(b, s->cached.metadata.matter_id, &owner));
     TRY(cached_suit_rebuild(&s->cached, b->db, b->rules, &differs));
     differs |= refresh_suit_stage(b, &s->cached) && s->cached.filings_row_json != NULL;
     if (differs) s->cached.last_change_count = ++b->suit_change_count;
@@ -395,14 +398,14 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 {
     for (size_t i = 0; i < b->loans_n; i++) {
         struct loan_list_row *l = &b->loans[i];
-        if (l->is_stale) TRY(find_row_owner_branch(b, l->matter_id, &l->owner));
+        if (l->is_stale) TRY(find_branch_owning_list_row(b, l->matter_id, &l->owner));
         l->is_stale = l->is_sued = false;
     }
     for (size_t i = 0; i < b->suits_n; i++) {
         struct suit_list_row *s = b->suits[i];
         if (s == NULL) continue;
         if (s->is_stale) TRY(rebuild_listed_suit(b, s));
-        struct loan_list_row *l = find_loan(b, s->cached.metadata.matter_id);
+        struct loan_list_row *l = find_cached_loan_row(b, s->cached.metadata.matter_id);
         if (l != NULL && is_drafted_and_not_dropped(&s->cached)) l->is_sued = true;
     }
     b->has_stale = false;
@@ -410,13 +413,13 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
     return GZ_OK;
 }
 
-/* Loads all changes from the database into the cache. Overviews are read before the suits' database
- * rows, so that every suit with an overview also has its row. After an error, the next call resumes
- * where this one stopped. */
+/* Loads all changes from the database into the cache. List summaries are read before the suits'
+ * database rows, so that every suit with a summary also has its row. After an error, the next call
+ * resumes where this one stopped. */
 static enum gz_err load_changes_into_cache(struct suit_list_cache *b)
 {
-    TRY(load_changed_overviews(b));
-    if (!b->is_loaded) TRY(load_initial_state(b));
+    TRY(load_changed_list_summaries(b));
+    if (!b->is_loaded) TRY(fill_suit_list_cache_initially(b));
     TRY(loan_change_feed_visit_after(b->db, &b->loan_change_position, mark_loan_and_suits_stale,
                                      b));
     TRY(mark_loans_stale_on_branch_change(b));
@@ -431,7 +434,7 @@ enum gz_err suit_list_cache_refresh(struct suit_list_cache *b)
     return load_changes_into_cache(b);
 }
 
-static uint64_t cached_stage_facts_version(struct suit_list_cache *b, struct date today)
+static uint64_t version_of_cached_stage_inputs(struct suit_list_cache *b, struct date today)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
@@ -441,12 +444,12 @@ static uint64_t cached_stage_facts_version(struct suit_list_cache *b, struct dat
 /* This function does not hold the suit list's lock while the deadline cache calculates the suits'
  * stages. So if two threads race, the older stages may be stored last; the next call then replaces
  * them. */
-enum gz_err suit_list_cache_load_stages(struct suit_list_cache *b, struct deadline_cache *deadlines,
-                                        struct date today)
+enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
+                                               struct deadline_cache *deadlines, struct date today)
 {
-    struct suit_stage_facts_snapshot made = {0};
-    const enum gz_err                e = deadline_cache_copy_stage_facts(
-                       deadlines, today, cached_stage_facts_version(b, today), &made);
+    struct stage_inputs_of_all_suits made = {0};
+    const enum gz_err                e = deadline_cache_copy_suit_stage_inputs(
+                       deadlines, today, version_of_cached_stage_inputs(b, today), &made);
     if (e != GZ_OK) buf_fini(&made.all);
     if (e != GZ_OK || made.day.year == 0) return e;
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
@@ -473,8 +476,8 @@ enum gz_err suit_list_cache_version(struct suit_list_cache *b, struct list_cache
 
 /* --- reading lists of loans and suits from the cache ------------------------------------------ */
 
-static bool is_row_in_access_scope(const struct permission_request *who,
-                                   const struct row_owner_branch   *owner)
+static bool is_row_in_access_scope(const struct permission_request     *who,
+                                   const struct branch_owning_list_row *owner)
 {
     return owner->is_known && loan_branch_is_in_user_scope(who, &owner->lent_by);
 }
@@ -595,19 +598,19 @@ enum gz_err suit_list_cache_loan_row(struct suit_list_cache          *b,
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
     TRY(list_cache_get(b->db, l->matter_id, 0, &o));
     if (o.encrypted_entry.n == 0) return GZ_MISSING;
-    TRY(overview_decrypt(b->bank, b->db, &o, out, &detail));
+    TRY(list_summary_decrypt(b->bank, b->db, &o, out, &detail));
     json_object_del(*out, "lender");
     return json_object_update(*out, detail) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-void suit_list_cache_copy_entered_outcome(struct suit_list_cache *b, int64_t suit_id, json_t *to)
+void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t suit_id, json_t *to)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
     if (load_changes_into_cache(b) != GZ_OK || (size_t)suit_id >= b->suits_n) return;
     const struct suit_list_row *s = b->suits[suit_id];
     if (s == NULL) return;
-    DEFER(json_unref) json_t *brief = cached_suit_overview(&s->cached);
+    DEFER(json_unref) json_t *brief = cached_suit_list_summary(&s->cached);
     static const char *const  entered[] = {"entered_end", "fee_covered", "fee_sent"};
     for (size_t i = 0; i < COUNT_OF(entered); i++)
         (void)json_object_set(to, entered[i], json_object_get(brief, entered[i]));

@@ -1,7 +1,7 @@
 /* An in-memory cache of the lists of suits and of loans in default, so that hundreds of users can
  * view ten thousand rows. Each query first loads only what has changed in the database. Staff
  * actions and court responses therefore appear at once. The effect of a new record or draft appears
- * once its overview has been built (loan_and_suit_overviews.h). */
+ * once the list summary of its loan or suit has been rebuilt. */
 #pragma once
 #include "app/bank.h"
 #include "app/litigation/lists/deadline_cache.h"
@@ -23,8 +23,8 @@ enum gz_err suit_list_cache_refresh(struct suit_list_cache *b);
 
 /* Updates each suit's "progress" from the deadline cache, because a stage can also change with the
  * date. Call this before writing a list. Thread-safe. */
-enum gz_err suit_list_cache_load_stages(struct suit_list_cache *b, struct deadline_cache *deadlines,
-                                        struct date today);
+enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
+                                               struct deadline_cache *deadlines, struct date today);
 
 /* The cache's change counters. suit_list_cache_version loads changes and then returns them.
  * Thread-safe. */
@@ -39,7 +39,7 @@ enum gz_err suit_list_cache_version(struct suit_list_cache *b, struct list_cache
  *
  * suit_list_cache_write_json appends a JSON object: "loans" (soonest to expire first), "suits"
  * (newest first), the number of loans in "total", their "counts" by screening verdict, and in
- * "left" the number not yet screened. A row has the fields of overview_decrypt, and "owed" from
+ * "left" the number not yet screened. A row has the fields of list_summary_decrypt, and "owed" from
  * `debts` (deadline_cache_debts_json; may be NULL). A suit's row adds "reference", "state",
  * "label", "drafted_by" and "progress". */
 enum gz_err suit_list_cache_write_json(struct suit_list_cache          *b,
@@ -51,7 +51,7 @@ struct unsued_loan {
     int64_t      id;
     struct money total;
     bool         is_ready_to_sue, is_blocked;
-    /* When the first of the bank's rights on the loan expires, however distant; year 0: unknown. */
+    /* The loan's earliest limitation or guarantee deadline, however distant; year 0: unknown. */
     struct date  first_expiry_on;
 };
 enum gz_err suit_list_cache_unsued_loans(struct suit_list_cache          *b,
@@ -64,7 +64,7 @@ enum gz_err suit_list_cache_loan_row(struct suit_list_cache          *b,
 /* Copies into `to` what staff have entered by hand about the suit's outcome and its court fee. If
  * the loan's records have changed since the suit was drafted, also sets "borrower" to the current
  * name. */
-void suit_list_cache_copy_entered_outcome(struct suit_list_cache *b, int64_t suit_id, json_t *to);
+void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t suit_id, json_t *to);
 
 /* A cursor for clients that fetch only what has changed since their last request. */
 struct list_cache_cursor {

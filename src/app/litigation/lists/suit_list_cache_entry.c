@@ -24,7 +24,7 @@ void json_text_wipe_and_free(char **text)
 }
 
 /* Replaces *text with the object's serialised fields, or with NULL if object is NULL. */
-static enum gz_err replace_serialised_fields(char **text, const json_t *object)
+static enum gz_err replace_text_with_json_fields(char **text, const json_t *object)
 {
     char *made = object == NULL ? NULL : json_dump_without_braces(object);
     if (object != NULL && made == NULL) return GZ_MEMORY;
@@ -56,7 +56,7 @@ enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_me
         PUT("drafted_ms", metadata->drafted_ms), PUT("officer", json_incref(s->officer)),
         PUT("officer_id", metadata->officer_id));
     if (state == NULL) return GZ_MEMORY;
-    TRY(replace_serialised_fields(&s->state_json, state));
+    TRY(replace_text_with_json_fields(&s->state_json, state));
     if (s->reference[0] == 0) memcpy(s->reference, metadata->reference, sizeof s->reference);
     s->metadata = *metadata;
     s->metadata.drafter = s->metadata.officer = (struct bytes){0};
@@ -69,10 +69,10 @@ struct suit_officer cached_suit_officer(const struct cached_suit *s)
     return (struct suit_officer){s->metadata.officer_id, person == NULL ? "" : person};
 }
 
-enum gz_err cached_suit_set_overview(struct cached_suit *s, json_t *overview)
+enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview)
 {
-    s->is_changed = json_member_flag(overview, "is_changed");
-    s->lacks_facts = json_member_flag(overview, "lacks_facts");
+    s->is_changed = json_member_bool(overview, "is_changed");
+    s->lacks_facts = json_member_bool(overview, "lacks_facts");
     const json_t *review = json_object_get(overview, "review");
     s->review = (struct cached_draft_review){
         (uint64_t)json_member_int(review, "version"), (unsigned)json_member_int(review, "marks"),
@@ -85,10 +85,10 @@ enum gz_err cached_suit_set_overview(struct cached_suit *s, json_t *overview)
     s->borrower = json_incref(json_object_get(overview, "borrower"));
     s->claimed.is_known =
         money_decode(json_member_bytes(overview, "total"), &s->claimed.sum) == GZ_OK;
-    return replace_serialised_fields(&s->overview_json, overview);
+    return replace_text_with_json_fields(&s->overview_json, overview);
 }
 
-json_t *cached_suit_overview(const struct cached_suit *s)
+json_t *cached_suit_list_summary(const struct cached_suit *s)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     if (s->overview_json == NULL || buf_add_all(&text, "{", s->overview_json, "}") != GZ_OK)
@@ -113,8 +113,8 @@ static void update_last_docket_event_time(const struct docket_entry *e,
             last_event_s[i] = e->recorded_at.s;
 }
 
-static struct cached_suit_state derive_suit_state(const struct cached_suit          *s,
-                                                  const struct filed_case_row_input *row)
+static struct cached_suit_state derive_suit_state(const struct cached_suit                    *s,
+                                                  const struct inputs_for_filed_case_list_row *row)
 {
     const struct suit_status *at = row->status;
     const struct docket      *docket = &at->status->progress.docket;
@@ -182,17 +182,17 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
     if (e == GZ_OK) e = suit_filings_decode_statuses(&filings, SUIT_STATUS_KINDS);
     if (e == GZ_OK) e = suit_status_of(db, &filings, &at);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    DEFER(json_unref) json_t *brief = cached_suit_overview(s);
+    DEFER(json_unref) json_t *brief = cached_suit_list_summary(s);
     if (brief == NULL) return GZ_MEMORY;
-    /* A suit filed at the counter has nothing to send, and its deadlines come from the deadline
-     * cache. */
-    out->is_filed_on_paper = json_member_flag(brief, "is_at_counter");
+    /* A suit that was filed on paper has no online filing, so nothing more is derived here. Its
+     * deadlines come from the deadline cache. */
+    out->is_filed_on_paper = json_member_bool(brief, "is_at_counter");
     if (out->is_filed_on_paper) return GZ_OK;
-    const struct filing_progress_flags filing = filing_progress_flags_of(&at);
-    suit_status_apply_manual_entries(&at, brief);
+    const struct filing_progress_flags filing = filing_progress_flags_from_suit_status(&at);
+    override_suit_status_with_staff_entries(&at, brief);
     const bool is_in_hand =
         suit_has_unsent_documents(&(struct suit){.state = s->metadata.state}, &at);
-    struct filed_case_row_input row = {
+    struct inputs_for_filed_case_list_row row = {
         s->metadata.reference, &at, brief, {0}, s->is_changed && is_in_hand};
     if (s->claimed.is_known) row.total = s->claimed.sum;
     *out = derive_suit_state(s, &row);
@@ -204,7 +204,7 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
     add_event_dates_to_list_row(s, out, made);
     TRY(json_put(made, "officer", json_incref(s->officer)));
     TRY(json_put(made, "officer_id", json_integer(s->metadata.officer_id)));
-    return replace_serialised_fields(row_json, made);
+    return replace_text_with_json_fields(row_json, made);
 }
 
 enum gz_err cached_suit_rebuild(struct cached_suit *s, struct db *db, const json_t *rules,

@@ -1,10 +1,9 @@
 /* A suit as the lists cache it: rows as JSON text, and data for the to-do page. Its three sources
- * change independently: the suit's database row, its summary (loan_and_suit_overviews.h) and its
- * filings. */
+ * change independently: the suit's database row, its list summary and its filings. */
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/lists/motions_for_deadlines.h"
+#include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/suit/suit_officer_history.h"
 #include "litigation/case/filed_suit_progress.h"
@@ -55,12 +54,11 @@ struct cached_suit_state {
     char                         batch[FILING_BATCH_MAX + 1];
 };
 
-/* The data for a draft's review, taken from its overview. */
+/* The data for reviewing a draft suit, taken from the suit's list summary. */
 struct cached_draft_review {
-    uint64_t version; /* The version of the draft to review; 0 if the suit is not a draft. */
-    unsigned
-        review_reasons; /* why the draft needs close review, as bits of enum close_review_reason */
-    struct date first_expiry_on; /* when the first of the bank's rights expires; year 0: unknown */
+    uint64_t    version; /* The version of the draft to review; 0 if the suit is not a draft. */
+    unsigned    review_reasons;  /* bits of enum reason_to_review_draft_closely */
+    struct date first_expiry_on; /* first limitation or guarantee deadline; year 0: unknown */
 };
 
 /* A cached suit; {0} is an empty one. Its strings are JSON fragments, which callers may read and
@@ -90,18 +88,18 @@ struct cached_suit {
      * "": the stage is not known yet. */
     const char                *progress;
     enum suit_stage            stage;
-    /* The value of the list cache's change counter when this suit's row, stage or batch last
-     * changed. */
+    /* The suit list cache counts all changes. This is the count when this suit last changed (its
+     * row, stage or batch). */
     uint64_t                   last_change_count;
 };
 void        cached_suit_fini(struct cached_suit *s);
 enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_metadata *metadata);
-/* Caches the suit's overview row, and removes the fields "lacks_facts" and "review" from the
- * argument. `overview` is NULL if the suit has none. */
-enum gz_err cached_suit_set_overview(struct cached_suit *s, json_t *overview);
+/* Caches `overview`, the suit's summary for list pages, or NULL if it has none. Removes the fields
+ * "lacks_facts" and "review" from that argument. */
+enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview);
 /* Rebuilds the cached suit's derived state and its row for the page of filings. Call this after
- * cached_suit_set_metadata or cached_suit_set_overview, and when the suit's filings or the courts'
- * rules have changed. *has_changed is set if the row has changed. */
+ * cached_suit_set_metadata or cached_suit_set_list_summary, and when the suit's filings or the
+ * courts' rules have changed. *has_changed is set if the row has changed. */
 enum gz_err cached_suit_rebuild(struct cached_suit *s, struct db *db, const json_t *rules,
                                 bool *has_changed);
 /* Updates s->progress, and returns whether the stage has changed. Call this after
@@ -111,8 +109,8 @@ bool cached_suit_update_stage(struct cached_suit *s, const struct case_status_kn
                               struct date day);
 /* Returns the suit's present officer, whose name is borrowed from the cached suit. */
 struct suit_officer cached_suit_officer(const struct cached_suit *s);
-/* Parses the cached overview. Returns a new reference; NULL if there is none or no memory. */
-json_t             *cached_suit_overview(const struct cached_suit *s);
+/* Parses the suit's cached list summary. Returns a new reference, or NULL if none or no memory. */
+json_t             *cached_suit_list_summary(const struct cached_suit *s);
 
 /* Serialises an object's fields without the braces, so that rows can be assembled by concatenation.
  * Returns NULL if memory runs out. */

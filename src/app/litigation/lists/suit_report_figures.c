@@ -127,8 +127,9 @@ static bool is_debt_sued_again(const struct loan_history *h, const struct suit_f
            days_since_1970_or_zero(suit->paid_on) > days_since_1970_or_zero(all[later].filed_on);
 }
 
-static void adjust_figures_for_shared_debt(bool                 is_later_manually_entered,
-                                           struct suit_figures *earlier, struct suit_figures *later)
+static void adjust_figures_of_two_suits_on_same_debt(bool                 is_later_manually_entered,
+                                                     struct suit_figures *earlier,
+                                                     struct suit_figures *later)
 {
     const int32_t filed = days_since_1970_or_zero(later->filed_on),
                   again = days_since_1970_or_zero(earlier->sued_again_on);
@@ -165,7 +166,7 @@ void mark_suits_about_same_debt(const struct loan_history *h, struct suit_figure
     for (size_t k = 0; k < h->suits.n; k++) {
         for (size_t i = 0; i < h->suits.n; i++)
             if (is_debt_sued_again(h, all, i, k))
-                adjust_figures_for_shared_debt(suits[k].is_entered, &all[i], &all[k]);
+                adjust_figures_of_two_suits_on_same_debt(suits[k].is_entered, &all[i], &all[k]);
         size_t covering = k;
         for (size_t next; (next = find_earlier_suit_covering_debt(h, all, covering)) != covering;)
             covering = next;

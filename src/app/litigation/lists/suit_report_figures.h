@@ -66,8 +66,8 @@ struct suit_figures {
      * count the debt once. */
     int64_t                 open_debt, open_principal;
 };
-/* Calculates the suit's figures as of `day`. `facts` comes from suit_stage_gather_facts for that
- * day. The caller must already have set out->fee. */
+/* Calculates the suit's figures as of `day`. `facts` comes from suit_stage_inputs_from_history for
+ * that day. The caller must already have set out->fee. */
 enum gz_err suit_figures_calculate(const struct loan_history *h, const struct suit_in_history *suit,
                                    const struct case_status_known_to_bank *facts, struct date day,
                                    struct suit_figures *out);

@@ -57,7 +57,7 @@ enum gz_err todo_staff_absences_read(struct db *db, struct staff_absences *out)
 }
 
 enum gz_err todo_assignee_get(const struct assignee_lookup_context *context,
-                              struct todo_item_seen_key item, const char *suit,
+                              struct todo_item_seen_by_account item, const char *suit,
                               struct todo_assignee *out)
 {
     struct db         *db = context->db;

@@ -8,7 +8,7 @@
 #include "store/people/user_account.h"
 #include "store/people/loan_branch.h"
 #include "store/people/staff_absence.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* The context for finding assignees. `bank_name` is the bank's display name, used for loans whose
  * contract names no lender. */
@@ -28,7 +28,7 @@ struct todo_assignee {
  * on the encryption keys (key_gate.h), so do not call it from a cache's visitor. GZ_MISSING: the
  * loan was destroyed. */
 enum gz_err todo_assignee_get(const struct assignee_lookup_context *context,
-                              struct todo_item_seen_key item, const char *suit,
+                              struct todo_item_seen_by_account item, const char *suit,
                               struct todo_assignee *out);
 
 /* Reads which staff are absent today, and who their deputies are. */

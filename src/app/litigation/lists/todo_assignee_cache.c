@@ -34,8 +34,9 @@ static const struct account *find_account(const struct todo_assignee_cache *r, i
 }
 
 /* Sets *account to id if that person is eligible for the to-do item. */
-static enum gz_err assign_if_eligible(struct todo_assignee_cache *r, const struct assignee_query *c,
-                                      int64_t id, int64_t *account)
+static enum gz_err assign_todo_to_account_if_eligible(struct todo_assignee_cache  *r,
+                                                      const struct assignee_query *c, int64_t id,
+                                                      int64_t *account)
 {
     const struct account *known = find_account(r, id);
     struct account        read;
@@ -57,12 +58,12 @@ enum gz_err todo_assignee_cache_find(struct todo_assignee_cache *r, const struct
     const int64_t id = h != NULL ? h->assignee_id : c->officer;
     *account = 0;
     if (id == 0) return GZ_OK;
-    TRY(assign_if_eligible(r, c, id, account));
+    TRY(assign_todo_to_account_if_eligible(r, c, id, account));
     const int64_t deputy = staff_absences_resolve_deputy(&r->absences, *account);
-    return deputy == *account ? GZ_OK : assign_if_eligible(r, c, deputy, account);
+    return deputy == *account ? GZ_OK : assign_todo_to_account_if_eligible(r, c, deputy, account);
 }
 
-const char *todo_assignee_cache_name(const struct todo_assignee_cache *r, int64_t account)
+const char *todo_assignee_cache_person_name(const struct todo_assignee_cache *r, int64_t account)
 {
     return find_account(r, account)->person;
 }

@@ -25,4 +25,4 @@ enum gz_err todo_assignee_cache_find(struct todo_assignee_cache *r, const struct
                                      int64_t *account);
 /* Returns the name of an account that todo_assignee_cache_find has returned. The pointer is valid
  * until the next call of todo_assignee_cache_find. */
-const char *todo_assignee_cache_name(const struct todo_assignee_cache *r, int64_t account);
+const char *todo_assignee_cache_person_name(const struct todo_assignee_cache *r, int64_t account);

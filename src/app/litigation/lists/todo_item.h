@@ -1,7 +1,7 @@
 /* A to-do item: either a deadline, or a pending task that is not a deadline. */
 #pragma once
 #include "app/litigation/lists/todo_next_step.h"
-#include "app/litigation/lists/motions_for_deadlines.h"
+#include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "store/litigation/todo_assignment.h"
 
 /* The groups of the to-do list, in display order. The page shows the group PROCEDURE in a separate
@@ -33,28 +33,28 @@ struct todo_item_text_offsets {
 
 /* One item of the to-do list. A date with the year 0 is absent. */
 struct todo_item {
-    int64_t                           loan_id; /* 0: the item belongs to no loan */
-    char                              code[TODO_CODE_MAX + 1];
-    const struct todo_next_step      *next_step;
-    enum todo_group                   group;
-    enum todo_urgency                 urgency;
-    const struct motion_for_deadline *motion; /* the motion that meets the deadline, or NULL */
+    int64_t                               loan_id; /* 0: the item belongs to no loan */
+    char                                  code[TODO_CODE_MAX + 1];
+    const struct todo_next_step          *next_step;
+    enum todo_group                       group;
+    enum todo_urgency                     urgency;
+    const struct motion_to_meet_deadline *motion; /* the motion that meets the deadline, or NULL */
     /* The kind of task, if the item is not a deadline. DAY_TASK_KINDS means that the task has no
      * kind, and only its next step describes it. */
-    enum daily_todo_kind              task;
-    bool                              is_pending_task;
-    bool                              is_doubtful, is_held;
+    enum daily_todo_kind                  task;
+    bool                                  is_pending_task;
+    bool                                  is_doubtful, is_held;
     /* Anyone with the right role may do the item, so it has no assignee. */
-    bool                              is_for_whole_role;
+    bool                                  is_for_whole_role;
     /* The item is assigned to the viewer, awaits the viewer's action, or is unassigned. */
-    bool                              is_mine;
-    int64_t                           assignee; /* the assignee's account; 0: unassigned */
-    struct date                       due_on, latest, since;
-    size_t                            rights_at_risk_n;
-    struct money                      amount;
+    bool                                  is_mine;
+    int64_t                               assignee; /* the assignee's account; 0: unassigned */
+    struct date                           due_on, latest, since;
+    size_t                                rights_at_risk_n;
+    struct money                          amount;
     /* A static caption for the item's amount; NULL if the item shows no amount. */
-    const char                       *amount_label;
-    struct todo_item_text_offsets     text;
+    const char                           *amount_label;
+    struct todo_item_text_offsets         text;
 };
 
 #define TODO_DEBT_LABEL "当前欠款"

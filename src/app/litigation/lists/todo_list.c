@@ -7,7 +7,7 @@
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "base/chinese_date.h"
 #include "base/heap_cleanup.h"
@@ -76,7 +76,7 @@ static struct todo_item todo_of_pending_task(const struct daily_todo_group *t)
 static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_suit *s,
                                       struct suit_todo_state *w, enum daily_todo_kind kind)
 {
-    const struct daily_todo_group t = daily_todo_make_for_suit(&w->task_facts, kind);
+    const struct daily_todo_group t = daily_todo_make_task_for_suit(&w->task_facts, kind);
     struct todo_item              d = todo_of_pending_task(&t);
     d.loan_id = w->loan_id;
     d.is_for_whole_role = (OF_REVIEWERS & DAY_BIT(kind)) != 0;
@@ -90,7 +90,7 @@ static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_s
     if (kind == DAY_APPROVE && !d.is_mine) d.next_step = todo_next_step_by_id(NEXT_AWAIT_REVIEW);
     if (kind == DAY_MOTION_REVIEW && !d.is_mine)
         d.next_step = todo_next_step_by_id(NEXT_MOTION_IN_REVIEW);
-    if (kind == DAY_CHANGED) d.next_step = next_step_for_changed_loan_records(w);
+    if (kind == DAY_CHANGED) d.next_step = next_step_for_suit_whose_loan_changed(w);
     TRY(todo_list_store_text(l, json_string_value(s->borrower), &d.text.party));
     TRY(todo_list_store_text(l, s->reference, &d.text.suit));
     return todo_list_add(l, &d);
@@ -99,7 +99,8 @@ static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_s
 /* Returns a bit mask of a suit's open tasks, both its officer's and the reviewers'. If the loan's
  * records have changed and staff have already asked to continue the suit, only the reviewers have a
  * task for that. */
-static uint64_t suit_task_mask_for_all_roles(const struct cached_suit_state *c, struct date today)
+static uint64_t open_suit_tasks_for_officer_and_reviewer(const struct cached_suit_state *c,
+                                                         struct date                     today)
 {
     struct suit_todo_input state = c->task_facts;
     state.has_reason_to_continue = c->continue_requested_by != 0;
@@ -130,7 +131,7 @@ enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s)
                                 .task_facts = c->task_facts,
                                 .progress = c->progress,
                                 .motions = c->motions,
-                                .tasks = suit_task_mask_for_all_roles(c, l->today),
+                                .tasks = open_suit_tasks_for_officer_and_reviewer(c, l->today),
                                 .first_todo = todo_list_size(l)};
     w.task_facts.is_drafted_by_user = todo_list_is_viewer_account(l, w.officer) ||
                                       (account_role_allows(l->viewer, ACT_SUIT_REVIEW) &&
@@ -233,7 +234,7 @@ static bool is_guarantor_deadline(const struct deadline *row)
     return row->code == LAST_DAY_GUARANTEE || row->code == LAST_DAY_GUARANTOR_LIMITATION;
 }
 
-static const char *party_name_in_row(const struct deadline *row)
+static const char *guarantor_or_asset_name_of_deadline(const struct deadline *row)
 {
     return is_guarantor_deadline(row) ? row->party_label : row->asset_name;
 }
@@ -246,7 +247,7 @@ static enum gz_err store_party_text(struct todo_list *l, const struct deadline_t
 {
     DEFER(wiped_buf_fini) struct buf who = {0};
     const char                      *borrower = r->loan->history->borrower;
-    const char                      *named = party_name_in_row(r->row);
+    const char                      *named = guarantor_or_asset_name_of_deadline(r->row);
     if (existing_text != NULL && named[0] == 0) return GZ_OK;
     if (borrower[0] == 0) borrower = r->loan->history->contract_no;
     if (borrower[0] == 0) borrower = r->loan->history->id;
@@ -334,7 +335,9 @@ static enum gz_err add_deadline_todo(struct todo_list *l, struct deadline_todo_c
             continue;
         same = d;
         item_indexes[n] = item_indexes[i];
-        if (strcmp(party_name_in_row(&rows[i]), party_name_in_row(r->row)) == 0) return GZ_OK;
+        if (strcmp(guarantor_or_asset_name_of_deadline(&rows[i]),
+                   guarantor_or_asset_name_of_deadline(r->row)) == 0)
+            return GZ_OK;
     }
     return same == NULL
                ? store_deadline_todo(l, r)
@@ -375,8 +378,9 @@ static enum gz_err add_distant_deadline_to_calendar(struct todo_list            
 }
 
 /* Adds a task that follows from the court's docket but has no deadline. */
-static enum gz_err add_docket_task_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
-                                        const char *reference, struct daily_todo_group t)
+static enum gz_err add_todo_arising_from_docket(struct todo_list                 *l,
+                                                const struct loan_deadlines_view *loan,
+                                                const char *reference, struct daily_todo_group t)
 {
     struct deadline              row = deadline_blank;
     struct deadline_todo_context r = {.loan = loan, .row = &row, .todo = todo_of_pending_task(&t)};
@@ -384,7 +388,7 @@ static enum gz_err add_docket_task_todo(struct todo_list *l, const struct loan_d
     r.todo.loan_id = loan->loan_id;
     if (money_fen(t.amount) == 0) todo_set_amount(&r.todo, loan->owed.sum, TODO_DEBT_LABEL);
     find_suit_of_deadline(l, &r);
-    r.todo.next_step = next_step_for_docket_task(&r);
+    r.todo.next_step = next_step_for_todo_arising_from_docket(&r);
     return store_deadline_todo(l, &r);
 }
 
@@ -408,12 +412,12 @@ static enum gz_err add_sale_or_write_off_review_todo(struct todo_list           
 
 /* Adds a to-do item about a judgment, unless the task has no start date. The item always links to
  * the suit's page, which exists even for a suit that was filed at the counter. */
-static enum gz_err add_judgment_task_todo(struct todo_list                 *l,
-                                          const struct loan_deadlines_view *loan,
-                                          const char *reference, struct daily_todo_group t)
+static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
+                                           const struct loan_deadlines_view *loan,
+                                           const char *reference, struct daily_todo_group t)
 {
     if (t.waiting_since.year == 0) return GZ_OK;
-    TRY(add_docket_task_todo(l, loan, reference, t));
+    TRY(add_todo_arising_from_docket(l, loan, reference, t));
     return todo_list_store_text(l, reference, &todo_list_at(l, todo_list_size(l) - 1)->text.suit);
 }
 
@@ -439,7 +443,7 @@ static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_d
         TRY(buf_add_str(&description, alike->says));
         TRY(money_add(t.amount, alike->amount.sum, &t.amount));
     }
-    TRY(add_docket_task_todo(l, loan, discrepancy->suit, t));
+    TRY(add_todo_arising_from_docket(l, loan, discrepancy->suit, t));
     struct todo_item *d = todo_list_at(l, todo_list_size(l) - 1);
     if (money_fen(t.amount) != 0) d->amount_label = "未到账金额";
     if (is_review) {
@@ -454,9 +458,9 @@ static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_d
 
 /* Adds the to-do items that follow a judgment. The task of enforcing the judgment is left out once
  * the deadline for enforcement is on the to-do list. */
-static enum gz_err add_judgment_task_todos(struct todo_list                 *l,
-                                           const struct loan_deadlines_view *loan,
-                                           const struct suit_in_history     *suit)
+static enum gz_err add_todos_about_judgment(struct todo_list                 *l,
+                                            const struct loan_deadlines_view *loan,
+                                            const struct suit_in_history     *suit)
 {
     const char                   *reference = suit->reference;
     const struct daily_todo_group part = {DAY_PART_DUE, .waiting_since = suit->part_due_on};
@@ -466,9 +470,9 @@ static enum gz_err add_judgment_task_todos(struct todo_list                 *l,
         unpaid.waiting_since.year != 0 &&
         date_to_days(unpaid.waiting_since) <= date_to_days(l->today) &&
         deadline_rows_find(&loan->todo_rows, LAST_DAY_ENFORCE, reference) == NULL;
-    TRY(add_judgment_task_todo(l, loan, reference, effect));
-    return add_judgment_task_todo(l, loan, reference,
-                                  is_unpaid && part.waiting_since.year == 0 ? unpaid : part);
+    TRY(add_todo_about_judgment(l, loan, reference, effect));
+    return add_todo_about_judgment(l, loan, reference,
+                                   is_unpaid && part.waiting_since.year == 0 ? unpaid : part);
 }
 
 /* Adds the to-do item for requesting a refund of the court fee; a court refunds only on request,
@@ -556,17 +560,17 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
                                              .waiting_since = suit->course.concluded_on};
         const struct daily_todo_group unserved = {DAY_UNSERVED,
                                                   .waiting_since = suit->course.unserved_on};
-        if (suit->is_end_unknown) TRY(add_docket_task_todo(l, loan, reference, end));
+        if (suit->is_end_unknown) TRY(add_todo_arising_from_docket(l, loan, reference, end));
         if (unserved.waiting_since.year != 0)
-            TRY(add_docket_task_todo(l, loan, reference, unserved));
-        TRY(add_judgment_task_todos(l, loan, suit));
+            TRY(add_todo_arising_from_docket(l, loan, reference, unserved));
+        TRY(add_todos_about_judgment(l, loan, suit));
         TRY(add_instalment_todos(l, loan, suit));
         TRY(add_fee_refund_todo(l, loan, reference));
     }
     POOL_EACH(check, loan->history->checks) TRY(add_discrepancy_todo(l, loan, check));
     const struct daily_todo_group unclear = {DAY_PARTY_UNCLEAR,
                                              .waiting_since = loan->history->unclear_on};
-    if (unclear.waiting_since.year != 0) TRY(add_docket_task_todo(l, loan, "", unclear));
+    if (unclear.waiting_since.year != 0) TRY(add_todo_arising_from_docket(l, loan, "", unclear));
     return add_sale_or_write_off_review_todo(l, loan);
 }
 
@@ -630,7 +634,7 @@ static bool has_next_step(const void *ctx, const struct todo_item *d)
 /* Removes each task that the to-do item of a deadline already shows. If a task of paying the court
  * fee or of correcting the filing remains, it gets its due date, because no other item shows that
  * date. */
-static void drop_tasks_shown_by_deadlines(struct todo_list *l)
+static void drop_tasks_duplicating_deadline_todos(struct todo_list *l)
 {
     struct suit_todo_state *works;
     for (size_t i = todo_list_get_suit_states(l, &works); i-- > 0;)
@@ -638,12 +642,12 @@ static void drop_tasks_shown_by_deadlines(struct todo_list *l)
             struct todo_item *d = todo_list_at(l, works[i].first_todo + (size_t)k);
             if ((works[i].tasks_shown_by_deadline & DAY_BIT(d->task)) != 0) d->next_step = NULL;
             if (d->task == DAY_FEE || d->task == DAY_SUPPLEMENT)
-                d->due_on = daily_todo_make_for_suit(&works[i].task_facts, d->task).due;
+                d->due_on = daily_todo_make_task_for_suit(&works[i].task_facts, d->task).due;
         }
     todo_list_filter(l, has_next_step, NULL);
 }
 
-enum gz_err todo_list_add_task(struct todo_list *l, const struct daily_todo_group *t)
+enum gz_err todo_list_add_summary_of_tasks(struct todo_list *l, const struct daily_todo_group *t)
 {
     struct todo_item d = todo_of_pending_task(t);
     size_t           at = todo_list_size(l);
@@ -678,11 +682,11 @@ static enum gz_err sum_loans_ready_to_sue(const struct todo_list            *l,
 enum gz_err todo_list_sort_and_finish(struct todo_list *l)
 {
     struct loans_ready_to_sue_summary rest = {0};
-    drop_tasks_shown_by_deadlines(l);
+    drop_tasks_duplicating_deadline_todos(l);
     if (l->items.n > 0)
         qsort_r(l->items.p, todo_list_size(l), sizeof(struct todo_item), compare_todos, l);
     if (account_role_allows(l->viewer, ACT_SUIT_DRAFT)) TRY(sum_loans_ready_to_sue(l, &rest));
-    return todo_list_add_task(
+    return todo_list_add_summary_of_tasks(
         l,
         &(struct daily_todo_group){.kind = DAY_SUE, .tasks_n = rest.loans_n, .amount = rest.total});
 }

@@ -35,7 +35,7 @@ struct todo_list {
     /* Array of struct suit_todo_state, without tasks: the suits that were filed at the counter. */
     struct buf suits_filed_in_person;
     struct buf
-        calendar_items; /* Array of struct todo: suit deadlines that only the calendar shows. */
+        calendar_items; /* Array of struct todo_item: deadlines that only the calendar shows. */
     /* The loans in default without a suit, as an array of struct unsued_loan. `is_ready_to_sue` is
      * cleared for a loan that already has a to-do item telling the user to sue. */
     struct buf unsued_loans;
@@ -53,8 +53,8 @@ enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
                                            const struct permission_request *who);
 void        todo_list_fini(struct todo_list *l); /* Wipes and frees the list. Use with DEFER. */
 
-/* These four functions are the steps of todo_list_read, in the order of calling. todo_list_begin
- * starts an empty list; fill l->hearings after calling it. */
+/* todo_list_begin starts an empty to-do list; the caller then fills l->hearings. This function and
+ * the next three are the steps of todo_list_read, in the order of calling. */
 enum gz_err todo_list_begin(struct todo_list *l);
 enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s);
 enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan);
@@ -69,9 +69,9 @@ int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char 
 enum gz_err todo_list_store_text(struct todo_list *l, const char *text, size_t *offset);
 enum gz_err todo_list_store_bytes(struct todo_list *l, struct bytes text, size_t *offset);
 enum gz_err todo_list_add(struct todo_list *l, const struct todo_item *d);
-/* Inserts one summary item, at its sorted position, for t->n tasks of one kind that belong to no
- * suit. */
-enum gz_err todo_list_add_task(struct todo_list *l, const struct daily_todo_group *t);
+/* Inserts one to-do item, at its sorted position, that summarises t->tasks_n tasks of one kind that
+ * belong to no suit. */
+enum gz_err todo_list_add_summary_of_tasks(struct todo_list *l, const struct daily_todo_group *t);
 
 void todo_list_filter(struct todo_list *l,
                       bool (*is_kept)(const void *ctx, const struct todo_item *d), const void *ctx);

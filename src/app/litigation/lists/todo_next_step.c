@@ -1,6 +1,6 @@
 #include "app/litigation/lists/todo_next_step.h"
 
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 static const struct todo_next_step named_steps[NEXT_STEPS] = {
     [NEXT_SUE] = {"sue", "尚未起草诉讼。", "起诉", .link_target = PLACE_DRAFT},

@@ -6,19 +6,19 @@
 
 enum todo_link_target {
     PLACE_LOAN,  /* the loan's page, at this deadline */
-    PLACE_DRAFT, /* the preview of the loan's draft */
+    PLACE_DRAFT, /* the preview of the suit drafted for the loan */
     PLACE_SUIT,  /* the suit's page, or the loan's if there is no suit */
     /* The suit's page, or the loan's if there is no suit, scrolled to this deadline. */
     PLACE_DAYS,
     PLACE_PROGRESS, /* the suit's page, at the case's progress */
-    PLACE_MOTION,   /* the suit's page, at the form for the item's motion */
+    PLACE_MOTION,   /* the suit's page, at the form for the motion that is due */
     PLACE_CASE,     /* the case on the page of filings */
-    PLACE_REVIEW,   /* the draft in the reviewer's queue */
-    /* The page for writing letters. The step's field `page` names the kind of letter. */
+    PLACE_REVIEW,   /* the draft suit in the reviewer's queue */
+    /* Links to the page for writing letters. todo_next_step.page names the kind of letter. */
     PLACE_LETTER,
-    /* The loan's item in a worklist. The step's field `page` is the worklist's URL. */
+    /* Links to the loan's item in a worklist. The worklist's URL is in todo_next_step.page. */
     PLACE_WORKLIST,
-    PLACE_PAGE /* The fixed URL in the step's field `page`. */
+    PLACE_PAGE /* links to the fixed URL in todo_next_step.page */
 };
 struct todo_next_step {
     const char           *key;
@@ -26,12 +26,12 @@ struct todo_next_step {
     const char           *status_text;
     const char           *button_label;
     enum todo_link_target link_target;
-    const char           *page;  /* the page for handling many items at once; NULL: none */
-    const char           *title; /* the title of a task's row */
+    const char           *page;  /* the web page for handling many to-do items at once, or NULL */
+    const char           *title; /* the title shown on the to-do page for a task */
 };
 
-/* Names the predefined next steps of to-do items for deadlines. Other items take their next step
- * from a suit's task. */
+/* The predefined next steps that the to-do page can offer to staff for a deadline. A to-do item
+ * that is not a deadline gets its next step from its kind of task. */
 enum todo_next_step_id {
     NEXT_SUE,
     NEXT_EDIT,

@@ -32,8 +32,8 @@ static enum gz_err describe_consequence(const struct todo_display_row *r, struct
     return buf_add_all(out, "；否则", loss, "。");
 }
 
-static enum gz_err describe_rights_expired_if_suit_ends(const struct todo_display_row *r,
-                                                        struct buf                    *out)
+static enum gz_err warn_of_rights_lost_if_suit_is_withdrawn(const struct todo_display_row *r,
+                                                            struct buf                    *out)
 {
     size_t rights = 0;
     for (size_t i = 0; i < r->n; i++) rights += r->first_item[i].rights_at_risk_n;
@@ -64,7 +64,7 @@ enum gz_err todo_row_describe(const struct todo_display_row *r, struct buf *out)
     if (d->next_step->status_text != NULL) TRY(buf_add_str(out, d->next_step->status_text));
     else TRY(buf_add_all(out, todo_row_text_at(r, d->text.action), "。"));
     TRY(describe_consequence(r, out));
-    return describe_rights_expired_if_suit_ends(r, out);
+    return warn_of_rights_lost_if_suit_is_withdrawn(r, out);
 }
 
 /* Returns true if the viewer may not perform the row's action. Reviewers see the officers' work,

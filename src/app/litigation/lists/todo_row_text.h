@@ -3,7 +3,7 @@
 #pragma once
 #include "app/litigation/lists/todo_list.h"
 
-enum { TODO_LETTERS_MAX = 50 /* the most loans in one link to the page of letters */ };
+enum { TODO_LETTERS_MAX = 50 /* the most loans in one link to the page for writing letters */ };
 
 struct todo_display_row {
     const struct todo_list *list;

@@ -3,5 +3,5 @@
 #include "base/date.h"
 #include "base/money.h"
 
-/* Returns the date in Beijing of the Unix time s. For s <= 0 it returns no date (year 0). */
+/* Returns the date in Beijing of a Unix time. For a time <= 0 it returns no date (year 0). */
 struct date beijing_date_or_none(int64_t unix_seconds);

@@ -1,7 +1,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing/unknown_court_filings.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -33,8 +33,8 @@ static enum gz_err check_no_open_motion(const struct motion_action_context *w,
  * Filings are checked too, because a database restore can leave one without its motion. The
  * reference is chosen before checking for open motions, so that two concurrent drafts collide and
  * one is refused. */
-static enum gz_err start_motion_with_free_reference(struct motion_action_context *w,
-                                                    enum motion_kind              kind)
+static enum gz_err start_motion_with_unused_reference(struct motion_action_context *w,
+                                                      enum motion_kind              kind)
 {
     struct motion_row *r = &w->motion.row;
     size_t             number = 0;
@@ -83,11 +83,11 @@ static enum gz_err add_document_hash_to_list(void *list, const struct motion_doc
 
 static enum gz_err compose_motion(struct motion_action_context *w, const json_t *answers)
 {
-    DEFER(motion_snapshot_fini) struct motion_loan_snapshot basis = {0};
-    DEFER(json_unref) json_t                               *form = NULL, *text = NULL;
-    DEFER(json_unref) json_t                               *papers = json_array();
-    struct motion                                          *m = &w->motion;
-    TRY(motion_snapshot_read(w, &basis));
+    DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
+    DEFER(json_unref) json_t                                    *form = NULL, *text = NULL;
+    DEFER(json_unref) json_t                                    *papers = json_array();
+    struct motion                                               *m = &w->motion;
+    TRY(motion_read_loan_snapshot(w, &basis));
     TRY(motion_build_form(&basis.suit, m->kind, &form, w->why));
     TRY(motion_compose(&basis.suit, m->kind, answers, &text, w->why));
     TRY(motion_render_each_document(w->l, text, add_document_hash_to_list, papers));
@@ -106,8 +106,8 @@ enum gz_err motion_create_or_update_draft(struct motion_action_context *w, enum 
     struct motion_row             *r = &w->motion.row;
     const struct motion_transition transition = {"drafted", MOTION_DRAFT, .abandons_filing = true};
     TRY(wait_for_court_filing_list_sync(w->l, w->why));
-    TRY(r->id == 0 ? start_motion_with_free_reference(w, kind)
-                   : motion_check_action(w, MOTION_ACTION_DRAFT));
+    TRY(r->id == 0 ? start_motion_with_unused_reference(w, kind)
+                   : motion_check_state_allows_action(w, MOTION_ACTION_DRAFT));
     TRY(compose_motion(w, answers));
     r->version++;
     r->drafted_by = w->by->id;

@@ -1,5 +1,5 @@
 #include "app/litigation/deadline/enter_deadline_event.h"
-#include "app/litigation/filing/plaintiff_response_task.h"
+#include "app/litigation/filing/respond_to_defendant_task.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/beijing.h"
@@ -26,9 +26,9 @@ static enum gz_err check_court_receipt_date(const struct motion_action_context *
     return GZ_OK;
 }
 
-static enum gz_err record_event_that_meets_deadline(const struct motion_action_context *w,
-                                                    struct deadline_action_request     *x,
-                                                    struct bytes                        day)
+static enum gz_err enter_filing_of_motion_as_loan_event(const struct motion_action_context      *w,
+                                                        struct staff_action_on_deadline_request *x,
+                                                        struct bytes day)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref)
@@ -47,10 +47,11 @@ static enum gz_err record_event_that_meets_deadline(const struct motion_action_c
 }
 
 /* Stores the court's receipt for a motion as an evidence record of the kind case.exhibit, which
- * appears in no evidence list. This is used when filing the motion meets no deadline. */
-static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_context *w,
-                                                   struct deadline_action_request     *x,
-                                                   struct bytes                        day)
+ * appears in no evidence list. This is used for a motion that has no filing deadline to mark as
+ * met. */
+static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_context      *w,
+                                                   struct staff_action_on_deadline_request *x,
+                                                   struct bytes                             day)
 {
     DEFER(json_unref)
     json_t *fields =
@@ -67,19 +68,19 @@ static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_co
 /* Records the court's receipt for a motion that was filed in person. For an appeal or an
  * application for enforcement, also records the event that marks its deadline as met, unless that
  * event was already entered. */
-static enum gz_err record_receipt_of_in_person_filing(const struct motion_action_context *w,
-                                                      struct deadline_action_request     *x,
-                                                      struct bytes                        day)
+static enum gz_err record_receipt_of_in_person_filing(const struct motion_action_context      *w,
+                                                      struct staff_action_on_deadline_request *x,
+                                                      struct bytes                             day)
 {
     if (ending_events[w->motion.kind] == NULL) return record_court_receipt_as_exhibit(w, x, day);
-    const enum gz_err e = record_event_that_meets_deadline(w, x, day);
+    const enum gz_err e = enter_filing_of_motion_as_loan_event(w, x, day);
     if (e != GZ_CONFLICT) return e;
     w->why->n = 0;
     return record_court_receipt_as_exhibit(w, x, day);
 }
 
-/* Stores the counter submission even if an earlier online attempt may still arrive, because the
- * court already has the document. */
+/* Stores that the motion was filed in person. It does so even if an earlier attempt to file online
+ * may still arrive, because the court already has the document. */
 static enum gz_err store_in_person_filing(struct motion_action_context       *w,
                                           const struct motion_transition     *transition,
                                           struct changes_covered_by_amendment covered)
@@ -96,12 +97,12 @@ static enum gz_err store_in_person_filing(struct motion_action_context       *w,
     return db_commit(w->l->db);
 }
 
-static enum gz_err find_changes_covered_by_motion(const struct motion_action_context  *w,
-                                                  struct changes_covered_by_amendment *out)
+static enum gz_err find_loan_changes_reported_by_motion(const struct motion_action_context  *w,
+                                                        struct changes_covered_by_amendment *out)
 {
     const struct motion *m = &w->motion;
     if (m->kind != MOTION_AMENDMENT && m->kind != MOTION_WITHDRAWAL) return GZ_OK;
-    *out = m->kind == MOTION_WITHDRAWAL ? ALL_CHANGES : loan_changes_covered_by_amendment(m);
+    *out = m->kind == MOTION_WITHDRAWAL ? ALL_CHANGES : loan_changes_reported_by_amendment(m);
     return suit_check_loan_changes(w->l, w->suit);
 }
 
@@ -112,16 +113,16 @@ enum gz_err motion_mark_filed_in_person(struct motion_action_context    *w,
                                         struct bytes receipt_scan)
 {
     struct changes_covered_by_amendment covered = {0};
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request x = {
         .context = {w->l->bank, w->l->db, w->by, permit, clock_now()},
         .scan = receipt_scan,
         .why = w->why};
-    TRY(motion_check_action(w, MOTION_ACTION_FILE_IN_PERSON));
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_FILE_IN_PERSON));
     TRY(check_court_receipt_date(w, day));
     if (receipt_scan.n == 0)
         return refuse(w->why, GZ_MALFORMED, "“收件凭证”未上传：请上传其扫描件");
-    TRY(find_changes_covered_by_motion(w, &covered));
+    TRY(find_loan_changes_reported_by_motion(w, &covered));
     TRY(record_receipt_of_in_person_filing(w, &x, day));
     DEFER(json_unref)
     json_t *more = json_pack("{s:s%, s:s}", "on", day.p, day.n, "record", x.record);

@@ -5,7 +5,7 @@
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/filing_encryption.h"
-#include "app/litigation/filing/unknown_court_filings.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
 #include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "app/litigation/suit/suit_as_filed.h"
@@ -46,7 +46,8 @@ static enum gz_err find_motion_filing_destination(const struct motion_action_con
     enum gz_err e = filing_get(w->l->db, bytes_str(w->suit->reference), &first);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     out->main_filing_id = first.id;
-    /* No court status: the suit was not filed online, so file in person */
+    /* If the court has reported no status, the suit was not filed online. The motion must then be
+     * filed in person too. */
     if (first.status.n == 0) return GZ_OK;
     e = website_filing_get(w->l->db, first.id, &out->website_filing);
     if (e != GZ_MISSING) return e == GZ_OK ? choose_robot_filing_if_supported(w, out) : e;
@@ -172,8 +173,8 @@ enum gz_err motion_check_before_sending(const struct litigation_context *l, int6
     DEFER(filing_fini) struct filing f = {0};
     DEFER(suit_fini) struct suit     s = {0};
     DEFER(motion_action_context_fini)
-    struct motion_action_context                            w = {.l = l, .suit = &s, .why = why};
-    DEFER(motion_snapshot_fini) struct motion_loan_snapshot basis = {0};
+    struct motion_action_context w = {.l = l, .suit = &s, .why = why};
+    DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
     TRY(filing_get_by_id(l->db, filing_id, &f));
     TRY(suit_get_by_id(l->db, f.suit_id, &s));
     const enum gz_err e = motion_read(l, &s, bytes_str(f.reference), &w.motion);
@@ -195,7 +196,7 @@ enum gz_err motion_hold_filing_if_outdated(const struct litigation_context *l,
         kind == MOTION_REPLY)
         return GZ_OK;
     const enum gz_err e = motion_check_before_sending(l, f->id, &why);
-    return e == GZ_CONFLICT ? outdated_filing_hold_back(l->db, f->id) : e;
+    return e == GZ_CONFLICT ? outdated_filing_block_sending(l->db, f->id) : e;
 }
 
 /* --- queuing a motion's filing for sending ---------------------------------------------------- */
@@ -209,15 +210,15 @@ static enum gz_err store_motion_filing(struct motion_action_context   *w,
     TRY(motion_transition_store(w, transition));
     TRY(follow_up_filing_enqueue(w->l, w->by, follow_up, w->why));
     if (w->motion.kind == MOTION_AMENDMENT)
-        TRY(amendment_attach_to_loan_change_task(w->l->db, follow_up->main_filing_id,
-                                                 follow_up->f->id,
-                                                 loan_changes_covered_by_amendment(&w->motion)));
+        TRY(amendment_link_to_loan_changed_task(w->l->db, follow_up->main_filing_id,
+                                                follow_up->f->id,
+                                                loan_changes_reported_by_amendment(&w->motion)));
     return db_commit(w->l->db);
 }
 
 enum gz_err motion_queue_filing(struct motion_action_context *w)
 {
-    DEFER(motion_snapshot_fini) struct motion_loan_snapshot          basis = {0};
+    DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot     basis = {0};
     DEFER(filing_package_fini) struct filing_package                 p = {0};
     DEFER(website_filing_package_fini) struct website_filing_package for_site = {0};
     const struct motion_row                                         *r = &w->motion.row;
@@ -229,7 +230,7 @@ enum gz_err motion_queue_filing(struct motion_action_context *w)
                        .approved = r->content};
     memcpy(f.reference, r->reference, sizeof f.reference);
     memcpy(f.kind, r->kind, sizeof f.kind);
-    TRY(motion_check_action(w, MOTION_ACTION_FILE));
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_FILE));
     TRY(wait_for_court_filing_list_sync(w->l, w->why));
     TRY(find_motion_filing_destination(w, &target));
     if (target.route == MOTION_AT_COUNTER)

@@ -45,7 +45,7 @@ bool motion_kind_from_code(struct bytes code, enum motion_kind *out)
 
 /* Checks that the suit allows this kind of motion, and builds its form. The caller sets d->context,
  * d->day, d->answers and d->why. */
-static enum gz_err build_form_of_kind(struct motion_builder *d, enum motion_kind kind)
+static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum motion_kind kind)
 {
     if (motion_latest_suit_event(d, ON(FILED)) == NULL)
         return refuse(d->why, GZ_CONFLICT, "法院尚未收到本案：如需修改，请重新起草");
@@ -57,21 +57,23 @@ static enum gz_err build_form_of_kind(struct motion_builder *d, enum motion_kind
     d->values = json_object();
     d->dependencies = json_object();
     if (d->form == NULL || d->values == NULL || d->dependencies == NULL) return GZ_MEMORY;
-    motion_depend_on_fact(d, "受诉法院", json_incref(json_object_get(d->file.parties, "court")));
-    motion_depend_on_fact(d, "案号", json_incref(json_object_get(d->file.parties, "case_number")));
-    motion_depend_on_fact(d, "法院登记的被告",
-                          json_incref(json_object_get(d->file.parties, "defendants")));
+    motion_watch_fact_for_changes(d, "受诉法院",
+                                  json_incref(json_object_get(d->file.parties, "court")));
+    motion_watch_fact_for_changes(d, "案号",
+                                  json_incref(json_object_get(d->file.parties, "case_number")));
+    motion_watch_fact_for_changes(d, "法院登记的被告",
+                                  json_incref(json_object_get(d->file.parties, "defendants")));
     TRY(kinds[kind]->build_form(d));
     return d->has_invalid_answers ? GZ_MALFORMED : GZ_OK;
 }
 
-enum gz_err motion_build_form_with_court_file(const struct motion_suit_context *m,
-                                              enum motion_kind kind, struct court_case_file *file,
-                                              json_t **out, struct buf *why)
+enum gz_err motion_build_form_reusing_case_file(const struct motion_suit_context *m,
+                                                enum motion_kind kind, struct court_case_file *file,
+                                                json_t **out, struct buf *why)
 {
     DEFER(motion_builder_fini)
     struct motion_builder d = {.context = m, .day = m->today, .file = *file, .why = why};
-    const enum gz_err     e = build_form_of_kind(&d, kind);
+    const enum gz_err     e = build_form_for_motion_kind(&d, kind);
     *file = d.file;
     d.file = (struct court_case_file){0};
     if (e == GZ_OK) *out = json_incref(d.form);
@@ -82,7 +84,7 @@ enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_k
                               json_t **out, struct buf *why)
 {
     DEFER(court_case_file_fini) struct court_case_file file = {0};
-    return motion_build_form_with_court_file(m, kind, &file, out, why);
+    return motion_build_form_reusing_case_file(m, kind, &file, out, why);
 }
 
 enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind kind,
@@ -92,7 +94,7 @@ enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind
     DEFER(motion_builder_fini)
     struct motion_builder d = {
         .context = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
-    TRY(build_form_of_kind(&d, kind));
+    TRY(build_form_for_motion_kind(&d, kind));
     d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_of_date(d.day), "basis",
                        d.dependencies, "figures", "notices", "papers", "line");
     if (d.text == NULL) return GZ_MEMORY;
@@ -106,8 +108,8 @@ enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind
 /* Returns true if one of the motion's `items` (evidence or assets) has a number that another motion
  * has meanwhile given to a different item. Items are compared by the JSON field
  * `compared_field`. */
-static bool is_item_number_used_by_other_motion(const json_t *items, const json_t *items_by_number,
-                                                const char *compared_field)
+static bool is_item_number_taken_by_other_motion(const json_t *items, const json_t *items_by_number,
+                                                 const char *compared_field)
 {
     JSON_EACH(item, items) {
         char key[24];
@@ -129,18 +131,18 @@ static const char *find_fact_changed_since_draft(const struct motion_builder *d,
     json_object_foreach(d->dependencies, key, now)
         if (!json_equal(now, json_object_get(json_object_get(motion_json, "basis"), key)))
             return key;
-    if (is_item_number_used_by_other_motion(json_path_get(motion_json, "line/evidence"),
-                                            d->file.evidence, "sm3"))
+    if (is_item_number_taken_by_other_motion(json_path_get(motion_json, "line/evidence"),
+                                             d->file.evidence, "sm3"))
         return "证据的序号";
-    return is_item_number_used_by_other_motion(json_path_get(motion_json, "line/things"),
-                                               d->file.assets, "name")
+    return is_item_number_taken_by_other_motion(json_path_get(motion_json, "line/things"),
+                                                d->file.assets, "name")
                ? "财产的序号"
                : NULL;
 }
 
-/* Returns the display text for the key of a fact that a draft depends on. Most keys are shown as
- * they are. */
-static const char *dependency_display_label(const char *key)
+/* A draft motion becomes outdated when a fact that it depends on changes. Returns the display text
+ * for such a fact's key. Most keys are shown as they are. */
+static const char *label_of_fact_that_draft_depends_on(const char *key)
 {
     if (strcmp(key, "判项或者收回的钱") == 0) return "判项或回款";
     return strcmp(key, "法院还没有的证据") == 0 ? "尚未提交法院的证据" : key;
@@ -151,10 +153,10 @@ enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum mo
 {
     DEFER(motion_builder_fini) struct motion_builder d = {.context = m, .why = why};
     if (date_decode(json_member_bytes(motion_json, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
-    TRY(build_form_of_kind(&d, kind));
+    TRY(build_form_for_motion_kind(&d, kind));
     const char *key = find_fact_changed_since_draft(&d, motion_json);
     if (key == NULL) return GZ_OK;
-    return refuse_all(why, GZ_CONFLICT, "起草后，", dependency_display_label(key),
+    return refuse_all(why, GZ_CONFLICT, "起草后，", label_of_fact_that_draft_depends_on(key),
                       "发生变化：请重新起草，再由另一人复核");
 }
 
@@ -171,7 +173,7 @@ enum gz_err motion_render_each_document(const struct litigation_context *l,
                          : motion_document_to_pdf(l->fonts, kept, &pdf));
         const struct motion_document_pdf paper = {
             json_member_str(kept, "slot"), json_member_str(kept, "name"),
-            json_member_flag(kept, "needs_seal"), buf_bytes(&pdf)};
+            json_member_bool(kept, "needs_seal"), buf_bytes(&pdf)};
         TRY(visit(ctx, &paper));
     }
     return GZ_OK;

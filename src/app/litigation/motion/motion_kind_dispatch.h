@@ -47,9 +47,9 @@ enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_k
  * first call reads what the court has on file into *file, and later calls reuse that. The caller
  * passes *file zeroed, and frees it. */
 struct court_case_file;
-enum gz_err motion_build_form_with_court_file(const struct motion_suit_context *m,
-                                              enum motion_kind kind, struct court_case_file *file,
-                                              json_t **out, struct buf *why);
+enum gz_err motion_build_form_reusing_case_file(const struct motion_suit_context *m,
+                                                enum motion_kind kind, struct court_case_file *file,
+                                                json_t **out, struct buf *why);
 /* Builds the motion's text, all that its documents and filing will say, from the form's answers.
  * *motion_json is a new reference:
  *

@@ -12,7 +12,7 @@ enum gz_err motion_read_seal_checklist(const struct motion_action_context *w,
         struct hash text;
         TRY(text_from_hex(json_member_bytes(paper, "sm3"), text.b, sizeof text.b));
         const struct motion_document_to_seal printed = {json_member_str(paper, "name"), text,
-                                                        json_member_flag(paper, "needs_seal")};
+                                                        json_member_bool(paper, "needs_seal")};
         TRY(suit_seal_checklist_add_motion_document(w->l, out, &printed));
     }
     return GZ_OK;
@@ -41,24 +41,24 @@ enum gz_err motion_render_documents_for_sealing(const struct motion_action_conte
     return p.n == out->n ? GZ_OK : GZ_CORRUPT;
 }
 
-/* Renders the documents for sealing, after checking that the motion could be filed. An outdated
- * motion gets no seal. */
-static enum gz_err check_and_render_for_sealing(const struct motion_action_context *w,
-                                                struct suit_seal_checklist         *out)
+/* Renders the motion's documents so that they can be stamped with the bank's seal. It first checks
+ * that the motion could be filed, because an outdated motion must get no seal. */
+static enum gz_err render_motion_for_sealing_if_current(const struct motion_action_context *w,
+                                                        struct suit_seal_checklist         *out)
 {
-    DEFER(motion_snapshot_fini) struct motion_loan_snapshot basis = {0};
-    TRY(motion_check_action(w, MOTION_ACTION_SEAL));
+    DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_SEAL));
     TRY(motion_read_loan_and_check_up_to_date(w, &basis));
     return motion_render_documents_for_sealing(w, out);
 }
 
-enum gz_err motion_apply_official_seal(const struct motion_action_context *w,
-                                       struct documents_to_seal_selection  scope)
+enum gz_err stamp_motion_via_signing_service(const struct motion_action_context *w,
+                                             struct documents_to_seal_selection  documents)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
-    TRY(check_and_render_for_sealing(w, &seals));
+    TRY(render_motion_for_sealing_if_current(w, &seals));
     TRY(suit_seal_checklist_init_empty(w->l, w->suit, &seals));
-    return seal_documents_via_service(w->l, w->by, &seals, scope, w->why);
+    return seal_documents_via_service(w->l, w->by, &seals, documents, w->why);
 }
 
 enum gz_err motion_upload_stamped_scans(const struct motion_action_context *w,
@@ -67,7 +67,7 @@ enum gz_err motion_upload_stamped_scans(const struct motion_action_context *w,
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     if (w->l->sealing == NULL || w->l->sealing->scan_batches == NULL)
         return refuse(w->why, GZ_MISSING, "本机无法识别盖章扫描件：请联系管理员");
-    TRY(check_and_render_for_sealing(w, &seals));
+    TRY(render_motion_for_sealing_if_current(w, &seals));
     upload.by = w->by;
     upload.suits_n = 1;
     upload.suits = &w->suit->id;
@@ -75,10 +75,11 @@ enum gz_err motion_upload_stamped_scans(const struct motion_action_context *w,
     return scan_batch_queue_add_upload(w->l->sealing->scan_batches, &upload, w->why);
 }
 
-enum gz_err motion_confirm_hand_stamped_scans(const struct motion_action_context    *w,
-                                              const struct manual_seal_confirmation *confirmation)
+enum gz_err motion_confirm_hand_stamped_scans(
+    const struct motion_action_context              *w,
+    const struct staff_confirmation_of_stamped_scan *confirmation)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
-    TRY(check_and_render_for_sealing(w, &seals));
-    return document_scan_accept_as_sealed(w->l, w->by, &seals, confirmation, w->why);
+    TRY(render_motion_for_sealing_if_current(w, &seals));
+    return accept_scan_as_stamped_unchecked(w->l, w->by, &seals, confirmation, w->why);
 }

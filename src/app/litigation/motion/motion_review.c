@@ -27,8 +27,8 @@ static enum gz_err check_review_reason_given(const struct motion_action_context 
 
 enum gz_err motion_submit_for_review(struct motion_action_context *w)
 {
-    DEFER(motion_snapshot_fini) struct motion_loan_snapshot basis = {0};
-    TRY(motion_check_action(w, MOTION_ACTION_SUBMIT));
+    DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_SUBMIT));
     TRY(motion_read_loan_and_check_up_to_date(w, &basis));
     return motion_transition_commit(
         w, &(struct motion_transition){.action = "submitted", .to = MOTION_REVIEW});
@@ -43,7 +43,7 @@ static enum gz_err seal_and_file_approved_motion(struct motion_action_context *w
     TRY(motion_choose_filing_channel(w, &route));
     if (route == MOTION_AT_COUNTER) return GZ_OK;
     if (seal_service_is_configured(w->l))
-        TRY(motion_apply_official_seal(w, (struct documents_to_seal_selection){0}));
+        TRY(stamp_motion_via_signing_service(w, (struct documents_to_seal_selection){0}));
     TRY(motion_read_seal_checklist(w, &seals));
     return seals.unsealed_n > 0 && official_seals_are_required(w->l) ? GZ_OK
                                                                      : motion_queue_filing(w);
@@ -75,9 +75,9 @@ static enum gz_err auto_file_approved_motion(const struct motion_action_context 
 
 enum gz_err motion_approve(struct motion_action_context *w)
 {
-    DEFER(motion_snapshot_fini) struct motion_loan_snapshot basis = {0};
+    DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
     TRY(check_user_may_review_motion(w));
-    TRY(motion_check_action(w, MOTION_ACTION_APPROVE));
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_APPROVE));
     TRY(motion_read_loan_and_check_up_to_date(w, &basis));
     TRY(motion_transition_commit(
         w, &(struct motion_transition){"approved", MOTION_APPROVED,
@@ -90,7 +90,7 @@ enum gz_err motion_approve(struct motion_action_context *w)
 enum gz_err motion_return_to_drafter(struct motion_action_context *w, struct bytes reason)
 {
     TRY(check_user_may_review_motion(w));
-    TRY(motion_check_action(w, MOTION_ACTION_RETURN));
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_RETURN));
     TRY(check_review_reason_given(w, reason));
     return motion_transition_commit(
         w, &(struct motion_transition){"returned", MOTION_RETURNED, .reason = reason});
@@ -98,7 +98,7 @@ enum gz_err motion_return_to_drafter(struct motion_action_context *w, struct byt
 
 enum gz_err motion_discard(struct motion_action_context *w, struct bytes reason)
 {
-    TRY(motion_check_action(w, MOTION_ACTION_DROP));
+    TRY(motion_check_state_allows_action(w, MOTION_ACTION_DROP));
     TRY(check_review_reason_given(w, reason));
     return motion_transition_commit(
         w, &(struct motion_transition){"dropped", MOTION_DROPPED, reason, .abandons_filing = true});

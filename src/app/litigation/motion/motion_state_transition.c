@@ -18,7 +18,8 @@ void motion_action_context_fini(struct motion_action_context *w)
     motion_fini(&w->motion);
 }
 
-enum gz_err motion_check_action(const struct motion_action_context *w, enum motion_action act)
+enum gz_err motion_check_state_allows_action(const struct motion_action_context *w,
+                                             enum motion_action                  act)
 {
     if (motion_state_allows_action(w->motion.state, act)) return GZ_OK;
     TRY(buf_add_all(w->why, "本申请当前状态为“", motion_state_label(w->motion.state), "”"));
@@ -27,18 +28,18 @@ enum gz_err motion_check_action(const struct motion_action_context *w, enum moti
 
 /* --- reading the loan's current state --------------------------------------------------------- */
 
-void motion_snapshot_fini(struct motion_loan_snapshot *b)
+void motion_loan_snapshot_fini(struct motion_loan_snapshot *b)
 {
     loan_history_free(&b->history);
     loan_facts_fini(&b->facts);
     loaded_suit_fini(&b->loaded);
 }
 
-enum gz_err motion_snapshot_read(const struct motion_action_context *w,
-                                 struct motion_loan_snapshot        *out)
+enum gz_err motion_read_loan_snapshot(const struct motion_action_context *w,
+                                      struct motion_loan_snapshot        *out)
 {
     const struct date today = date_in_beijing(clock_now());
-    motion_snapshot_fini(out);
+    motion_loan_snapshot_fini(out);
     TRY(loan_history_read_records(w->l, w->suit->matter_id, &out->facts));
     out->loaded = loaded_suit_init(w->l->bank, w->l->db, w->suit);
     TRY(loan_history_build_for_suit(w->l, &out->loaded, &out->facts, today, &out->history));
@@ -51,7 +52,7 @@ enum gz_err motion_snapshot_read(const struct motion_action_context *w,
 enum gz_err motion_read_loan_and_check_up_to_date(const struct motion_action_context *w,
                                                   struct motion_loan_snapshot        *out)
 {
-    TRY(motion_snapshot_read(w, out));
+    TRY(motion_read_loan_snapshot(w, out));
     return motion_check_up_to_date(&out->suit, w->motion.kind, w->motion.text, w->why);
 }
 
@@ -60,7 +61,7 @@ enum gz_err motion_read_loan_and_check_up_to_date(const struct motion_action_con
  * warnings);
  * - only if the amendment lists the participants again: changes of parties;
  * - never: a bankruptcy, or a sale of the debt. */
-struct changes_covered_by_amendment loan_changes_covered_by_amendment(const struct motion *m)
+struct changes_covered_by_amendment loan_changes_reported_by_amendment(const struct motion *m)
 {
     const unsigned of_people = CHANGE_PARTY | CHANGE_DOCUMENTS | CHANGE_PARTY_CEASED;
     return (struct changes_covered_by_amendment){

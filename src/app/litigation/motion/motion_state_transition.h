@@ -6,7 +6,8 @@
 #include "app/litigation/motion/motion_workflow_actions.h"
 
 /* Returns GZ_CONFLICT if the motion's state does not allow the action. */
-enum gz_err motion_check_action(const struct motion_action_context *w, enum motion_action act);
+enum gz_err motion_check_state_allows_action(const struct motion_action_context *w,
+                                             enum motion_action                  act);
 
 /* The suit with its loan's history as of today. */
 struct motion_loan_snapshot {
@@ -16,9 +17,9 @@ struct motion_loan_snapshot {
     struct loan_history       *history;
     uint64_t newest_record_seq; /* the loan's newest record number, read before the other fields */
 };
-void        motion_snapshot_fini(struct motion_loan_snapshot *b); /* Use with DEFER. */
-enum gz_err motion_snapshot_read(const struct motion_action_context *w,
-                                 struct motion_loan_snapshot        *out);
+void        motion_loan_snapshot_fini(struct motion_loan_snapshot *b); /* Use with DEFER. */
+enum gz_err motion_read_loan_snapshot(const struct motion_action_context *w,
+                                      struct motion_loan_snapshot        *out);
 /* Reads the suit and its loan's history into *out, and checks that the drafted motion is still
  * current. GZ_CONFLICT, with w->why: the motion is outdated and must be redrafted. */
 enum gz_err motion_read_loan_and_check_up_to_date(const struct motion_action_context *w,
@@ -55,4 +56,4 @@ enum gz_err motion_transition_commit(struct motion_action_context   *w,
 
 /* Returns which of the changes in the loan's records since the suit's draft this amendment reports
  * to the court. */
-struct changes_covered_by_amendment loan_changes_covered_by_amendment(const struct motion *m);
+struct changes_covered_by_amendment loan_changes_reported_by_amendment(const struct motion *m);

@@ -6,7 +6,7 @@
  * input is invalid; GZ_DENIED: the user would review his own motion; GZ_BUSY: try again. */
 #pragma once
 #include "app/litigation/filing/file_suit.h"
-#include "app/litigation/filing/scan_batch_queue.h"
+#include "app/litigation/filing/stamped_scan_upload_queue.h"
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/motion/stored_motion.h"
 
@@ -69,16 +69,17 @@ enum gz_err motion_read_seal_checklist(const struct motion_action_context *w,
                                        struct suit_seal_checklist         *out);
 enum gz_err motion_render_documents_for_sealing(const struct motion_action_context *w,
                                                 struct suit_seal_checklist         *out);
-/* motion_apply_official_seal puts the bank's seal on a motion's documents through the signing
+/* stamp_motion_via_signing_service puts the bank's seal on a motion's documents through the signing
  * service. For documents stamped by hand, motion_upload_stamped_scans takes scans that are read in
  * the background, and motion_confirm_hand_stamped_scans takes a person's confirmation of the
  * scanned sheets. */
-enum gz_err motion_apply_official_seal(const struct motion_action_context *w,
-                                       struct documents_to_seal_selection  scope);
+enum gz_err stamp_motion_via_signing_service(const struct motion_action_context *w,
+                                             struct documents_to_seal_selection  documents);
 enum gz_err motion_upload_stamped_scans(const struct motion_action_context *w,
                                         struct scan_batch_upload            upload);
-enum gz_err motion_confirm_hand_stamped_scans(const struct motion_action_context    *w,
-                                              const struct manual_seal_confirmation *confirmation);
+enum gz_err motion_confirm_hand_stamped_scans(
+    const struct motion_action_context              *w,
+    const struct staff_confirmation_of_stamped_scan *confirmation);
 
 /* --- filing a motion with the court, online or in person -------------------------------------- */
 

@@ -38,7 +38,7 @@ struct encrypted_motion_part {
     struct hash                      digest;
 };
 
-static struct encrypted_motion_part prepare_motion_part_for_cipher(
+static struct encrypted_motion_part init_encryption_context_for_motion_part(
     const struct litigation_context *l, const struct suit *s, const struct motion *m,
     const char *name)
 {
@@ -75,7 +75,7 @@ static enum gz_err decrypt_motion_part(struct encrypted_motion_part *p, const st
 enum gz_err motion_encrypt_text(const struct litigation_context *l, const struct suit *s,
                                 struct motion *m)
 {
-    struct encrypted_motion_part text = prepare_motion_part_for_cipher(l, s, m, "text");
+    struct encrypted_motion_part text = init_encryption_context_for_motion_part(l, s, m, "text");
     TRY(encrypt_motion_part(&text, m->drafted, &m->row.sealed));
     m->row.content = text.digest;
     return GZ_OK;
@@ -84,7 +84,7 @@ enum gz_err motion_encrypt_text(const struct litigation_context *l, const struct
 enum gz_err motion_encrypt_history(const struct litigation_context *l, const struct suit *s,
                                    struct motion *m)
 {
-    struct encrypted_motion_part story = prepare_motion_part_for_cipher(l, s, m, "story");
+    struct encrypted_motion_part story = init_encryption_context_for_motion_part(l, s, m, "story");
     return encrypt_motion_part(&story, m->history, &m->row.story);
 }
 
@@ -108,8 +108,9 @@ enum gz_err motion_read(const struct litigation_context *l, const struct suit *s
 {
     TRY(motion_row_get(l->db, reference, &out->row));
     if (out->row.suit_id != s->id) return GZ_MISSING;
-    struct encrypted_motion_part text = prepare_motion_part_for_cipher(l, s, out, "text");
-    struct encrypted_motion_part story = prepare_motion_part_for_cipher(l, s, out, "story");
+    struct encrypted_motion_part text = init_encryption_context_for_motion_part(l, s, out, "text");
+    struct encrypted_motion_part story =
+        init_encryption_context_for_motion_part(l, s, out, "story");
     TRY(decrypt_motion_part(&text, &out->row.sealed, &out->drafted));
     TRY(decrypt_motion_part(&story, &out->row.story, &out->history));
     if (!hash_eq(text.digest, out->row.content)) return GZ_CORRUPT;

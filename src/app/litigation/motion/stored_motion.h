@@ -39,7 +39,8 @@ typedef enum gz_err (*motion_visitor)(void *ctx, const struct motion *m);
 enum gz_err   motions_of_suit(const struct litigation_context *l, const struct suit *s,
                               motion_visitor visit, void *ctx);
 /* Sets *out to a new array of the bank's responses to defendants' documents
- * (app/plaintiff_responses.h), from all of the suit's motions that the court has received. */
+ * (app/plaintiff_response_to_defendant.h), from all of the suit's motions that the court has
+ * received. */
 enum gz_err   motion_list_filed_responses(const struct litigation_context *l, const struct suit *s,
                                           json_t **out);
 /* Returns the newest item in the motion's history of actions (borrowed). */

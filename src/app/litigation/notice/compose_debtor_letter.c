@@ -18,8 +18,9 @@
 #include "host/json_ref.h"
 #include "litigation/lenient_text_compare.h"
 
-/* A letter stores the version of the loan's repayment plan. This value, which no plan has, is
- * stored instead while the debtor is paying instalments under a court settlement (调解书). */
+/* A letter stores a number that identifies the state of the loan's repayment plan when it was
+ * written. This special value means that the debtor was paying instalments under a court settlement
+ * (调解书). */
 enum { LETTER_UNDER_MEDIATION = -1 };
 
 static struct bytes text_at_path(const json_t *root, const char *path)
@@ -68,8 +69,8 @@ static json_t *borrower_json_from_contract(const struct loan_data_for_letters *l
                      json_of_bytes(contract_record_field(loan, "borrower.phone")));
 }
 
-static enum gz_err compose_letter_parties(const struct litigation_context *l,
-                                          struct loan_data_for_letters    *loan)
+static enum gz_err build_list_of_letter_addressees(const struct litigation_context *l,
+                                                   struct loan_data_for_letters    *loan)
 {
     DEFER(json_unref) json_t *mendings = NULL, *collected = NULL;
     bool                      has_borrower = false;
@@ -80,7 +81,7 @@ static enum gz_err compose_letter_parties(const struct litigation_context *l,
     loan->parties = json_object_get(loan->parties_and_collateral, "defendants");
     JSON_EACH(party, loan->parties) has_borrower |= is_borrower_named_in_contract(loan, party);
     if (!has_borrower) json_array_insert_new(loan->parties, 0, borrower_json_from_contract(loan));
-    suit_drop_defendants_with_successor(loan->parties);
+    suit_drop_defendants_with_legal_successor(loan->parties);
     return GZ_OK;
 }
 
@@ -112,10 +113,10 @@ enum gz_err letter_loan_data_load(const struct litigation_context *l, const char
     DEFER(buf_fini) struct buf   why = {0};
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(handle), &loan.facts));
     const struct loan_facts *f = &loan.facts;
-    const enum gz_err        e = loan_claim_calculate_with_json(
+    const enum gz_err        e = loan_claim_calculate_and_encode_json(
                f, suit_settings_interest_rules(l->settings, f), today, NULL, &loan.claim, &why);
     if (e != GZ_LIMIT && e != GZ_MALFORMED) TRY(e);
-    TRY(compose_letter_parties(l, &loan));
+    TRY(build_list_of_letter_addressees(l, &loan));
     TRY(loan_history_build_from_records(l, f, today, &loan.history));
     loan.reason = "";
     *out = loan;
@@ -161,13 +162,13 @@ static bool is_debt_fully_paid(const struct loan_debt *d)
 
 /* Returns the reference of the suit whose decision now determines the debt, or NULL if the loan
  * contract still determines the debt. */
-static const char *decided_suit_reference(const struct loan_history *h)
+static const char *reference_of_newest_suit_if_decided(const struct loan_history *h)
 {
     const char *suit = loan_newest_suit_reference(h);
     return suit != NULL && suit_has_known_decision(h, suit) ? suit : NULL;
 }
 
-int64_t letter_suit_change_token(const struct loan_history *history)
+int64_t letter_fingerprint_of_suit_status(const struct loan_history *history)
 {
     const char *suit = loan_newest_suit_reference(history);
     if (suit == NULL) return 0;
@@ -179,7 +180,7 @@ int64_t letter_suit_change_token(const struct loan_history *history)
  * nothing else is overdue. */
 static bool is_mediated_debt_paid_on_schedule(const struct loan_history *h)
 {
-    const char                  *suit = decided_suit_reference(h);
+    const char                  *suit = reference_of_newest_suit_if_decided(h);
     const struct operative_part *part =
         suit == NULL ? NULL : loan_history_suit_by_reference(h, suit)->part;
     struct loan_debt d;
@@ -190,45 +191,45 @@ static bool is_mediated_debt_paid_on_schedule(const struct loan_history *h)
            d.sums.total > 0 && loan_sums_total(d.contract_debt) == 0;
 }
 
-static int64_t repayment_plan_change_token_for_letter(const struct loan_history *history)
+static int64_t fingerprint_of_repayment_plan_status(const struct loan_history *history)
 {
-    if (agreed_plan_is_in_force(&history->plan)) return agreed_plan_change_token(&history->plan);
+    if (agreed_plan_is_in_force(&history->plan)) return agreed_plan_version_number(&history->plan);
     return is_mediated_debt_paid_on_schedule(history) ? LETTER_UNDER_MEDIATION : 0;
 }
 
-bool letter_lacks_required_reason(const struct loan_data_for_letters *loan)
+bool letter_needs_justification_from_staff(const struct loan_data_for_letters *loan)
 {
-    return repayment_plan_change_token_for_letter(loan->history) != 0 && loan->reason[0] == 0;
+    return fingerprint_of_repayment_plan_status(loan->history) != 0 && loan->reason[0] == 0;
 }
 
-const char *letter_party_refusal_reason(const struct loan_data_for_letters *loan,
-                                        const json_t                       *party)
+const char *why_party_gets_no_letter(const struct loan_data_for_letters *loan, const json_t *party)
 {
     const struct loan_debt d = debt_of_party(loan, party);
-    return decided_suit_reference(loan->history) != NULL && is_debt_fully_paid(&d) &&
+    return reference_of_newest_suit_if_decided(loan->history) != NULL && is_debt_fully_paid(&d) &&
                    !d.is_plan_fulfilled
                ? "按裁判文书，收件人不承担责任或已履行完毕，无需起草通知"
                : NULL;
 }
 
-const char *letter_loan_refusal_reason(const struct loan_data_for_letters *loan,
-                                       enum debtor_letter_kind             kind)
+const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters *loan,
+                                              enum debtor_letter_kind             kind)
 {
     const struct loan_calc_result *a = &loan->claim.calculation;
     if (loan_first_contract(&loan->facts) == NULL) return "无借款合同记录：请先补录借款合同";
     if (loan_find_screening_result(a, SCREENING_LOAN_ASSIGNED) != NULL)
         return "债权已转让，由受让人通知";
     const enum instalment_plan_state plan = loan->history->plan.standing.state;
-    if (letter_lacks_required_reason(loan) && !agreed_plan_is_in_force(&loan->history->plan))
+    if (letter_needs_justification_from_staff(loan) &&
+        !agreed_plan_is_in_force(&loan->history->plan))
         return "调解书的分期正在履行，尚无逾期：确需发函的，请说明理由";
-    if (letter_lacks_required_reason(loan))
+    if (letter_needs_justification_from_staff(loan))
         return plan == INSTALMENT_PLAN_FULFILLED
                    ? "和解方案已履行完毕，借款人和保证人均无欠款：确需发函的，请说明理由"
                    : "和解方案履行中，请按方案提醒还款：为保全保证期间等确需发函的，请说明理由";
     if (plan == INSTALMENT_PLAN_FULFILLED && kind != NOTICE_ACCELERATION) return NULL;
     const char            *suit = loan_newest_suit_reference(loan->history);
     const struct loan_debt d = debt_of_party(loan, NULL);
-    const bool             is_decided = decided_suit_reference(loan->history) != NULL;
+    const bool             is_decided = reference_of_newest_suit_if_decided(loan->history) != NULL;
     if (suit != NULL && loan_history_suit_by_reference(loan->history, suit)->is_end_unknown)
         return "案件已结案，结果尚未登记：请先在案件中登记裁判结果";
     if (loan_debt_awaits_enforcement_proceeds(&d) && is_debt_fully_paid(&d))
@@ -247,11 +248,11 @@ const char *letter_loan_refusal_reason(const struct loan_data_for_letters *loan,
 
 /* --- calculating the amounts that a letter demands -------------------------------------------- */
 
-/* Returns why the letter can name no amounts, or NULL if it can. */
+/* Returns why the letter cannot state the amounts owed, or NULL if it can. */
 static const char *why_amounts_are_unknown(const struct loan_data_for_letters *loan,
                                            const struct loan_debt             *d)
 {
-    const bool is_decided = decided_suit_reference(loan->history) != NULL;
+    const bool is_decided = reference_of_newest_suit_if_decided(loan->history) != NULL;
     if (d->is_plan_fulfilled && is_debt_fully_paid(d)) return "和解方案已履行完毕";
     if (d->basis == DEBT_UNKNOWN && is_decided) return "判项尚未登记，或未载明收件人的责任";
     if (d->basis != DEBT_UNKNOWN && !d->has_unreliable_records)
@@ -259,15 +260,16 @@ static const char *why_amounts_are_unknown(const struct loan_data_for_letters *l
     return loan->history->doubt[0] != 0 ? loan->history->doubt : "无法计算欠款";
 }
 
-static void set_letter_suit_details(const struct loan_history *h, const struct loan_debt *d,
-                                    struct debtor_letter_values *out)
+static void set_court_case_details_in_letter(const struct loan_history   *h,
+                                             const struct loan_debt      *d,
+                                             struct debtor_letter_values *out)
 {
     const char *suit = loan_newest_suit_reference(h);
     if (suit == NULL) return;
     out->is_sued = true;
     out->court = bytes_str(loan_history_suit_by_reference(h, suit)->court);
     out->case_no = bytes_str(loan_history_suit_by_reference(h, suit)->case_number);
-    if (decided_suit_reference(h) == NULL) return;
+    if (reference_of_newest_suit_if_decided(h) == NULL) return;
     const enum decision_document_kind paper = d->basis == DEBT_SETTLEMENT
                                                   ? DECIDED_BY_SETTLEMENT
                                                   : suit_summarise_decision(h, suit).document_kind;
@@ -282,7 +284,7 @@ static void set_letter_suit_details(const struct loan_history *h, const struct l
 static struct money amount_paid_under_judgment(const struct loan_history *h)
 {
     const struct operative_part *part =
-        loan_history_suit_by_reference(h, decided_suit_reference(h))->part;
+        loan_history_suit_by_reference(h, reference_of_newest_suit_if_decided(h))->part;
     int64_t paid = 0;
     if (part == NULL) return money_of_fen(0);
     POOL_EACH(one, part->recoveries)
@@ -367,8 +369,8 @@ static struct bytes first_nonempty_text(struct bytes one, struct bytes other)
 
 /* Returns one term of the loan contract, chosen as for a suit: the value that staff have entered,
  * else the `recorded` value, else the value in the settings for the contract template. */
-static struct bytes resolve_contract_term(const struct loan_data_for_letters *loan,
-                                          const char *path, struct bytes recorded)
+static struct bytes entered_recorded_or_default_contract_term(
+    const struct loan_data_for_letters *loan, const char *path, struct bytes recorded)
 {
     const struct bytes entered =
         text_at_path(json_object_get(loan->parties_and_collateral, "contract"), path);
@@ -398,9 +400,10 @@ static struct debtor_letter_values letter_values_without_amounts(
         .phone = text_at_path(branch, "plaintiff/service/phone"),
         .borrower = contract_record_field(loan, "borrower.name"),
         .contract_no = loan_field_value(f, contract, "contract_no"),
-        .contract_title = resolve_contract_term(loan, "title", (struct bytes){0}),
-        .clause = resolve_contract_term(loan, "clauses/acceleration",
-                                        loan_field_value(f, contract, "clause.acceleration")),
+        .contract_title =
+            entered_recorded_or_default_contract_term(loan, "title", (struct bytes){0}),
+        .clause = entered_recorded_or_default_contract_term(
+            loan, "clauses/acceleration", loan_field_value(f, contract, "clause.acceleration")),
         .amount = money_or_zero(loan_field_value(f, contract, "amount"))};
     (void)loan_parse_beijing_date(loan_field_value(f, contract, "occurred_at"), &facts.signed_on);
     facts.is_secured = loan->history->things.n > 0;
@@ -456,14 +459,14 @@ enum gz_err letter_compose(const struct loan_data_for_letters  *loan,
     struct debtor_letter_values facts = letter_values_without_amounts(loan, request);
     DEFER(json_unref) json_t   *rates = format_penalty_rates(&loan->claim);
     facts.rates = json_string_bytes(rates);
-    set_letter_suit_details(loan->history, &debt, &facts);
+    set_court_case_details_in_letter(loan->history, &debt, &facts);
     set_repayment_account(loan, request->party, &facts);
     if (doubt == NULL)
         TRY(facts.paper.n > 0
                 ? set_amounts_from_judgment(loan->history, &debt, &text_buffer, &facts)
                 : set_amounts_from_contract(&loan->claim, &debt, &text_buffer, &facts));
     TRY(write_letter_sections(request->kind, &facts, rows));
-    const int64_t plan = repayment_plan_change_token_for_letter(loan->history);
+    const int64_t plan = fingerprint_of_repayment_plan_status(loan->history);
     *out = JSON_OBJECT_OF(
         PUT("number", request->number), PUT("kind", debtor_letter_kind_name(request->kind)),
         PUT("on", facts.on), PUT("loan", f->matter), PUT("contract_no", facts.contract_no),
@@ -474,15 +477,15 @@ enum gz_err letter_compose(const struct loan_data_for_letters  *loan,
         PUT("address", request->address), PUT("phone", json_member_str(request->party, "phone")),
         PUT("amount", doubt == NULL ? facts.total : facts.amount), PUT_IF_ANY("doubt", doubt),
         PUT("records", f->rows.records_n),
-        PUT("suit", (json_int_t)letter_suit_change_token(loan->history)),
+        PUT("suit", (json_int_t)letter_fingerprint_of_suit_status(loan->history)),
         PUT_IF(plan != 0, "plan", (json_int_t)plan), PUT_IF(plan != 0, "reason", loan->reason),
         PUT("rows", json_incref(rows)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-bool letter_repayment_plan_changed(const json_t *letter, const struct loan_history *history)
+bool repayment_plan_changed_since_letter(const json_t *letter, const struct loan_history *history)
 {
-    return json_member_int(letter, "plan") != repayment_plan_change_token_for_letter(history);
+    return json_member_int(letter, "plan") != fingerprint_of_repayment_plan_status(history);
 }
 
 enum debtor_letter_kind debtor_letter_kind_of_json(const json_t *letter)

@@ -7,8 +7,8 @@
  *   address, phone: "" if unknown
  *   amount: the total demanded, or else the contract's amount
  *   doubt?: why the letter states no amounts
- *   records, suit?: the loan's record count and letter_suit_change_token at writing
- *   plan?: agreed_plan_change_token of a running or fulfilled repayment plan, or -1
+ *   records, suit?: the loan's record count and letter_fingerprint_of_suit_status at writing
+ *   plan?: agreed_plan_version_number of a running or fulfilled repayment plan, or -1
  *     under a running mediation statement; reason?: why staff wrote despite the plan
  *   rows: [[title, text]], in the order of enum debtor_letter_part */
 #pragma once
@@ -29,31 +29,31 @@ struct loan_data_for_letters {
     const json_t     *settings;
 
     struct loan_history *history; /* the loan's history, from which a letter's debt is calculated */
-    const char          *reason;  /* borrowed: why staff write despite a repayment plan, or "" */
+    /* staff's reason for sending a letter despite a repayment plan, or "" */
+    const char          *reason;
 };
 void letter_loan_data_fini(
     struct loan_data_for_letters *loan); /* Wipes and frees; use with DEFER. */
 enum gz_err letter_loan_data_load(const struct litigation_context *l, const char *handle,
                                   struct date today, struct loan_data_for_letters *out);
-/* Whether staff must still give a reason for writing to the debtor. A reason is needed under a
- * running or fulfilled repayment plan, or a running mediation statement (调解书). */
-bool        letter_lacks_required_reason(const struct loan_data_for_letters *loan);
+/* Whether staff have yet to give a reason for writing to the debtor. A reason is needed if a
+ * repayment plan is running or fulfilled, or a court settlement (调解书) is being paid on time. */
+bool        letter_needs_justification_from_staff(const struct loan_data_for_letters *loan);
 /* Returns why no letter of this kind can be written for the loan, with the remedy, or NULL if one
  * can. */
-const char *letter_loan_refusal_reason(const struct loan_data_for_letters *loan,
-                                       enum debtor_letter_kind             kind);
+const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters *loan,
+                                              enum debtor_letter_kind             kind);
 
 /* Returns why this party gets no letter (the court's decision asks nothing more of him), or NULL if
  * he gets one. */
-const char *letter_party_refusal_reason(const struct loan_data_for_letters *loan,
-                                        const json_t                       *party);
-/* Returns a number that changes when a suit is filed, ends or is decided. It is 0 if no court has a
- * suit. */
-int64_t     letter_suit_change_token(const struct loan_history *history);
+const char *why_party_gets_no_letter(const struct loan_data_for_letters *loan, const json_t *party);
+/* Returns a number that changes when the loan's suit is filed, ends or is decided, so that an
+ * outdated letter can be detected. It is 0 if no suit has been filed. */
+int64_t     letter_fingerprint_of_suit_status(const struct loan_history *history);
 
 /* Whether a repayment plan has become, or has ceased to be, running or fulfilled since the letter
  * was written. */
-bool letter_repayment_plan_changed(const json_t *letter, const struct loan_history *history);
+bool repayment_plan_changed_since_letter(const json_t *letter, const struct loan_history *history);
 
 /* Returns the party's service address, or else his residence, or "" if neither is known. */
 const char *letter_party_address(const json_t *party);

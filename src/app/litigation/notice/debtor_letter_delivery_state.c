@@ -6,7 +6,7 @@
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/lenient_text_compare.h"
 
-static enum letter_delivery_status state_of_delivery(struct bytes delivery)
+static enum letter_delivery_status parse_letter_delivery_status(struct bytes delivery)
 {
     static const struct {
         const char                 *word;
@@ -30,7 +30,7 @@ static bool delivery_record_matches_letter(const struct loan_facts     *f,
     const bool is_call = bytes_eq(loan_field_value(f, r, "notice_kind"), BYTES_LIT("宣布提前到期"));
     if (debtor_letter_kind_of_json(letter) == NOTICE_ACCELERATION && !is_call) return false;
     if (id_numbers_match(json_member_bytes(letter, "party"), number) && number.n > 0) return true;
-    if (name.n == 0) return number.n == 0 && json_member_flag(letter, "is_borrower");
+    if (name.n == 0) return number.n == 0 && json_member_bool(letter, "is_borrower");
     return texts_compare_leniently(json_member_bytes(letter, "to"), name) == TEXTS_SAME &&
            !loan_has_two_parties_named(f, name);
 }
@@ -57,7 +57,7 @@ struct letter_delivery letter_delivery_of(const struct loan_facts *f, const json
             !bytes_eq(loan_field_value(f, r, "notice_no"), json_member_bytes(letter, "number")))
             continue;
         const enum letter_delivery_status reported =
-            state_of_delivery(loan_field_value(f, r, "delivery"));
+            parse_letter_delivery_status(loan_field_value(f, r, "delivery"));
         if (c.sending == NULL) c = (struct letter_delivery){.state = LETTER_SENT, .sending = r};
         if (reported == LETTER_ARRIVED && !delivery_record_matches_letter(f, r, letter))
             c.unmatched_report = r;
@@ -77,6 +77,6 @@ bool letter_is_outdated(const struct loan_facts *f, const struct loan_history *h
     for (size_t i = then; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
             if (bytes_eq(f->rows.records[i].kind, bytes_str(kinds[k]))) return true;
-    return json_member_int(letter, "suit") != letter_suit_change_token(history) ||
-           letter_repayment_plan_changed(letter, history);
+    return json_member_int(letter, "suit") != letter_fingerprint_of_suit_status(history) ||
+           repayment_plan_changed_since_letter(letter, history);
 }

@@ -137,7 +137,7 @@ static enum gz_err draft_letter_to_party(const struct debtor_letter_action_conte
 {
     DEFER(json_unref) json_t *made = NULL;
     const json_t *letter = find_letter_in_state(x, request, LETTER_WRITTEN), *dropped = NULL;
-    if (letter != NULL && letter_repayment_plan_changed(letter, x->loan.history)) {
+    if (letter != NULL && repayment_plan_changed_since_letter(letter, x->loan.history)) {
         dropped = letter;
         letter = NULL;
     }
@@ -160,8 +160,8 @@ static enum gz_err add_skipped_loan_to_response(const struct loan_with_letters *
         loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "borrower.name");
     /* The audit log shows the skipped loan as a refused request, but only if the loan itself could
      * be read. */
-    if (x->letters != NULL) audit_note_mark_object_refused(err_name(GZ_CONFLICT));
-    const bool needs_reason = x->letters != NULL && letter_lacks_required_reason(&x->loan);
+    if (x->letters != NULL) audit_note_mark_last_object_refused(err_name(GZ_CONFLICT));
+    const bool needs_reason = x->letters != NULL && letter_needs_justification_from_staff(&x->loan);
     json_t    *row = JSON_OBJECT_OF(PUT("loan", handle), PUT("borrower", name), PUT("why", why),
                                     PUT_IF(needs_reason, "needs_reason", needs_reason));
     return json_append(json_object_get(response, "skipped"), row);
@@ -181,13 +181,13 @@ static enum gz_err draft_letters_for_loan(const struct debtor_letter_action_cont
                                             response);
     TRY(e);
     if (request->reason != NULL) x.loan.reason = request->reason;
-    const char *obstacle = letter_loan_refusal_reason(&x.loan, request->kind);
+    const char *obstacle = why_no_letter_is_allowed_for_loan(&x.loan, request->kind);
     if (obstacle != NULL) return add_skipped_loan_to_response(&x, loan_handle, obstacle, response);
     JSON_EACH(party, x.loan.parties) {
         const struct letter_compose_request order = {request->kind, party, NULL,
                                                      known_address_for_party(&x, party)};
         if (!is_requested_addressee(request, party)) continue;
-        const char *own = letter_party_refusal_reason(&x.loan, party);
+        const char *own = why_party_gets_no_letter(&x.loan, party);
         if (own == NULL) TRY(draft_letter_to_party(d, &x, &order, written));
         else obstacle = own;
     }
@@ -240,9 +240,9 @@ enum gz_err debtor_letters_draft(const struct debtor_letter_action_context *d,
 
 /* Appends the letter's addressee to `names` if the letter is unsent and may demand an amount that
  * is no longer owed. */
-static enum gz_err add_addressee_if_letter_outdated(const struct debtor_letter_action_context *d,
-                                                    const json_t *letter, struct buf *names,
-                                                    struct buf *why)
+static enum gz_err list_addressee_if_unsent_letter_outdated(
+    const struct debtor_letter_action_context *d, const json_t *letter, struct buf *names,
+    struct buf *why)
 {
     DEFER(letter_with_delivery_fini) struct letter_with_delivery o = {0};
     DEFER(loan_history_free) struct loan_history                *history = NULL;
@@ -265,7 +265,7 @@ enum gz_err debtor_letters_print(const struct debtor_letter_action_context *d,
         json_t *letter = NULL;
         TRY(stored_letter_read(d, bytes_str(json_string_value(number)), &letter, why));
         TRY(json_append(letters, letter));
-        TRY(add_addressee_if_letter_outdated(d, letter, &overtaken, why));
+        TRY(list_addressee_if_unsent_letter_outdated(d, letter, &overtaken, why));
     }
     if (overtaken.n > 0) {
         TRY(buf_add_str(why, "起草后有新的还款、更正或状态变化，请先重新起草，或取消寄送："));
@@ -288,8 +288,8 @@ static const char *why_letter_cannot_be_rewritten(const struct loan_with_letters
     if (request->party == NULL) return "收件人已不是该笔贷款的当事人：请重新起草通知";
     if (state != LETTER_WRITTEN && find_letter_in_state(x, request, LETTER_WRITTEN) != NULL)
         return "致该收件人的另一份通知已起草，见“待寄出”";
-    const char *obstacle = letter_loan_refusal_reason(&x->loan, request->kind);
-    return obstacle != NULL ? obstacle : letter_party_refusal_reason(&x->loan, request->party);
+    const char *obstacle = why_no_letter_is_allowed_for_loan(&x->loan, request->kind);
+    return obstacle != NULL ? obstacle : why_party_gets_no_letter(&x->loan, request->party);
 }
 
 enum gz_err debtor_letter_redraft(const struct debtor_letter_action_context *d, struct bytes number,
@@ -304,7 +304,7 @@ enum gz_err debtor_letter_redraft(const struct debtor_letter_action_context *d, 
         return refusef(why, GZ_MALFORMED, "“地址”须填写完整，不换行，%d 至 %d 个字", ADDRESS_MIN,
                        LETTER_ADDRESS_MAX);
     TRY(read_loan_and_its_letters(d, json_member_str(old, "loan"), &x));
-    if (!letter_repayment_plan_changed(old, x.loan.history))
+    if (!repayment_plan_changed_since_letter(old, x.loan.history))
         x.loan.reason = json_member_str(old, "reason");
     const enum letter_delivery_status state = letter_delivery_of(&x.loan.facts, old).state;
     struct letter_compose_request     order = {debtor_letter_kind_of_json(old),

@@ -18,7 +18,8 @@ struct debtor_letters_request {
     /* One addressee, by identity number, credit code or name. With "", every party who gets this
      * kind of letter is written to. */
     const char             *addressee;
-    /* Why staff write despite a running or fulfilled repayment plan; may be NULL or "". */
+    /* The staff's reason for sending letters although a repayment plan is running or fulfilled; may
+     * be NULL or "". */
     const char             *reason;
 };
 /* Writes one letter per person. Nobody gets a second letter while one of this kind is unsent or in

@@ -1,8 +1,8 @@
 app_sources += files(
-  'acceleration_notice_hint.c',
+  'explain_why_principal_is_not_due.c',
   'stored_debtor_letters.c',
   'debtor_letter_delivery_state.c',
-  'letter_deadline_effect.c',
+  'letter_effect_on_deadlines.c',
   'compose_debtor_letter.c',
   'remind_customers.c',
   'record_debtor_letter_delivery.c',

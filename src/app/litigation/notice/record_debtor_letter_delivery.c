@@ -46,7 +46,7 @@ static bool is_sent_by_text_message(const json_t *fields)
     return strcmp(json_member_str(fields, "channel"), "短信") == 0;
 }
 
-static enum debtor_letter_part letter_section_for_sending_method(const json_t *fields)
+static enum debtor_letter_part choose_letter_or_text_message_version(const json_t *fields)
 {
     return is_sent_by_text_message(fields) ? NOTICE_ROW_MESSAGE : NOTICE_ROW_LETTER;
 }
@@ -57,8 +57,8 @@ static enum debtor_letter_part letter_section_for_sending_method(const json_t *f
 static void set_letter_record_fields(const json_t *letter, json_t *fields)
 {
     const struct bytes to = json_member_bytes(letter, "to");
-    const struct hash  digest =
-        hash_of(SUITE_GM, letter_section_text(letter, letter_section_for_sending_method(fields)));
+    const struct hash  digest = hash_of(
+         SUITE_GM, letter_section_text(letter, choose_letter_or_text_message_version(fields)));
     const char *kind = is_sent_by_text_message(fields) ? "短信催收" : "催收函";
     char        hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(digest.b), hex);
@@ -68,7 +68,7 @@ static void set_letter_record_fields(const json_t *letter, json_t *fields)
                     bytes_str(debtor_letter_kind_of_json(letter) == NOTICE_ACCELERATION
                                   ? "宣布提前到期"
                                   : kind));
-    if (!json_member_flag(letter, "is_borrower") ||
+    if (!json_member_bool(letter, "is_borrower") ||
         bytes_eq(to, json_member_bytes(letter, "borrower"))) {
         const struct bytes key = json_member_bytes(letter, "party");
         json_member_set(fields, "party.name", to);
@@ -79,14 +79,14 @@ static void set_letter_record_fields(const json_t *letter, json_t *fields)
         json_member_set(fields, "amount", json_member_bytes(letter, "amount"));
 }
 
-struct notice_audit_context {
+struct letter_audit_log_context {
     const struct debtor_letter_action_context *action;
     const json_t                              *letter, *fields;
 };
 
 static enum gz_err audit_letter_sent_or_reported(void *ctx, const char *record_id)
 {
-    const struct notice_audit_context *x = ctx;
+    const struct letter_audit_log_context *x = ctx;
     const bool is_sending = strcmp(json_member_str(x->fields, "delivery"), "待回执") == 0;
     (void)record_id;
     return letter_write_audit_entry(x->action, is_sending ? "notice_sent" : "notice_reported",
@@ -105,7 +105,7 @@ static enum gz_err store_letter_evidence_record(const struct debtor_letter_actio
            .fields = r->fields,
            .files = {buf_bytes(&r->pdf), receipt},
            .on_record = audit_letter_sent_or_reported,
-           .ctx = &(struct notice_audit_context){d, o->letter, r->fields}};
+           .ctx = &(struct letter_audit_log_context){d, o->letter, r->fields}};
     char id[ENTRY_ID_SIZE + 1];
     return enter_loan_record(&x, &a, id, why);
 }
@@ -137,9 +137,10 @@ static enum gz_err render_letter_with_receipt(const struct debtor_letter_action_
     DEFER(pdf_join_list_fini) struct pdf_join_list stack = {0};
     struct buf                                    *pdf;
     enum gz_err                                    e = GZ_OK;
-    TRY(pdf_join_list_add(&stack, &pdf));
-    TRY(letter_section_pdf(d->l->fonts, letter, letter_section_for_sending_method(r->fields), pdf));
-    if (receipt.n > 0) TRY(pdf_join_list_add(&stack, &pdf));
+    TRY(pdf_join_list_add_empty_buffer(&stack, &pdf));
+    TRY(letter_section_pdf(d->l->fonts, letter, choose_letter_or_text_message_version(r->fields),
+                           pdf));
+    if (receipt.n > 0) TRY(pdf_join_list_add_empty_buffer(&stack, &pdf));
     if (receipt.n > 0) e = add_receipt_pages(receipt, pdf);
     if (e == GZ_OK) e = pdf_join_list_merge(&stack, &r->pdf);
     if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
@@ -270,6 +271,6 @@ enum gz_err debtor_letter_record_dispatch(const struct debtor_letter_action_cont
     set_record_date_field(r.fields, "occurred_at", s->on);
     TRY(is_handed ? set_delivery_outcome_fields(d, x.letter, &handed, &r, why)
                   : letter_section_pdf(d->l->fonts, x.letter,
-                                       letter_section_for_sending_method(r.fields), &r.pdf));
+                                       choose_letter_or_text_message_version(r.fields), &r.pdf));
     return store_letter_evidence_record(d, &x, &r, is_handed ? s->receipt : (struct bytes){0}, why);
 }

@@ -20,27 +20,27 @@
 
 enum { REMIND_DAYS = 3, SERVICE_NOTIFY_DAYS = 15, SETTLEMENT_NOTIFY_DAYS = 7 };
 
-struct due_reminder_search {
+struct search_for_one_due_reminder {
     const struct customer_message *wanted;
     bool                           is_found;
 };
 
 struct person_to_remind {
-    const struct litigation_context *l;
-    /* If not NULL, nothing is queued. Each due reminder is instead compared with search->wanted, to
-     * find out whether that queued message is still due. */
-    struct due_reminder_search      *search;
-    const struct loan_facts         *facts;
-    struct person_role_in_loan       person;
-    struct time                      now;
-    struct date                      today;
+    const struct litigation_context    *l;
+    /* If set, no reminders are queued. Each due reminder is only compared with the already queued
+     * message search->wanted, to find out whether that message is still due. */
+    struct search_for_one_due_reminder *search;
+    const struct loan_facts            *facts;
+    struct person_role_in_loan          person;
+    struct time                         now;
+    struct date                         today;
 
     /* The loan's history, or NULL if calculating it failed with history_error. */
     const struct loan_history *history;
     enum gz_err                history_error;
 };
 
-struct pending_reminder {
+struct pending_customer_reminder {
     enum customer_message_kind kind;
     /* The reminder links to the customer app's URL /phone/PAGE/ID. */
     const char                *page, *id;
@@ -50,8 +50,8 @@ struct pending_reminder {
     int64_t                    offer_number;
 };
 
-static enum gz_err queue_customer_reminder(const struct person_to_remind *p,
-                                           struct pending_reminder        reminder)
+static enum gz_err queue_customer_reminder(const struct person_to_remind   *p,
+                                           struct pending_customer_reminder reminder)
 {
     if (reminder.last_day.year == 0 || date_to_days(reminder.last_day) < date_to_days(p->today))
         return GZ_OK;
@@ -83,7 +83,7 @@ static enum gz_err remind_customer_of_deadline(const struct person_to_remind *p,
 {
     if (day.year == 0 || date_to_days(day) - date_to_days(p->today) > REMIND_DAYS) return GZ_OK;
     return queue_customer_reminder(
-        p, (struct pending_reminder){kind, page_path, page_item_id, day, 0});
+        p, (struct pending_customer_reminder){kind, page_path, page_item_id, day, 0});
 }
 
 static enum gz_err remind_customer_of_suit(const struct person_to_remind         *p,
@@ -93,8 +93,9 @@ static enum gz_err remind_customer_of_suit(const struct person_to_remind        
     const struct date                   notify_until =
         date_of_days(date_to_days(at->served_on) + SERVICE_NOTIFY_DAYS);
     if (at->may_answer) {
-        TRY(queue_customer_reminder(p, (struct pending_reminder){MESSAGE_SUIT_SERVED, "suits",
-                                                                 s->reference, notify_until, 0}));
+        TRY(queue_customer_reminder(p, (struct pending_customer_reminder){MESSAGE_SUIT_SERVED,
+                                                                          "suits", s->reference,
+                                                                          notify_until, 0}));
         TRY(remind_customer_of_deadline(p, MESSAGE_DEFENCE_DUE, "suits", s->reference,
                                         at->answer_by.date));
     }
@@ -120,9 +121,9 @@ static enum gz_err notify_offer_refused_or_lapsed(const struct person_to_remind 
     if (!is_refused && m->kind != SETTLEMENT_LAPSE) return GZ_OK;
     const struct date until =
         date_of_days(date_to_days(date_in_beijing(m->at)) + SETTLEMENT_NOTIFY_DAYS);
-    return queue_customer_reminder(p, (struct pending_reminder){MESSAGE_SETTLEMENT_CHANGED,
-                                                                "settlements", p->facts->matter,
-                                                                until, m->offer_number});
+    return queue_customer_reminder(
+        p, (struct pending_customer_reminder){MESSAGE_SETTLEMENT_CHANGED, "settlements",
+                                              p->facts->matter, until, m->offer_number});
 }
 
 /* Notifies the borrower that his repayment plan has been fulfilled or breached, once for each such
@@ -135,10 +136,11 @@ static enum gz_err notify_plan_fulfilled_or_breached(const struct person_to_remi
     if (current_state != s->progress.state ||
         (current_state != INSTALMENT_PLAN_FULFILLED && current_state != INSTALMENT_PLAN_BREACHED))
         return GZ_OK;
-    return queue_customer_reminder(
-        p, (struct pending_reminder){MESSAGE_SETTLEMENT_CHANGED, "settlements", p->facts->matter,
-                                     date_of_days(s->state_changed_day + SETTLEMENT_NOTIFY_DAYS),
-                                     s->agreed.number + (s->state_change_count << 32)});
+    return queue_customer_reminder(p,
+                                   (struct pending_customer_reminder){
+                                       MESSAGE_SETTLEMENT_CHANGED, "settlements", p->facts->matter,
+                                       date_of_days(s->state_changed_day + SETTLEMENT_NOTIFY_DAYS),
+                                       s->agreed.number + (s->state_change_count << 32)});
 }
 
 /* Whether the person has died, or he or his firm is deregistered or bankrupt. A report that may be
@@ -153,7 +155,7 @@ static bool is_defunct_or_bankrupt(const struct person_to_remind *p)
             !spaced_list_contains_word(BYTES_LIT("死亡 注销 破产受理"),
                                        loan_field_value(f, r, "status")))
             continue;
-        const enum record_person_match naming = record_party_compare_with_person(f, r, &p->person);
+        const enum record_person_match naming = record_is_about_which_person(f, r, &p->person);
         if (naming == RECORD_NAMES_NOBODY
                 ? party_role_and_type_of(f, p->person.party).is_main_borrower
                 : naming != RECORD_NAMES_ANOTHER)
@@ -169,7 +171,8 @@ static enum gz_err remind_of_plan_or_judgment_payment(const struct person_to_rem
 {
     DEFER(payment_instructions_fini) struct payment_instructions pay = {0};
     TRY(payment_instructions_calculate(
-        &(struct loan_seen_by_party){p->l->settings, p->facts, &p->person, p->history, suit},
+        &(struct borrower_or_guarantor_loan_view){p->l->settings, p->facts, &p->person, p->history,
+                                                  suit},
         &pay));
     const struct payment_due line = pay.due;
     if (line.kind == PAY_SCHEDULED)
@@ -193,9 +196,9 @@ static enum gz_err remind_customer_of_payment(const struct person_to_remind     
     struct customer_loan_summary   loan;
     TRY(repayment_settlement_read(p->l->bank, p->l->db, f->matter_id, &s));
     if (settlement_has_open_offer(&s) && !offer->has_customer_agreed)
-        TRY(queue_customer_reminder(
-            p, (struct pending_reminder){MESSAGE_SETTLEMENT_OFFER, "settlements", f->matter,
-                                         settlement_offer_deadline(offer), offer->number}));
+        TRY(queue_customer_reminder(p, (struct pending_customer_reminder){
+                                           MESSAGE_SETTLEMENT_OFFER, "settlements", f->matter,
+                                           settlement_offer_deadline(offer), offer->number}));
     TRY(notify_offer_refused_or_lapsed(p, &s));
     if (is_defunct_or_bankrupt(p)) return GZ_OK;
     TRY(p->history_error);
@@ -232,7 +235,8 @@ static enum gz_err queue_reminders_for_person(const struct person_to_remind *p)
 /* Queues the reminders for every person of the loan. A payment counts as soon as it is recorded,
  * before the courts have cosigned its record. */
 static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, int64_t loan_id,
-                                            struct time now, struct due_reminder_search *search)
+                                            struct time                         now,
+                                            struct search_for_one_due_reminder *search)
 {
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
@@ -241,11 +245,12 @@ static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, 
     const char             *why;
     enum gz_err             failure = GZ_OK;
     TRY(matter_get_id(l->db, loan_id, &m));
-    TRY(loan_facts_read_with_unpublished(l->bank, l->db, false, bytes_str(m.handle), &f, &why));
+    TRY(loan_facts_read_with_unpublished_records(l->bank, l->db, false, bytes_str(m.handle), &f,
+                                                 &why));
     p.history_error = loan_history_build_from_records(l, &f, p.today, &history);
     p.history = history;
     for (size_t i = 0; i < f.rows.records_n; i++) {
-        if (!loan_person_from_party_record(&f, &f.rows.records[i], &p.person)) continue;
+        if (!loan_read_person_role_from_party_record(&f, &f.rows.records[i], &p.person)) continue;
         const enum gz_err e = queue_reminders_for_person(&p);
         if (e != GZ_OK) failure = e;
     }
@@ -258,7 +263,7 @@ enum gz_err remind_customers(const struct litigation_context *l, int64_t loan_id
 }
 
 /* Finds the loan that a reminder's link is about. The link ends with a suit's reference or with a
- * loan's handle (its random public ID). */
+ * loan's public ID. */
 static enum gz_err find_loan_of_reminder_url(struct db *db, const char *url, int64_t *out)
 {
     DEFER(suit_fini) struct suit s = {0};
@@ -272,8 +277,8 @@ static enum gz_err find_loan_of_reminder_url(struct db *db, const char *url, int
 enum gz_err customer_message_is_due(const struct litigation_context *l,
                                     const struct customer_message *m, struct time now, bool *out)
 {
-    struct due_reminder_search search = {m, false};
-    int64_t                    loan_id = 0;
+    struct search_for_one_due_reminder search = {m, false};
+    int64_t                            loan_id = 0;
     *out = m->kind > MESSAGE_SETTLEMENT_OFFER && m->kind != MESSAGE_SETTLEMENT_CHANGED;
     if (*out) return GZ_OK;
     enum gz_err e = find_loan_of_reminder_url(l->db, m->link, &loan_id);

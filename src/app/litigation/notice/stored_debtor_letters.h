@@ -30,7 +30,7 @@ void letter_with_delivery_fini(
 enum gz_err stored_letter_read_with_delivery(const struct debtor_letter_action_context *d,
                                              struct bytes number, struct letter_with_delivery *out,
                                              struct buf *why);
-/* Like stored_letter_read_with_delivery, but reads only the letter. *out is a new reference. */
+/* Reads the letter with this number, without its delivery state. *out is a new reference. */
 enum gz_err stored_letter_read(const struct debtor_letter_action_context *d, struct bytes number,
                                json_t **out, struct buf *why);
 /* Sets *out to a new array of the loan's letters, oldest first. */
@@ -45,7 +45,7 @@ enum gz_err stored_letters_list_recent(const struct litigation_context *l,
 /* Drops one letter and stores another in one transaction. Either may be NULL. */
 enum gz_err stored_letter_replace(const struct debtor_letter_action_context *d, int64_t loan_id,
                                   const json_t *dropped, const json_t *replacement);
-/* Writes an audit line for `logged_action_key`, such as "notice_printed". Call it inside a
+/* Writes an action on the letter, such as "notice_printed", to the audit log. Call it inside a
  * transaction. */
 enum gz_err letter_write_audit_entry(const struct debtor_letter_action_context *d,
                                      const char *audit_action, const json_t *letter);

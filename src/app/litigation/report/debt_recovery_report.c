@@ -15,16 +15,17 @@ static struct iso_date_text month_key(struct date d)
     return key;
 }
 
-static struct report_group_label group_of_stage(enum suit_stage stage, enum suit_substage detail)
+static struct report_group_key_and_name report_group_for_suit_stage(enum suit_stage    stage,
+                                                                    enum suit_substage detail)
 {
     const struct suit_stage_wording w =
         detail == DETAIL_NONE ? suit_stage_wording(stage) : suit_substage_wording(detail);
-    return (struct report_group_label){w.code, w.label};
+    return (struct report_group_key_and_name){w.code, w.label};
 }
 
-/* Returns a bit mask of the time spans (enum recovery_figure_date_range) in whose totals an event
- * on the day `on` counts. */
-static unsigned time_spans_containing_day(struct date on, struct report_period period)
+/* Returns a bit mask of the date ranges (enum recovery_report_column_date_range) that include the
+ * day `on`. An event on that day counts in the report's columns that cover one of these ranges. */
+static unsigned mask_of_report_ranges_containing_day(struct date on, struct report_period period)
 {
     if (on.year == 0) return 1u << SPAN_TODAY;
     if (days_since_1970_or_zero(on) > days_since_1970_or_zero(period.to)) return 0;
@@ -33,8 +34,8 @@ static unsigned time_spans_containing_day(struct date on, struct report_period p
                                                                                 : 0);
 }
 
-static void accumulate_recovery_figures(const struct recovery_figures *f, unsigned span_mask,
-                                        struct recovery_figures *to)
+static void accumulate_recovery_figures(const struct debt_recovery_report_figures *f,
+                                        unsigned span_mask, struct debt_recovery_report_figures *to)
 {
     for (size_t i = 0; i < RECOVERY_FIGURES_N; i++)
         if (f->values[i] != 0 && (span_mask >> recovery_figure_definitions[i].span & 1) != 0 &&
@@ -45,18 +46,19 @@ static void accumulate_recovery_figures(const struct recovery_figures *f, unsign
 /* --- adding up the recovery report ------------------------------------------------------------ */
 
 struct report_accumulator {
-    struct report_period     period;
-    struct memory_pool      *pool;
-    struct recovery_report  *out;
+    struct report_period                 period;
+    struct memory_pool                  *pool;
+    struct recovery_report              *out;
     /* Totals for the time before the reporting period, and then for each month of the period. */
-    struct recovery_figures *months;
-    struct recovery_figures  stages[SUIT_STAGES_N][STAGE_DETAILS_N];
+    struct debt_recovery_report_figures *months;
+    struct debt_recovery_report_figures  stages[SUIT_STAGES_N][STAGE_DETAILS_N];
 };
 
-/* Finds or inserts the group's line; the lines are sorted by key. NULL: out of memory. */
-static struct recovery_report_line *find_or_add_report_line(struct recovery_report_lines *lines,
-                                                            struct report_group_label     group,
-                                                            struct memory_pool           *pool)
+/* Finds the report row for a group, such as one month or officer, or inserts it in key order.
+ * Returns NULL if out of memory. */
+static struct recovery_report_line *find_or_add_report_line(struct recovery_report_lines    *lines,
+                                                            struct report_group_key_and_name group,
+                                                            struct memory_pool              *pool)
 {
     const struct recovery_report_line fresh = {.group = group};
     size_t                            at = 0;
@@ -74,10 +76,11 @@ static struct recovery_report_line *find_or_add_report_line(struct recovery_repo
     return &lines->all[at];
 }
 
-static enum gz_err add_figures_to_report_line(struct report_accumulator     *x,
-                                              enum recovery_report_grouping  grouping,
-                                              struct report_group_label      group,
-                                              const struct recovery_figures *f, unsigned span_mask)
+static enum gz_err add_figures_to_report_line(struct report_accumulator                 *x,
+                                              enum recovery_report_grouping              grouping,
+                                              struct report_group_key_and_name           group,
+                                              const struct debt_recovery_report_figures *f,
+                                              unsigned                                   span_mask)
 {
     if (span_mask == 0) return GZ_OK;
     struct recovery_report_line *line =
@@ -87,12 +90,12 @@ static enum gz_err add_figures_to_report_line(struct report_accumulator     *x,
     return GZ_OK;
 }
 
-static enum gz_err add_event_to_report(void *ctx, const struct recovery_event *e)
+static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_event *e)
 {
-    struct report_accumulator    *x = ctx;
-    const struct suit_figures    *suit = &e->suit->figures;
-    const unsigned                spans = time_spans_containing_day(e->on, x->period);
-    const struct recovery_figures f = recovery_event_figures(e);
+    struct report_accumulator *x = ctx;
+    const struct suit_figures *suit = &e->suit->figures;
+    const unsigned             spans = mask_of_report_ranges_containing_day(e->on, x->period);
+    const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
     accumulate_recovery_figures(&f, spans, &x->out->total);
     if (e->kind == RECOVERY_OF_OPEN_SUIT)
         accumulate_recovery_figures(
@@ -120,8 +123,8 @@ static enum gz_err add_event_to_report(void *ctx, const struct recovery_event *e
  * event. */
 static void add_report_lines_per_month(const struct report_accumulator *x, int months_n)
 {
-    static const struct recovery_figures nothing;
-    struct recovery_report_lines        *lines = &x->out->lines[RECOVERY_BY_MONTH];
+    static const struct debt_recovery_report_figures nothing;
+    struct recovery_report_lines                    *lines = &x->out->lines[RECOVERY_BY_MONTH];
     for (int i = 1; i <= months_n; i++) {
         const int month = months_since_year_zero(x->period.from) + i - 1;
         accumulate_recovery_figures(&x->months[i - 1], 1u << SPAN_UNTIL, &x->months[i]);
@@ -137,7 +140,7 @@ static void add_report_lines_per_suit_stage(const struct report_accumulator *x)
 {
     for (enum suit_stage stage = 0; stage < SUIT_STAGES_N; stage++)
         for (enum suit_substage detail = 0; detail < STAGE_DETAILS_N; detail++) {
-            const struct recovery_report_line line = {group_of_stage(stage, detail),
+            const struct recovery_report_line line = {report_group_for_suit_stage(stage, detail),
                                                       x->stages[stage][detail]};
             if (line.figures.values[RECOVERY_OPEN] > 0)
                 POOL_APPEND(x->pool, x->out->lines[RECOVERY_BY_STAGE], &line);
@@ -153,21 +156,21 @@ enum gz_err recovery_report_build(struct recovery_report_input from, struct repo
     *out = (struct recovery_report){0};
     x.months = pool_alloc(x.pool, (size_t)(months_n + 1) * sizeof *x.months);
     if (x.months == NULL) return GZ_MEMORY;
-    TRY(recovery_events_each(from, add_event_to_report, &x));
+    TRY(visit_all_debt_recovery_events(from, add_event_to_report, &x));
     add_report_lines_per_month(&x, months_n);
     add_report_lines_per_suit_stage(&x);
-    return pool_check_allocations(x.pool);
+    return pool_check_for_failed_allocation(x.pool);
 }
 
-/* --- listing the events that make up one sum of the report ------------------------------------ */
+/* --- listing the payments and other events behind one cell of the report ---------------------- */
 
-struct cell_event_collector {
+struct report_cell_drilldown_context {
     struct recovery_report_cell cell;
     struct memory_pool         *pool;
     struct recovery_event_list *out;
 };
 
-static bool is_event_in_report_line(const struct recovery_event  *e,
+static bool is_event_in_report_line(const struct debt_recovery_event *e,
                                     enum recovery_report_grouping grouping, const char *group_key)
 {
     const struct suit_figures *suit = &e->suit->figures;
@@ -177,28 +180,28 @@ static bool is_event_in_report_line(const struct recovery_event  *e,
     case RECOVERY_BY_OFFICER: return strcmp(e->officer.key, group_key) == 0;
     case RECOVERY_BY_STAGE:
         return e->kind == RECOVERY_OF_OPEN_SUIT &&
-               strcmp(group_of_stage(suit->stage, suit->detail).key, group_key) == 0;
+               strcmp(report_group_for_suit_stage(suit->stage, suit->detail).key, group_key) == 0;
     default: return true;
     }
 }
 
-static enum gz_err collect_event_if_in_report_cell(void *ctx, const struct recovery_event *e)
+static enum gz_err collect_event_if_in_report_cell(void *ctx, const struct debt_recovery_event *e)
 {
-    const struct cell_event_collector *x = ctx;
-    const unsigned                span = 1u << recovery_figure_definitions[x->cell.figure].span;
-    const struct recovery_figures f = recovery_event_figures(e);
+    const struct report_cell_drilldown_context *x = ctx;
+    const unsigned span = 1u << recovery_figure_definitions[x->cell.figure].span;
+    const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
     if (f.values[x->cell.figure] == 0 ||
-        (time_spans_containing_day(e->on, x->cell.period) & span) == 0 ||
+        (mask_of_report_ranges_containing_day(e->on, x->cell.period) & span) == 0 ||
         !is_event_in_report_line(e, x->cell.grouping, x->cell.group_key))
         return GZ_OK;
     accumulate_recovery_figures(&f, span, &x->out->total);
     POOL_APPEND(x->pool, *x->out, e);
-    return pool_check_allocations(x->pool);
+    return pool_check_for_failed_allocation(x->pool);
 }
 
 static int compare_events_for_listing(const void *a, const void *b)
 {
-    const struct recovery_event *x = a, *y = b;
+    const struct debt_recovery_event *x = a, *y = b;
     const int later = (months_since_year_zero(y->on) - months_since_year_zero(x->on)) * 31 +
                       y->on.day - x->on.day;
     const int64_t own = x->suit->figures.open_debt, other = y->suit->figures.open_debt;
@@ -211,8 +214,9 @@ enum gz_err recovery_list_events_in_cell(struct recovery_report_input from,
                                          struct recovery_event_list  *out)
 {
     *out = (struct recovery_event_list){0};
-    TRY(recovery_events_each(from, collect_event_if_in_report_cell,
-                             &(struct cell_event_collector){cell, &from.suits->pool, out}));
+    TRY(visit_all_debt_recovery_events(
+        from, collect_event_if_in_report_cell,
+        &(struct report_cell_drilldown_context){cell, &from.suits->pool, out}));
     if (out->n > 0) qsort(out->all, out->n, sizeof *out->all, compare_events_for_listing);
     return GZ_OK;
 }

@@ -11,8 +11,9 @@
 /* Checks an entry of a paid or refunded court fee. A date before the period for paying or refunding
  * began is refused, because the deadline would then stay open. A payment is accepted even after the
  * suit has ended, since accounting staff may not have known of the end. */
-static enum gz_err check_fee_entry(const struct loan_deadlines  *loan,
-                                   const struct court_fee_entry *entry, struct buf *why)
+static enum gz_err validate_court_fee_payment_or_refund(
+    const struct loan_deadlines *loan, const struct court_fee_payment_or_refund *entry,
+    struct buf *why)
 {
     const struct court_fee_status fee = court_fee_status_of_suit(
         loan->history, loan_history_suit_by_reference(loan->history, entry->suit), &loan->rows);
@@ -35,9 +36,10 @@ static enum gz_err check_fee_entry(const struct loan_deadlines  *loan,
     return GZ_CONFLICT;
 }
 
-enum gz_err enter_court_fee_event(const struct litigation_context    *l,
-                                  const struct manual_record_context *by,
-                                  const struct court_fee_entry *entry, struct buf *why)
+enum gz_err record_court_fee_payment_or_refund(const struct litigation_context          *l,
+                                               const struct manual_record_context       *by,
+                                               const struct court_fee_payment_or_refund *entry,
+                                               struct buf                               *why)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     int64_t                                          loan_id = 0;
@@ -46,15 +48,15 @@ enum gz_err enter_court_fee_event(const struct litigation_context    *l,
         e = loan_deadlines_read(l, by->permit, loan_id, date_in_beijing(by->now), &loan);
     if (e == GZ_MISSING) TRY(buf_add_str(why, "贷款不存在，或属于其他支行"));
     TRY(e);
-    TRY(check_fee_entry(&loan, entry, why));
+    TRY(validate_court_fee_payment_or_refund(&loan, entry, why));
     DEFER(json_unref)
     json_t *event = json_pack("{s:s, s:s, s:o, s:s+}", "event",
                               event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name,
                               "suit", entry->suit, "on", json_of_date(entry->on), "reason",
                               FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request x = {
         .context = *by, .deadlines = &loan, .input = event, .why = why};
     return enter_manual_loan_event(&x);
 }

@@ -3,7 +3,7 @@
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 
-struct court_fee_entry {
+struct court_fee_payment_or_refund {
     bool         is_refund;
     struct date  on;
     const char  *voucher_no, *suit;
@@ -13,6 +13,7 @@ struct court_fee_entry {
 /* Records that a court fee was paid or refunded; the caller then has the record published to the
  * log. On refusal, *why has a message. GZ_MISSING: the loan does not exist or is outside the user's
  * access scope. GZ_CONFLICT: nothing is outstanding, or the amount has changed. */
-enum gz_err enter_court_fee_event(const struct litigation_context    *l,
-                                  const struct manual_record_context *by,
-                                  const struct court_fee_entry *entry, struct buf *why);
+enum gz_err record_court_fee_payment_or_refund(const struct litigation_context          *l,
+                                               const struct manual_record_context       *by,
+                                               const struct court_fee_payment_or_refund *entry,
+                                               struct buf                               *why);

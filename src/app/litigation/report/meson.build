@@ -1,6 +1,6 @@
 app_sources += files(
   'enter_court_fee_payment.c',
-  'debt_recovery_event.c',
+  'events_for_debt_recovery_report.c',
   'debt_recovery_report.c',
   'suit_report_totals.c',
   'suit_snapshot_for_reports.c',

@@ -33,10 +33,10 @@ static enum gz_err sum_suit_figures(struct suit_report_entry *const *suits, size
     return GZ_OK;
 }
 
-enum gz_err report_total_of_suits(const struct suit_report_snapshot *suits,
-                                  struct report_group_totals        *out)
+enum gz_err report_sum_figures_of_all_suits(const struct suit_report_snapshot *suits,
+                                            struct report_group_totals        *out)
 {
-    out->group = (struct report_group_label){"", ""};
+    out->group = (struct report_group_key_and_name){"", ""};
     return sum_suit_figures(suits->all, suits->n, out);
 }
 
@@ -47,9 +47,9 @@ static int compare_group_keys(const void *a, const void *b, void *ctx)
                   (*(struct suit_report_entry *const *)b)->groups[axis].key);
 }
 
-enum gz_err report_total_suits_by_group(struct suit_report_snapshot     *suits,
-                                        enum report_grouping             grouping,
-                                        struct report_group_totals_list *out)
+enum gz_err report_sum_suit_figures_by_group(struct suit_report_snapshot     *suits,
+                                             enum report_grouping             grouping,
+                                             struct report_group_totals_list *out)
 {
     struct suit_report_entry **all = suits->all;
     if (suits->n > 0) qsort_r((void *)all, suits->n, sizeof(void *), compare_group_keys, &grouping);
@@ -59,5 +59,5 @@ enum gz_err report_total_suits_by_group(struct suit_report_snapshot     *suits,
         TRY(sum_suit_figures(all + first, end - first, &line));
         POOL_APPEND(&suits->pool, *out, &line);
     }
-    return pool_check_allocations(&suits->pool);
+    return pool_check_for_failed_allocation(&suits->pool);
 }

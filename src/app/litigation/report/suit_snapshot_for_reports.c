@@ -19,21 +19,21 @@ static const char *copy_text_into_report_pool(struct suit_report_snapshot *to, c
     return text == NULL || text[0] == 0 ? "" : pool_copy_string(&to->pool, bytes_str(text));
 }
 
-static struct report_group_label report_group_for_name(struct suit_report_snapshot *to,
-                                                       const char                  *name)
+static struct report_group_key_and_name report_group_for_name(struct suit_report_snapshot *to,
+                                                              const char                  *name)
 {
     const char *copy = copy_text_into_report_pool(to, name);
-    return (struct report_group_label){copy, copy};
+    return (struct report_group_key_and_name){copy, copy};
 }
 
 /* Returns the report group of a loan's sub-branch. The group's key is the lender's name followed by
  * the sub-branch's. Loans without a sub-branch are grouped under their lender's name. */
-static struct report_group_label group_of_branch(struct suit_report_snapshot *to,
-                                                 const struct loan_branch    *b)
+static struct report_group_key_and_name report_group_for_sub_branch(struct suit_report_snapshot *to,
+                                                                    const struct loan_branch    *b)
 {
     char full[sizeof b->lender + sizeof b->sub_branch];
     (void)snprintf(full, sizeof full, "%s%s", b->lender, b->sub_branch);
-    struct report_group_label group = report_group_for_name(to, full);
+    struct report_group_key_and_name group = report_group_for_name(to, full);
     if (b->sub_branch[0] != 0 && !to->pool.has_failed) group.name += strlen(b->lender);
     return group;
 }
@@ -54,7 +54,8 @@ static void copy_receipts_and_fee_payments(const struct suit_in_history *from,
     POOL_EACH(paid, from->fee_entered.payments) POOL_APPEND(&to->pool, s->fee_payments, paid);
 }
 
-static enum gz_err copy_suit_into_report(void *ctx, const struct suit_figures_view *m)
+static enum gz_err copy_suit_into_report(void                                          *ctx,
+                                         const struct suit_report_figures_with_history *m)
 {
     const struct report_snapshot_copy_context *x = ctx;
     struct suit_report_snapshot               *to = x->to;
@@ -74,13 +75,13 @@ static enum gz_err copy_suit_into_report(void *ctx, const struct suit_figures_vi
         .enforcement = copy_text_into_report_pool(to, m->enforcement_row_json),
         .is_manually_entered = m->suit->is_entered,
         .groups = {[REPORT_MONTH] = report_group_for_name(to, month.text),
-                   [REPORT_BRANCH] = group_of_branch(to, m->lent_by),
+                   [REPORT_BRANCH] = report_group_for_sub_branch(to, m->lent_by),
                    [REPORT_OFFICER] = {"", ""},
                    [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
         .figures = *m->figures};
     if (x->from->with_payments) copy_receipts_and_fee_payments(m->suit, to, s);
     POOL_APPEND(&to->pool, *to, &s);
-    return pool_check_allocations(&to->pool);
+    return pool_check_for_failed_allocation(&to->pool);
 }
 
 static int compare_reference_with_suit(const void *reference, const void *item)
@@ -93,7 +94,8 @@ static int compare_suits_by_reference(const void *a, const void *b)
     return compare_reference_with_suit((*(struct suit_report_entry *const *)a)->reference, b);
 }
 
-static enum gz_err add_details_from_suit_cache(void *ctx, const struct cached_suit *cached)
+static enum gz_err add_officer_court_and_claim_from_cache(void                     *ctx,
+                                                          const struct cached_suit *cached)
 {
     struct suit_report_snapshot *to = ctx;
     struct suit_report_entry   **found = bsearch(cached->reference, (void *)to->all, to->n,
@@ -104,13 +106,13 @@ static enum gz_err add_details_from_suit_cache(void *ctx, const struct cached_su
     (void)snprintf(account, sizeof account, "%lld", (long long)cached->metadata.officer_id);
     s->id = cached->metadata.id;
     s->officer_id = cached->metadata.officer_id;
-    s->groups[REPORT_OFFICER] = (struct report_group_label){
+    s->groups[REPORT_OFFICER] = (struct report_group_key_and_name){
         copy_text_into_report_pool(to, account),
         copy_text_into_report_pool(to, cached_suit_officer(cached).name)};
     if (s->groups[REPORT_COURT].key[0] == 0)
         s->groups[REPORT_COURT] = report_group_for_name(to, json_string_value(cached->court));
     if (cached->claimed.is_known) suit_figures_set_claimed_amount(&s->figures, cached->claimed.sum);
-    return pool_check_allocations(&to->pool);
+    return pool_check_for_failed_allocation(&to->pool);
 }
 
 enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
@@ -121,5 +123,5 @@ enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
     if (out->n == 0) return GZ_OK;
     qsort((void *)out->all, out->n, sizeof(void *), compare_suits_by_reference);
     return suit_list_cache_each(from->suit_cache, from->who, &(struct list_cache_cursor){0},
-                                add_details_from_suit_cache, out);
+                                add_officer_court_and_claim_from_cache, out);
 }

@@ -1,5 +1,5 @@
-/* A copy of the filed suits that a user may see, joined from suit_list_cache and deadline_cache.
- * Reports are computed from the copy, so that those caches are locked only briefly. */
+/* A copy of the data of all filed suits that a user may see, taken from the caches of suits and of
+ * deadlines. Reports are computed from the copy, so that those caches are locked only briefly. */
 #pragma once
 #include "app/litigation/lists/suit_list_cache.h"
 
@@ -18,7 +18,7 @@ struct report_period {
 
 /* A group of suits in a report, with a unique key and a display name. Two officers, or sub-branches
  * of two lenders, may share a name, but never a key. */
-struct report_group_label {
+struct report_group_key_and_name {
     const char *key, *name;
 };
 /* One filed suit as reports see it. Its strings are "" when unknown. */
@@ -30,13 +30,13 @@ struct suit_report_entry {
     const char *enforcement;
     /* The suit is known only from events that staff have entered, so it has no web page. */
     bool        is_manually_entered;
-    struct report_group_label      groups[REPORT_GROUPINGS_N];
-    struct suit_figures            figures;
+    struct report_group_key_and_name groups[REPORT_GROUPINGS_N];
+    struct suit_figures              figures;
     /* The IDs of the suit and its officer; 0 for a suit that was not drafted in this system. */
-    int64_t                        id, officer_id;
+    int64_t                          id, officer_id;
     /* The money received and the court fees paid. Both are copied only if the query sets
      * `with_payments`. */
-    struct suit_recovered_payments receipts;
+    struct suit_recovered_payments   receipts;
     struct dated_sums fee_payments; /* the court fee payments that staff have entered */
 };
 struct suit_report_snapshot {
@@ -52,7 +52,8 @@ struct suit_report_query {
     struct deadline_cache           *deadlines;
     const struct permission_request *who;
     struct date                      today;
-    /* A filter on the suits. The figures in `f` do not include the claimed amount yet. */
+    /* Returns whether a suit goes into the report. The claimed amount in `f` is not filled in
+     * yet. */
     bool (*is_wanted)(const void *ctx, const struct suit_figures *f);
     const void *ctx;
     bool        with_payments;

@@ -14,7 +14,7 @@
 
 /* --- listing the sub-branches and contract templates that can have settings ------------------- */
 
-static const struct branch_or_template_list {
+static const struct branch_or_template_list_schema {
     const char *json_key, *id_fields[2];
 } place_lists[] = {{"branches", {"lender", "sub_branch"}},
                    {"texts", {"template_id", "template_version"}}};
@@ -30,9 +30,9 @@ static json_t *branch_or_template_title(const char *list_key, const json_t *name
     return json_sprintf("%s%s%s", text, version[0] == 0 ? "" : " ", version);
 }
 
-static bool branch_or_template_has_names(const json_t                         *entry,
-                                         const struct branch_or_template_list *list,
-                                         const struct bytes                    wanted_names[2])
+static bool branch_or_template_has_names(const json_t                                *entry,
+                                         const struct branch_or_template_list_schema *list,
+                                         const struct bytes wanted_names[2])
 {
     for (size_t i = 0; i < 2; i++) {
         const struct bytes own =
@@ -45,9 +45,9 @@ static bool branch_or_template_has_names(const json_t                         *e
 
 /* Finds a sub-branch or contract template in the array `entries` by its two identifying names, and
  * appends it if it is new. Returns NULL if out of memory. */
-static json_t *find_or_add_branch_or_template(json_t                               *entries,
-                                              const struct branch_or_template_list *list,
-                                              const struct bytes                    wanted_names[2])
+static json_t *find_or_add_branch_or_contract_template(
+    json_t *entries, const struct branch_or_template_list_schema *list,
+    const struct bytes wanted_names[2])
 {
     json_t *place;
     size_t  i;
@@ -61,9 +61,9 @@ static json_t *find_or_add_branch_or_template(json_t                            
     return json_array_append_new(entries, place) == 0 ? place : NULL;
 }
 
-/* Adds `loans` to the loan counts of the sub-branch and the contract template that `label` names. A
- * count of 0 stands for the loan that the user is viewing: both are then marked "is_asked"
- * instead. */
+/* Adds `loans` to the loan counts of the sub-branch and the contract template that `label` names.
+ * The caller passes 0 for the loan that the user is viewing. That loan's sub-branch and template
+ * are then flagged with the JSON field "is_asked". */
 static enum gz_err count_loans_per_branch_and_template(void *entries,
                                                        const struct loan_lender_and_template *label,
                                                        uint64_t                               loans)
@@ -71,7 +71,8 @@ static enum gz_err count_loans_per_branch_and_template(void *entries,
     const struct bytes scope_names[][2] = {{label->lender, label->sub_branch},
                                            {label->template_id, label->template_version}};
     for (size_t i = 0; i < COUNT_OF(place_lists); i++) {
-        json_t *place = find_or_add_branch_or_template(entries, &place_lists[i], scope_names[i]);
+        json_t *place =
+            find_or_add_branch_or_contract_template(entries, &place_lists[i], scope_names[i]);
         json_t *count = json_object_get(place, "loans");
         if (json_integer_set(count, json_integer_value(count) + (json_int_t)loans) != 0 ||
             (loans == 0 && json_object_set_new(place, "is_asked", json_true()) != 0))
@@ -83,13 +84,13 @@ static enum gz_err count_loans_per_branch_and_template(void *entries,
 /* Adds to `entries` the sub-branches or contract templates that the settings name but no loan does.
  * Such a name may be misspelt, which staff should see. */
 static enum gz_err add_branches_and_templates_in_settings(
-    const json_t *settings, const struct branch_or_template_list *list, json_t *entries)
+    const json_t *settings, const struct branch_or_template_list_schema *list, json_t *entries)
 {
     JSON_EACH(row, json_object_get(settings, list->json_key)) {
         const struct bytes wanted[] = {json_member_bytes(row, list->id_fields[0]),
                                        json_member_bytes(row, list->id_fields[1])};
         if (wanted[0].p != NULL && wanted[1].p != NULL &&
-            find_or_add_branch_or_template(entries, list, wanted) == NULL)
+            find_or_add_branch_or_contract_template(entries, list, wanted) == NULL)
             return GZ_MEMORY;
     }
     return GZ_OK;
@@ -132,12 +133,14 @@ bool settings_user_may_change(const struct permission_request *p,
 
 /* --- validating and storing a change of settings ---------------------------------------------- */
 
-/* Appends a row for each field of the form that differs between two rows of settings.
- * `label_prefix`, unless empty, is put before each label. */
-static void list_setting_differences(const struct setting_form *form, const char *label_prefix,
-                                     const json_t *before, const json_t *after, json_t *rows)
+/* Compares the settings `before` and `after`, and appends an entry to `rows` for each field of the
+ * form that differs. `label_prefix`, unless empty, is put before each label. */
+static void list_setting_differences(const struct settings_form_definition *form,
+                                     const char *label_prefix, const json_t *before,
+                                     const json_t *after, json_t *rows)
 {
-    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f) &&
             strcmp(setting_value_as_text(f, before), setting_value_as_text(f, after)) != 0)
             json_array_append_new(rows, json_pack("{s:s++, s:o, s:o}", "what", label_prefix,
@@ -146,8 +149,8 @@ static void list_setting_differences(const struct setting_form *form, const char
                                                   "after", setting_masked_display_value(f, after)));
 }
 
-static json_t *sub_branch_identifier(const struct settings_change_request *c,
-                                     const char                           *sub_branch)
+static json_t *lender_and_sub_branch_json(const struct settings_change_request *c,
+                                          const char                           *sub_branch)
 {
     return json_pack("{s:s, s:s}", "lender", json_member_str(c->scope_names, "lender"),
                      "sub_branch", sub_branch);
@@ -155,8 +158,8 @@ static json_t *sub_branch_identifier(const struct settings_change_request *c,
 
 /* Returns a new array with the identifying names of each settings row that the change affects,
  * beginning with the sub-branch or contract template that the user edited. */
-static json_t *list_affected_branches_or_templates(const struct litigation_context      *l,
-                                                   const struct settings_change_request *c)
+static json_t *list_branches_or_templates_hit_by_change(const struct litigation_context      *l,
+                                                        const struct settings_change_request *c)
 {
     json_t *all = json_pack("[o]", json_copy(c->scope_names));
     if (!c->is_for_all_branches || strcmp(c->form->list_key, "branches") != 0) return all;
@@ -164,22 +167,23 @@ static json_t *list_affected_branches_or_templates(const struct litigation_conte
     JSON_EACH(row, json_object_get(l->settings, "branches")) {
         const char *unit = json_string_value(json_object_get(row, "sub_branch"));
         if (unit == NULL || row == own) continue;
-        DEFER(json_unref) json_t *names = sub_branch_identifier(c, unit);
+        DEFER(json_unref) json_t *names = lender_and_sub_branch_json(c, unit);
         if (settings_find_matching_row(l->settings, "branches", names) == row)
             json_array_append(all, names);
     }
-    DEFER(json_unref) json_t *others = sub_branch_identifier(c, "其他支行");
+    DEFER(json_unref) json_t *others = lender_and_sub_branch_json(c, "其他支行");
     if (settings_find_matching_row(l->settings, "branches", others) != own)
         json_array_append(all, others);
     return all;
 }
 
-/* Returns a new array of the values that the patch changes, in all affected rows. */
+/* Returns a new array of the values that the patch changes, for all affected sub-branches or
+ * contract templates. */
 static json_t *list_changed_setting_values(const struct litigation_context      *l,
                                            const struct settings_change_request *c,
                                            const json_t                         *patch)
 {
-    DEFER(json_unref) json_t *reached = list_affected_branches_or_templates(l, c);
+    DEFER(json_unref) json_t *reached = list_branches_or_templates_hit_by_change(l, c);
     json_t                   *rows = json_array(), *names;
     size_t                    i;
     json_array_foreach(reached, i, names) {
@@ -195,8 +199,7 @@ static bool has_concurrent_change(const struct litigation_context      *l,
                                   const struct settings_change_request *c)
 {
     DEFER(json_unref)
-    json_t *reached = list_affected_branches_or_templates(l, c),
-           *since = json_array();
+    json_t       *reached = list_branches_or_templates_hit_by_change(l, c), *since = json_array();
     const json_t *seen = settings_at_version(l->settings_store, c->seen_version);
     JSON_EACH(names, reached) {
         list_setting_differences(
@@ -223,9 +226,10 @@ static json_t *encode_settings_change(const struct litigation_context      *l,
                      time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
 }
 
-static bool identifies_branch_or_template(const struct setting_form *form, const json_t *names)
+static bool names_identify_branch_or_template(const struct settings_form_definition *form,
+                                              const json_t                          *names)
 {
-    const struct branch_or_template_list *of =
+    const struct branch_or_template_list_schema *of =
         &place_lists[strcmp(form->list_key, place_lists[0].json_key) != 0];
     return json_object_size(names) == 2 &&
            json_is_string(json_object_get(names, of->id_fields[0])) &&
@@ -236,7 +240,7 @@ static enum gz_err check_change_request(const struct litigation_context      *l,
                                         const struct settings_change_request *c, struct buf *why)
 {
     const struct kind_field reason = {.type = FIELD_TEXT, .max = SETTING_REASON_MAX};
-    if (!identifies_branch_or_template(c->form, c->scope_names))
+    if (!names_identify_branch_or_template(c->form, c->scope_names))
         return refuse(why, GZ_MALFORMED, "未指定支行或合同文本：请刷新页面后重试");
     if (form_trim_whitespace(c->reason).n == 0 ||
         field_check_text(&reason, c->reason) == CELL_LENGTH || field_has_hidden(c->reason))
@@ -251,7 +255,7 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
     DEFER(json_unref) json_t  *patch = NULL;
     DEFER(buf_fini) struct buf detail = {0};
     TRY(check_change_request(l, c, why));
-    TRY(setting_form_read(c->form, c->values, c->now, &patch, why));
+    TRY(setting_form_values_to_json_patch(c->form, c->values, c->now, &patch, why));
     DEFER(json_unref) json_t *change = encode_settings_change(l, c, patch);
     if (change == NULL) return GZ_MEMORY;
     TRY(buf_add_all(&detail, json_member_str(change, "title"), "；",
@@ -267,6 +271,6 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
     /* The cached overviews of open suits are dropped only after the change is stored. Otherwise
      * they could be rebuilt from the old settings. */
     DB_BEGIN(l->db);
-    TRY(list_cache_invalidate_pending_suits(l->db));
+    TRY(list_cache_invalidate_suits_awaiting_filing(l->db));
     return db_commit(l->db);
 }

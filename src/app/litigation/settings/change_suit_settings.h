@@ -13,22 +13,22 @@ enum { SETTING_REASON_MAX = 200 /* in characters */ };
  * loan `extra_loan` is not NULL, its sub-branch and template are included and marked "is_asked". */
 enum gz_err settings_list_branches_and_templates(const struct litigation_context *l,
                                                  const struct loan_facts *extra_loan, json_t **out);
-/* Whether the user may change the settings of the sub-branch or contract template `names`. If
- * `names` is NULL, any entry of `branches_and_templates` will do. A lender's head office may change
- * its own sub-branches, and any template. If no entry names a lender, the user's own unit counts as
- * the head office. */
+/* Whether the user may change the settings of the sub-branch or contract template `names`, or, if
+ * it is NULL, of any one in `branches_and_templates`. Users of a lender's head office may change
+ * that lender's sub-branches and all templates. If no lender is known yet, the user's own unit
+ * counts as the head office. */
 bool        settings_user_may_change(const struct permission_request *p,
                                      const json_t *branches_and_templates, const json_t *names);
 
 struct settings_change_request {
-    const struct account      *who;
-    const struct setting_form *form;
-    json_t                    *scope_names; /* identifies the sub-branch or contract template */
-    bool                       is_for_all_branches; /* apply to all of the lender's sub-branches */
-    size_t                     seen_version; /* the version of the settings that the user saw */
-    const json_t              *values;
-    struct bytes               reason;
-    struct time                now;
+    const struct account                  *who;
+    const struct settings_form_definition *form;
+    json_t       *scope_names;         /* identifies the sub-branch or contract template */
+    bool          is_for_all_branches; /* apply to all of the lender's sub-branches */
+    size_t        seen_version;        /* the version of the settings that the user saw */
+    const json_t *values;
+    struct bytes  reason;
+    struct time   now;
 };
 /* Validates and stores a change of the settings, with who made it, when and why, and the old and
  * new values. GZ_MALFORMED: a value is wrong or nothing changes. GZ_CONFLICT: somebody changed the

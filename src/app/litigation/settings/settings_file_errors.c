@@ -58,7 +58,8 @@ static const char *closest_allowed_field_name(const struct allowed_settings_fiel
     return nearest;
 }
 
-static bool is_settings_only_field(const struct allowed_settings_fields *m, const char *name)
+static bool is_field_specific_to_settings_file(const struct allowed_settings_fields *m,
+                                               const char                           *name)
 {
     for (size_t i = 0; i < OWN_MAX && m->settings_only[i] != NULL; i++)
         if (strcmp(m->settings_only[i], name) == 0) return true;
@@ -91,7 +92,7 @@ static enum gz_err find_unknown_fields(const struct allowed_settings_fields *m, 
             m->group == NULL ? NULL : suit_schema_find_field(m->group, bytes_str(name));
         const bool is_remark =
             name[0] == '_' && (m->group == NULL || m->allowed_suit_fields != NULL);
-        if (is_settings_only_field(m, name) || is_remark) continue;
+        if (is_field_specific_to_settings_file(m, name) || is_remark) continue;
         if (f == NULL || !is_allowed_suit_field(m, f)) {
             TRY(report_unknown_field(m, path, name, out));
             continue;
@@ -135,7 +136,8 @@ enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t
                                                   struct time now, struct buf *out)
 {
     DEFER(buf_fini) struct buf lines = {0};
-    for (const struct setting_form *f = setting_forms; f < setting_forms + setting_forms_n; f++) {
+    for (const struct settings_form_definition *f = setting_forms;
+         f < setting_forms + setting_forms_n; f++) {
         const json_t *row;
         size_t        i;
         json_array_foreach(json_object_get(settings, f->list_key), i, row) {
@@ -152,7 +154,8 @@ enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t
 }
 
 enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
-                                                  enum missing_signing_place which, struct buf *out)
+                                                  enum signing_place_blank_or_absent which,
+                                                  struct buf                        *out)
 {
     DEFER(buf_fini) struct buf lines = {0};
     const json_t              *row;

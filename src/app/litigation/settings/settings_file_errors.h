@@ -18,7 +18,7 @@ enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t
 /* Selects which contract templates are reported for having no place of signing: those whose field
  * is blank, or those that omit the field. Omitting it may be intended, because the record of an
  * online contract gives the place. A blank field was forgotten. */
-enum missing_signing_place { PLACE_BLANK, PLACE_ABSENT };
+enum signing_place_blank_or_absent { PLACE_BLANK, PLACE_ABSENT };
 enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
-                                                  enum missing_signing_place which,
-                                                  struct buf                *out);
+                                                  enum signing_place_blank_or_absent which,
+                                                  struct buf                        *out);

@@ -59,7 +59,7 @@ static bool are_interest_rules_valid(json_t *rules)
         const char *name = loan_field_name(allowed[i]);
         const char *value = json_string_value(json_object_get(rules, name));
         fitting += value != NULL &&
-                   loan_contract_fallback_value_is_valid(
+                   loan_contract_term_default_is_valid(
                        (struct loan_field_name_and_value){bytes_str(name), bytes_str(value)});
     }
     return rules == NULL || (json_is_object(rules) && fitting == json_object_size(rules));
@@ -146,8 +146,8 @@ static bool settings_row_field_matches(const json_t *row, const char *member, st
     return wanted == NULL || texts_compare_leniently(text, bytes_str(wanted)) == TEXTS_SAME;
 }
 
-/* Returns the first settings row whose two fields named in `members` match the values in `wanted`,
- * or NULL. */
+/* Returns the first entry of the settings list `rows` whose two JSON fields named in `members` have
+ * the values in `wanted`, or NULL. */
 static json_t *find_settings_row(const json_t *rows, const char *const members[2],
                                  const struct bytes wanted[2])
 {
@@ -201,7 +201,7 @@ static json_t *all_branch_interest_rules(const json_t *settings)
 /* Lists the interest rules (JSON field "terms") of each sub-branch. A row without rules matters
  * only if a row with rules follows it, because a loan uses the first matching row. Other rows
  * without rules are left out. */
-json_t *suit_settings_all_interest_rules(const json_t *settings)
+json_t *suit_settings_rows_deciding_interest_rules(const json_t *settings)
 {
     const json_t *rows = json_object_get(settings, "branches");
     json_t       *list = json_array();
@@ -215,21 +215,21 @@ json_t *suit_settings_all_interest_rules(const json_t *settings)
     return list;
 }
 
-enum gz_err suit_settings_add_rules_to_snapshot(const json_t *settings, json_t *claim_snapshot)
+enum gz_err claim_snapshot_add_interest_rules(const json_t *settings, json_t *claim_snapshot)
 {
     json_t *notes = json_pack("{s:o, s:I}", "terms", all_branch_interest_rules(settings),
                               "settings", (json_int_t)settings_version_number(settings));
     return json_object_update_new(claim_snapshot, notes) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-size_t suit_settings_pop_version_from_snapshot(json_t *claim_snapshot)
+size_t claim_snapshot_pop_settings_version(json_t *claim_snapshot)
 {
     const json_int_t number = json_member_int(claim_snapshot, "settings");
     (void)json_object_del(claim_snapshot, "settings");
     return (size_t)number;
 }
 
-bool suit_settings_pop_rules_and_check_same(const json_t *settings, json_t *claim_snapshot)
+bool claim_snapshot_pop_and_match_interest_rules(const json_t *settings, json_t *claim_snapshot)
 {
     DEFER(json_unref) json_t *now = all_branch_interest_rules(settings);
     const bool                is_same = json_equal(json_object_get(claim_snapshot, "terms"), now);
@@ -281,8 +281,8 @@ json_t *suit_settings_for_loan(const json_t *settings, const struct loan_facts *
 
 /* --- warnings about unused settings ----------------------------------------------------------- */
 
-enum gz_err suit_settings_warn_of_unknown_loans(const json_t *settings, const struct bank *bank,
-                                                struct db *db)
+enum gz_err suit_settings_warn_of_unknown_contract_nos(const json_t      *settings,
+                                                       const struct bank *bank, struct db *db)
 {
     const json_t *rows = json_object_get(settings, "matters"), *row;
     size_t        i;

@@ -29,22 +29,22 @@ struct branch_account {
 } suit_settings_repayment_account(const json_t *settings, const struct loan_facts *f);
 /* Returns a new array of [lender, sub-branch, interest rules] for the settings rows that decide
  * which interest rules a loan gets. */
-json_t     *suit_settings_all_interest_rules(const json_t *settings);
-/* suit_settings_add_rules_to_snapshot adds all sub-branches' interest rules and the settings'
+json_t     *suit_settings_rows_deciding_interest_rules(const json_t *settings);
+/* claim_snapshot_add_interest_rules adds all sub-branches' interest rules and the settings'
  * version to `claim_snapshot`, the calculation stored with a draft suit.
- * suit_settings_pop_rules_and_check_same removes the rules again and returns true if they equal the
- * current ones. */
-enum gz_err suit_settings_add_rules_to_snapshot(const json_t *settings, json_t *claim_snapshot);
-bool        suit_settings_pop_rules_and_check_same(const json_t *settings, json_t *claim_snapshot);
+ * claim_snapshot_pop_and_match_interest_rules removes the rules again and returns true if they
+ * equal the current ones. */
+enum gz_err claim_snapshot_add_interest_rules(const json_t *settings, json_t *claim_snapshot);
+bool    claim_snapshot_pop_and_match_interest_rules(const json_t *settings, json_t *claim_snapshot);
 /* Removes the settings' version number from `claim_snapshot`, the calculation stored with a draft
  * suit, and returns that number. It is 0 for a draft made before any change of the settings. */
-size_t      suit_settings_pop_version_from_snapshot(json_t *claim_snapshot);
+size_t  claim_snapshot_pop_settings_version(json_t *claim_snapshot);
 /* Returns the title and clauses of the contract template that was signed, or NULL. */
-json_t     *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f);
+json_t *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f);
 /* Returns the settings that staff have entered for this one loan (an entry of the list "matters"),
  * or NULL. */
-json_t     *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f);
+json_t *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f);
 /* Logs a warning for each per-loan entry of the settings (the list "matters") whose contract number
  * matches no loan. Such an entry would otherwise be ignored silently. */
-enum gz_err suit_settings_warn_of_unknown_loans(const json_t *settings, const struct bank *bank,
-                                                struct db *db);
+enum gz_err suit_settings_warn_of_unknown_contract_nos(const json_t      *settings,
+                                                       const struct bank *bank, struct db *db);

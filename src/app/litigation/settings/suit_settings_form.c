@@ -15,7 +15,7 @@
 
 enum { LINE_MAX_CHARACTERS = 200, LONG_MAX_CHARACTERS = 1000, VALUE_ROOM = 1024 };
 
-const struct setting_form setting_forms[] = {
+const struct settings_form_definition setting_forms[] = {
     {"lender", "原告", "branches", "按营业执照填写。"},
     {"head", "负责人", "branches", "写入起诉状和负责人身份证明书。"},
     {"service", "送达地址", "branches", "法院文书的收件地址。"},
@@ -48,7 +48,7 @@ const size_t setting_forms_n = COUNT_OF(setting_forms);
     FIELD("terms", "terms/" name, label, CHOICE, MAY_LACK, .choices = SETTING_UNSET "、" words,    \
           .hint = "未设置时：" unset "。")
 
-const struct setting_field setting_fields[] = {
+const struct settings_form_field_definition setting_fields[] = {
     FIELD("lender", "plaintiff/name", "原告名称", TEXT),
     FIELD("lender", "plaintiff/address", "原告住所地", TEXT),
     FIELD("lender", "plaintiff/registered", "原告登记地", TEXT, MAY_LACK),
@@ -91,27 +91,29 @@ const struct setting_field setting_fields[] = {
 };
 const size_t setting_fields_n = COUNT_OF(setting_fields);
 
-const struct setting_form *setting_form_named(const char *key)
+const struct settings_form_definition *setting_form_named(const char *key)
 {
     for (size_t i = 0; i < setting_forms_n; i++)
         if (strcmp(setting_forms[i].key, key) == 0) return &setting_forms[i];
     return NULL;
 }
 
-bool setting_form_has_field(const struct setting_form *form, const struct setting_field *f)
+bool setting_form_has_field(const struct settings_form_definition       *form,
+                            const struct settings_form_field_definition *f)
 {
     return strcmp(f->form, form->key) == 0;
 }
 
 /* --- displaying setting values ---------------------------------------------------------------- */
 
-static const char *boolean_choice_label(const struct setting_field *f, bool value)
+static const char *boolean_choice_label(const struct settings_form_field_definition *f, bool value)
 {
     static const char *const labels[][2] = {{"否", "是"}, {"一般授权", "特别授权"}};
     return labels[strstr(f->choices, labels[1][1]) != NULL][value];
 }
 
-const char *setting_value_as_text(const struct setting_field *f, const json_t *settings_row)
+const char *setting_value_as_text(const struct settings_form_field_definition *f,
+                                  const json_t                                *settings_row)
 {
     const json_t *value = json_path_get(settings_row, f->path);
     if (f->type == SETTING_TRUTH && json_is_boolean(value))
@@ -119,7 +121,8 @@ const char *setting_value_as_text(const struct setting_field *f, const json_t *s
     return json_is_string(value) ? json_string_value(value) : "";
 }
 
-json_t *setting_masked_display_value(const struct setting_field *f, const json_t *row)
+json_t *setting_masked_display_value(const struct settings_form_field_definition *f,
+                                     const json_t                                *row)
 {
     DEFER(buf_fini) struct buf text = {0};
     const enum mask            mask = f->type == SETTING_ID_NUMBER ? MASK_ID : MASK_NONE;
@@ -128,7 +131,7 @@ json_t *setting_masked_display_value(const struct setting_field *f, const json_t
 }
 
 /* Returns a new array of the values that a user may choose for the field, or NULL for free text. */
-static json_t *setting_choices(const struct setting_field *f)
+static json_t *setting_choices(const struct settings_form_field_definition *f)
 {
     DEFER(buf_fini) struct buf versions = {0};
     const char                *labels = f->choices;
@@ -157,32 +160,33 @@ static bool is_email(struct bytes text)
 
 /* Applies the checks that are specific to settings, such as the form of a court's name. Returns an
  * error message, or NULL if the text is valid. */
-static const char *setting_text_error(const struct setting_field *f, struct bytes text)
+static const char *setting_text_error(const struct settings_form_field_definition *f,
+                                      struct bytes                                 text)
 {
     const struct loan_field_name_and_value days = {BYTES_LIT("grace_days"), text};
     if (!suit_text_is_printable(text)) return "含有无法打印的字符，请删除或改用常用字";
     if (f->type == SETTING_COURT && !bytes_ends(text, BYTES_LIT("法院")))
         return "请填写法院全称，例如“云汀市青棠区人民法院”";
     if (f->type == SETTING_EMAIL && !is_email(text)) return "格式应为 name@example.com";
-    return f->type == SETTING_DAYS && !loan_contract_fallback_value_is_valid(days)
+    return f->type == SETTING_DAYS && !loan_contract_term_default_is_valid(days)
                ? "请只填写天数，例如 3"
                : NULL;
 }
 
 /* The context for the callbacks that validate a setting's value as entered by the user. */
-struct setting_read_context {
-    const struct setting_field *field;
-    struct time                 now;
+struct setting_validation_context {
+    const struct settings_form_field_definition *field;
+    struct time                                  now;
 };
 
 /* Normalises and validates a text as intake does a record's field, so that names, identity numbers
  * and credit codes are written alike in settings and records. */
 static enum gz_err validate_entered_setting_text(struct form_value *v)
 {
-    const struct setting_read_context *r = v->form->ctx;
-    const enum setting_type            type = r->field->type;
-    struct kind_field                  field = {
-                         .max = v->field->max, .not_before = -1, .document = -1, .when_field = -1};
+    const struct setting_validation_context *r = v->form->ctx;
+    const enum setting_type                  type = r->field->type;
+    struct kind_field                        field = {
+                               .max = v->field->max, .not_before = -1, .document = -1, .when_field = -1};
     DEFER(wiped_buf_fini) struct buf room = {0};
     struct conversion                conversion = {.trim = true};
     struct field_value               made = {0};
@@ -194,7 +198,7 @@ static enum gz_err validate_entered_setting_text(struct form_value *v)
                                                : FIELD_TEXT;
     TRY(buf_reserve(&room, 12 * text.n + CONVERSION_ROOM + VALUE_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_configure_conversion(&field, &conversion);
+    typed_cell_enable_lenient_parsing(&field, &conversion);
     TRY(conversion_apply(&conversion, text, &arena, &text, &defect));
     if (text.n == 0 || bytes_eq(text, BYTES_LIT(SETTING_UNSET)))
         return v->field->is_optional ? form_set_value(v, json_null())
@@ -207,13 +211,13 @@ static enum gz_err validate_entered_setting_text(struct form_value *v)
 
 static enum gz_err read_setting_choice(struct form_value *v)
 {
-    const struct setting_read_context *r = v->form->ctx;
+    const struct setting_validation_context *r = v->form->ctx;
     if (r->field->type == SETTING_TRUTH) return form_set_value(v, json_boolean(v->number == 0));
     return bytes_eq(v->text, BYTES_LIT(SETTING_UNSET)) ? form_set_value(v, json_null()) : GZ_OK;
 }
 
-static struct form_field form_field_for_setting(const struct setting_field *f,
-                                                const json_t               *choices)
+static struct form_field form_field_for_setting(const struct settings_form_field_definition *f,
+                                                const json_t *choices)
 {
     const bool is_long = f->type == SETTING_LONG, is_phone = f->type == SETTING_PHONE;
     return (struct form_field){.key = f->path,
@@ -231,7 +235,8 @@ static struct form_field form_field_for_setting(const struct setting_field *f,
                                                         : validate_entered_setting_text};
 }
 
-json_t *setting_field_json(const struct setting_field *f, const char *initial_value)
+json_t *setting_field_json(const struct settings_form_field_definition *f,
+                           const char                                  *initial_value)
 {
     DEFER(json_unref) json_t *choices = setting_choices(f);
     struct form_field         field = form_field_for_setting(f, choices);
@@ -242,16 +247,18 @@ json_t *setting_field_json(const struct setting_field *f, const char *initial_va
 
 /* --- reading and validating a whole settings form --------------------------------------------- */
 
-static struct bytes parent_path_of_field(const struct setting_field *f)
+static struct bytes parent_path_of_field(const struct settings_form_field_definition *f)
 {
     return bytes_slice(bytes_str(f->path), 0, (size_t)(strrchr(f->path, '/') - f->path));
 }
 
 /* Whether any text field in the same group as `f`, such as one agent's fields, is filled in. A
  * choice does not count, because the page offers no way to clear a choice. */
-static bool is_any_field_in_group_filled(const struct setting_field *f, const json_t *values)
+static bool is_any_field_in_group_filled(const struct settings_form_field_definition *f,
+                                         const json_t                                *values)
 {
-    for (const struct setting_field *o = setting_fields; o < setting_fields + setting_fields_n; o++)
+    for (const struct settings_form_field_definition *o = setting_fields;
+         o < setting_fields + setting_fields_n; o++)
         if (o->need == SETTING_TOGETHER && o->type != SETTING_TRUTH &&
             bytes_eq(parent_path_of_field(o), parent_path_of_field(f)) &&
             form_trim_whitespace(json_member_bytes(values, o->path)).n > 0)
@@ -261,7 +268,7 @@ static bool is_any_field_in_group_filled(const struct setting_field *f, const js
 
 /* Converts the plaintiff's "agents" into an array. Setting paths such as "agents/0/name" have built
  * it as an object with the keys "0" and "1". */
-static enum gz_err convert_agents_to_array(json_t *plaintiff)
+static enum gz_err convert_plaintiff_agents_to_json_array(json_t *plaintiff)
 {
     json_t     *agents = json_object_get(plaintiff, "agents"), *agent;
     const char *place;
@@ -273,12 +280,13 @@ static enum gz_err convert_agents_to_array(json_t *plaintiff)
     return json_put(plaintiff, "agents", list);
 }
 
-enum gz_err setting_form_read(const struct setting_form *form, const json_t *values,
-                              struct time now, json_t **patch, struct buf *why)
+enum gz_err setting_form_values_to_json_patch(const struct settings_form_definition *form,
+                                              const json_t *values, struct time now, json_t **patch,
+                                              struct buf *why)
 {
-    DEFER(json_unref) json_t    *made = json_object();
-    struct setting_read_context  r = {.now = now};
-    DEFER(form_fini) struct form typed = {.body = values, .ctx = &r};
+    DEFER(json_unref) json_t         *made = json_object();
+    struct setting_validation_context r = {.now = now};
+    DEFER(form_fini) struct form      typed = {.body = values, .ctx = &r};
     for (r.field = setting_fields; r.field < setting_fields + setting_fields_n; r.field++) {
         if (!setting_form_has_field(form, r.field)) continue;
         DEFER(json_unref) json_t *choices = setting_choices(r.field);
@@ -289,22 +297,25 @@ enum gz_err setting_form_read(const struct setting_form *form, const json_t *val
         TRY(json_path_set(made, field.key, value != NULL ? json_incref(value) : json_null()));
     }
     TRY(form_finish_and_report_errors(&typed, why));
-    TRY(convert_agents_to_array(json_object_get(made, "plaintiff")));
+    TRY(convert_plaintiff_agents_to_json_array(json_object_get(made, "plaintiff")));
     *patch = json_incref(made);
     return GZ_OK;
 }
 
-enum gz_err setting_form_validate_stored_values(const struct setting_form *form, const json_t *row,
-                                                struct time now, json_t **patch, struct buf *why)
+enum gz_err setting_form_validate_stored_values(const struct settings_form_definition *form,
+                                                const json_t *row, struct time now, json_t **patch,
+                                                struct buf *why)
 {
     DEFER(json_unref) json_t *values = json_object();
-    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_object_set_new(values, f->path, json_string(setting_value_as_text(f, row)));
-    return setting_form_read(form, values, now, patch, why);
+    return setting_form_values_to_json_patch(form, values, now, patch, why);
 }
 
-bool setting_form_is_incomplete(const struct setting_form *form, const json_t *row, struct time now)
+bool setting_form_is_incomplete(const struct settings_form_definition *form, const json_t *row,
+                                struct time now)
 {
     DEFER(json_unref) json_t  *patch = NULL;
     DEFER(buf_fini) struct buf why = {0};

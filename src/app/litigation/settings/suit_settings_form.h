@@ -1,6 +1,7 @@
-/* The web forms in which the settings for suits are shown and changed. Each field is identified by
- * its JSON path in a settings row. A suit's JSON uses the same paths, except for "terms" and
- * "account". */
+/* The web forms in which staff view and change the settings for suits. Each form field is
+ * identified by its JSON path within the settings of one sub-branch or contract template. A suit's
+ * JSON has the value under the same path, except for interest rules ("terms") and the bank account
+ * ("account"). */
 #pragma once
 #include <jansson.h>
 
@@ -29,47 +30,54 @@ enum setting_requirement {
     /* The fields of one group, such as a bank account, must be all filled in or all empty. */
     SETTING_TOGETHER,
 };
-struct setting_field {
+struct settings_form_field_definition {
     const char              *form, *path, *label;
     enum setting_type        type;
     enum setting_requirement need;
     const char              *choices; /* the values to choose from, separated by 、 */
     const char              *hint;
 };
-extern const struct setting_field setting_fields[];
-extern const size_t               setting_fields_n;
+extern const struct settings_form_field_definition setting_fields[];
+extern const size_t                                setting_fields_n;
 
-struct setting_form {
+struct settings_form_definition {
     const char *key, *name;
-    /* The list in the settings that it edits: "branches" or "texts" (templates) */
+    /* The list in the settings that this form edits: "branches", or "texts" (contract templates) */
     const char *list_key;
     const char *hint;
 };
-extern const struct setting_form setting_forms[];
-extern const size_t              setting_forms_n;
+extern const struct settings_form_definition setting_forms[];
+extern const size_t                          setting_forms_n;
 
-const struct setting_form *setting_form_named(const char *key); /* NULL if there is none */
-bool setting_form_has_field(const struct setting_form *form, const struct setting_field *f);
+const struct settings_form_definition *setting_form_named(
+    const char *key); /* NULL if there is none */
+bool setting_form_has_field(const struct settings_form_definition       *form,
+                            const struct settings_form_field_definition *f);
 
-/* Returns the row's value as the form shows it, or "". The text is borrowed from the row, which may
- * be NULL. */
-const char *setting_value_as_text(const struct setting_field *f, const json_t *settings_row);
+/* Returns the stored value of the setting `f` as the form shows it, or "". The text is borrowed
+ * from `settings_row`, which may be NULL. */
+const char *setting_value_as_text(const struct settings_form_field_definition *f,
+                                  const json_t                                *settings_row);
 /* Returns a setting's value for read-only display, with an identity number masked. The result is a
  * new reference. */
-json_t     *setting_masked_display_value(const struct setting_field *f, const json_t *row);
+json_t     *setting_masked_display_value(const struct settings_form_field_definition *f,
+                                         const json_t                                *row);
 /* Returns the field for the web UI as a new reference, with `initial_value` as its initial value.
  */
-json_t     *setting_field_json(const struct setting_field *f, const char *initial_value);
+json_t     *setting_field_json(const struct settings_form_field_definition *f,
+                               const char                                  *initial_value);
 
 /* Converts the values entered in the form, keyed by JSON path, into a patch for a settings row
  * (settings_shelf.h). GZ_MALFORMED: *why names every wrong field. */
-enum gz_err setting_form_read(const struct setting_form *form, const json_t *values,
-                              struct time now, json_t **patch, struct buf *why);
-/* Validates the values that a settings row already has, as if they had been typed into the form.
- * GZ_MALFORMED: *why names every wrong field. */
-enum gz_err setting_form_validate_stored_values(const struct setting_form *form, const json_t *row,
-                                                struct time now, json_t **patch, struct buf *why);
-/* Returns true if the row's values for this form are incomplete or wrong, which would stop a
- * suit. */
-bool        setting_form_is_incomplete(const struct setting_form *form, const json_t *row,
-                                       struct time now);
+enum gz_err setting_form_values_to_json_patch(const struct settings_form_definition *form,
+                                              const json_t *values, struct time now, json_t **patch,
+                                              struct buf *why);
+/* Validates the stored settings of one sub-branch or contract template, as if they had been typed
+ * into the form. GZ_MALFORMED: *why names every wrong field. */
+enum gz_err setting_form_validate_stored_values(const struct settings_form_definition *form,
+                                                const json_t *row, struct time now, json_t **patch,
+                                                struct buf *why);
+/* Returns true if the settings that this form edits are incomplete or wrong in `row`, which would
+ * block a suit. */
+bool setting_form_is_incomplete(const struct settings_form_definition *form, const json_t *row,
+                                struct time now);

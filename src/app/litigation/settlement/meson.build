@@ -1,7 +1,7 @@
 app_sources += files(
   'payments_alleged_by_defendants.c',
-  'misjudged_repayment_plan.c',
+  'documents_sent_on_wrong_plan_status.c',
   'settlement_offer_actions.c',
-  'settlement_refresh.c',
+  'refresh_settlement_status.c',
   'settlement_repayment_plan.c',
 )

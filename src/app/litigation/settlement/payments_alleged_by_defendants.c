@@ -13,8 +13,8 @@
 /* BOOKING_DAYS: the bank's books may date a payment this many days later than its payer does. */
 enum { BOOKING_DAYS = 3, PLACES_MAX = 64 };
 
-static int64_t find_amount_or_total_repaid_on_day(const struct loan_calc_result *calculation,
-                                                  int64_t day, int64_t exact_amount)
+static int64_t find_matching_repayment_or_day_total(const struct loan_calc_result *calculation,
+                                                    int64_t day, int64_t exact_amount)
 {
     const struct suit_repayment_filter loan = {.calculation = calculation};
     int64_t                            sum = 0;
@@ -34,7 +34,8 @@ static bool is_alleged_payment_in_bank_records(const struct loan_calc_result    
 {
     const int64_t day = date_to_days(claim.on), amount = money_fen(claim.amount);
     for (int64_t booked = day; booked <= day + BOOKING_DAYS; booked++)
-        if (find_amount_or_total_repaid_on_day(calculation, booked, amount) == amount) return true;
+        if (find_matching_repayment_or_day_total(calculation, booked, amount) == amount)
+            return true;
     return false;
 }
 
@@ -72,7 +73,7 @@ enum gz_err alleged_payments_read(const struct litigation_context *l, const stru
             if (!is_duplicate_alleged_payment(*out, &one)) POOL_APPEND(pool, *out, &one);
         }
     }
-    return pool_check_allocations(pool);
+    return pool_check_for_failed_allocation(pool);
 }
 
 static enum gz_err describe_alleged_payment(const char *prefix, const struct alleged_payment *claim,

@@ -80,8 +80,8 @@ static const char *actor_name_for_audit(const struct settlement_action_context *
 
 /* --- making and refusing settlement offers ---------------------------------------------------- */
 
-static enum gz_err read_offered_plan(const struct settlement_action_context *x,
-                                     struct settlement_offer                *out)
+static enum gz_err read_offered_repayment_plan_from_request(
+    const struct settlement_action_context *x, struct settlement_offer *out)
 {
     struct refreshed_settlement *c = x->refreshed;
     const char                  *obstacle = settlement_why_no_offer_is_possible(c, x->is_customer);
@@ -113,7 +113,7 @@ static enum gz_err propose_settlement(struct settlement_action_context *x)
     DEFER(wiped_buf_fini) struct buf description = {0};
     struct refreshed_settlement     *c = x->refreshed;
     struct settlement_offer          o;
-    TRY(read_offered_plan(x, &o));
+    TRY(read_offered_repayment_plan_from_request(x, &o));
     if (is_same_as_pending_offer(x, &o)) return GZ_OK;
     TRY(settlement_plan_describe(&o, &description));
     const struct settlement_event e = {SETTLEMENT_PROPOSE, .plan = o.plan, .plan_n = o.plan_n,
@@ -138,13 +138,13 @@ static enum gz_err reject_settlement_offer(struct settlement_action_context *x)
     return settlement_store(x->refreshed, actor_name_for_audit(x));
 }
 
-static enum gz_err acknowledge_settlement_update(struct settlement_action_context *x)
+static enum gz_err mark_settlement_outcome_as_seen(struct settlement_action_context *x)
 {
     if (x->is_customer) return explain_refused_settlement_action(x, STEP_ROLE);
     struct repayment_settlement *s = &x->refreshed->settlement;
     if (!s->has_unacknowledged_outcome && !s->misjudged.was_acted_on) return GZ_OK;
     s->has_unacknowledged_outcome = false;
-    if (s->misjudged.was_acted_on) s->misjudged = (struct wrong_plan_state_period){0};
+    if (s->misjudged.was_acted_on) s->misjudged = (struct period_of_misjudged_repayment_plan){0};
     return settlement_store(x->refreshed, actor_name_for_audit(x));
 }
 
@@ -233,7 +233,7 @@ static enum gz_err run_settlement_action(struct settlement_action_context *x)
     } acts[] = {{"propose", propose_settlement},
                 {"agree", accept_settlement_offer},
                 {"refuse", reject_settlement_offer},
-                {"note", acknowledge_settlement_update}};
+                {"note", mark_settlement_outcome_as_seen}};
     const json_t *number = json_object_get(x->request->body, "number");
     for (size_t i = 0; i < COUNT_OF(acts) && json_is_integer(number); i++) {
         if (!json_member_is(x->request->body, "act", acts[i].name)) continue;
@@ -255,7 +255,7 @@ enum gz_err settlement_perform_action(const struct litigation_context *l,
     if (json_member_is(r->body, "act", "preview")) {
         struct settlement_offer o;
         TRY(settlement_load_and_update(l, r->loan_id, &c));
-        TRY(read_offered_plan(&x, &o));
+        TRY(read_offered_repayment_plan_from_request(&x, &o));
         *answer = json_pack("{s:o}", "plan", settlement_plan_json(&o, 0));
     } else {
         TRY(join_matters_all(l->bank, l->db));

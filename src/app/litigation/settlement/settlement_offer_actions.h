@@ -3,7 +3,7 @@
  * the lock against encryption key changes (key_gate.h). */
 #pragma once
 #include "app/form/input_form.h"
-#include "app/litigation/settlement/settlement_refresh.h"
+#include "app/litigation/settlement/refresh_settlement_status.h"
 
 /* A user's action on a loan's settlement. The caller has checked that the user may act on the
  * loan. */

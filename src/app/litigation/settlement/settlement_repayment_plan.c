@@ -152,7 +152,7 @@ json_t *settlement_encode_for_web_ui(const struct repayment_settlement *s)
     const struct settlement_offer *o = &s->state_machine.newest_offer;
     json_t                        *offer = NULL, *agreed = NULL;
     struct settlement_instalment   room[OWED_INSTALMENTS_MAX];
-    const struct settlement_offer  due = settlement_plan_with_reversed_payments(s, room);
+    const struct settlement_offer  due = add_reversed_payments_to_agreed_plan(s, room);
     if (settlement_has_open_offer(s))
         offer = json_pack("{s:o, s:o, s:b, s:b}", "plan", settlement_plan_json(o, 0), "answer_by",
                           json_of_date(settlement_offer_deadline(o)), "has_customer_agreed",

@@ -17,7 +17,7 @@ static enum gz_err set_total_from_claim_amendment(const struct loaded_suit *s,
                                                                                  : GZ_MEMORY;
 }
 
-enum gz_err amended_claim_set_total_in_summary(struct loaded_suit *s, json_t *suit_summary)
+enum gz_err set_suit_summary_total_to_amended_claim(struct loaded_suit *s, json_t *suit_summary)
 {
     const struct suit_filings *filings;
     TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_AMENDMENT, &filings));

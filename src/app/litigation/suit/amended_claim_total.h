@@ -6,4 +6,4 @@
 
 /* Replaces "total" in a suit's summary (suit_content_encryption.h) with the amended amount. The
  * caller must not hold the lock against encryption key changes (key_gate.h). */
-enum gz_err amended_claim_set_total_in_summary(struct loaded_suit *s, json_t *suit_summary);
+enum gz_err set_suit_summary_total_to_amended_claim(struct loaded_suit *s, json_t *suit_summary);

@@ -47,10 +47,10 @@ static enum gz_err reapply_contract_corrections(const struct loan_facts *f, cons
 {
     const struct voucher_record *r = loan_first_contract(f);
     for (size_t i = 0; i < CONTRACT_ORIGINS; i++) {
-        const struct suit_to_record_field *o = &contract_origins[i];
-        json_t                            *value = json_path_get(recorded, o->suit_path);
-        const struct voucher_record       *by =
-            value == NULL ? NULL : loan_field_with_correction(f, r, o->record_field).by;
+        const struct suit_path_and_record_field *o = &contract_origins[i];
+        json_t                                  *value = json_path_get(recorded, o->suit_path);
+        const struct voucher_record             *by =
+            value == NULL ? NULL : loan_field_value_and_its_correction(f, r, o->record_field).by;
         char at[64];
         (void)snprintf(at, sizeof at, "/contract/%s", o->suit_path);
         if (by != NULL && !is_field_edited_after_correction(edit_seqs, at, by->seq))
@@ -70,7 +70,7 @@ static struct voucher_text latest_recorded_defendant_value(const struct loan_fac
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         if (!is_record_of_defendant(f, r, defendant)) continue;
-        const struct voucher_text value = loan_field_with_correction(f, r, field);
+        const struct voucher_text value = loan_field_value_and_its_correction(f, r, field);
         const uint64_t            seq = value.by != NULL ? value.by->seq : r->seq;
         if (value.text.n == 0 || seq < last_seq) continue;
         last = value;
@@ -86,7 +86,7 @@ static enum gz_err reapply_defendant_corrections(const struct loan_facts *f, con
                                                  json_t *defendant)
 {
     for (size_t i = 0; i < PARTY_ORIGINS; i++) {
-        const struct suit_to_record_field *o = &party_origins[i];
+        const struct suit_path_and_record_field *o = &party_origins[i];
         if (json_path_get(recorded, o->suit_path) == NULL ||
             strcmp(o->suit_path, "operator/address") == 0)
             continue;
@@ -112,7 +112,7 @@ bool defendant_had_id_before_correction(const struct loan_facts *f, const json_t
         const struct voucher_record *r = &f->rows.records[i];
         if (record_is_current_and_of_kind(f, r, "loan.party") &&
             defendant_has_id_number(defendant, id_field, loan_field_value(f, r, id_field)) &&
-            loan_corrected_field_ever_matched(f, r, id_field, is_same_id_number, &number))
+            loan_field_any_version_matches_if_corrected(f, r, id_field, is_same_id_number, &number))
             return true;
     }
     return false;
@@ -140,10 +140,11 @@ static bool defendant_has_or_had_id(const struct loan_facts *f, const json_t *de
     return false;
 }
 
-static enum gz_err add_source_of_robot_data_correction(const struct loan_facts     *f,
-                                                       const struct voucher_record *correction,
-                                                       const json_t                *collected_pages,
-                                                       const json_t *defendants, json_t *sources)
+static enum gz_err add_provenance_of_corrected_robot_value(const struct loan_facts     *f,
+                                                           const struct voucher_record *correction,
+                                                           const json_t *collected_pages,
+                                                           const json_t *defendants,
+                                                           json_t       *sources)
 {
     DEFER(collected_data_correction_fini) struct collected_data_correction read = {0};
     char               hint[INTAKE_HINT_SIZE], at[64];
@@ -166,26 +167,28 @@ static enum gz_err add_source_of_robot_data_correction(const struct loan_facts  
 }
 
 /* Adds to `sources` each correction of a value that RPA robots have collected. Each entry also has
- * "member", the value as the suit writes it, and "seq", the correction's sequence number. */
-static enum gz_err add_sources_of_robot_data_corrections(const struct loan_facts *f,
-                                                         const json_t            *collected,
-                                                         const json_t *suit, json_t *sources)
+ * two temporary JSON fields: "member" is the value as the suit writes it, and "seq" is the
+ * correction's sequence number. */
+static enum gz_err add_provenance_of_corrected_robot_data(const struct loan_facts *f,
+                                                          const json_t            *collected,
+                                                          const json_t *suit, json_t *sources)
 {
     for (size_t i = 0; i < f->rows.records_n; i++)
         if (corrects_robot_collected_data(f, &f->rows.records[i]))
-            TRY(add_source_of_robot_data_correction(f, &f->rows.records[i],
-                                                    json_object_get(collected, "cards"),
-                                                    json_object_get(suit, "defendants"), sources));
+            TRY(add_provenance_of_corrected_robot_value(
+                f, &f->rows.records[i], json_object_get(collected, "cards"),
+                json_object_get(suit, "defendants"), sources));
     return GZ_OK;
 }
 
-enum gz_err suit_add_provenance_of_corrections(const struct loan_facts *f, const json_t *robot_data,
-                                               const json_t *suit, json_t *provenance)
+enum gz_err suit_add_provenance_of_corrected_values(const struct loan_facts *f,
+                                                    const json_t *robot_data, const json_t *suit,
+                                                    json_t *provenance)
 {
     DEFER(json_unref) json_t *all = json_object();
     const char               *at;
     json_t                   *source;
-    TRY(add_sources_of_robot_data_corrections(f, robot_data, suit, all));
+    TRY(add_provenance_of_corrected_robot_data(f, robot_data, suit, all));
     json_object_foreach(all, at, source) {
         const bool is_in_suit =
             json_equal(json_path_get(suit, at + 1), json_object_get(source, "member"));
@@ -211,7 +214,7 @@ enum gz_err suit_reapply_record_corrections(const struct loan_facts *f, const js
     for (size_t i = 0; i < json_array_size(defendants); i++)
         TRY(reapply_defendant_corrections(f, json_array_get(defendants, i), edit_seqs, i,
                                           json_array_get(json_object_get(suit, "defendants"), i)));
-    TRY(add_sources_of_robot_data_corrections(f, collected, recorded, brought));
+    TRY(add_provenance_of_corrected_robot_data(f, collected, recorded, brought));
     json_object_foreach(brought, at, source) {
         const uint64_t seq = (uint64_t)json_member_int(source, "seq");
         if (!is_field_edited_after_correction(edit_seqs, at, seq))

@@ -12,11 +12,12 @@
 enum gz_err suit_reapply_record_corrections(const struct loan_facts *f, const json_t *recorded,
                                             const json_t *collected, const json_t *edit_seqs,
                                             json_t *suit);
-/* Adds to `provenance` the latest correction of each value that robots have collected, in the
- * format of suit_fact_provenance.h: {"/defendants/0/employer":
- * {"label","value","record","system","at","id"}}. */
-enum gz_err suit_add_provenance_of_corrections(const struct loan_facts *f, const json_t *robot_data,
-                                               const json_t *suit, json_t *provenance);
+/* Adds to `provenance` who corrected which values that RPA robots had collected for the suit. Each
+ * value's latest correction is stored under the value's JSON path, such as "/defendants/0/employer"
+ * (format: suit_fact_provenance.h). */
+enum gz_err suit_add_provenance_of_corrected_values(const struct loan_facts *f,
+                                                    const json_t *robot_data, const json_t *suit,
+                                                    json_t *provenance);
 /* Whether the defendant's record had this identity number or credit code before a correction.
  * `id_field` says which: "id_number" or "credit_code". */
 bool        defendant_had_id_before_correction(const struct loan_facts *f, const json_t *defendant,

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -23,8 +23,8 @@ static bool have_same_id_number(const json_t *a, const json_t *b, const char *id
     return x != NULL && y != NULL && id_numbers_match(bytes_str(x), bytes_str(y));
 }
 
-static bool was_entered_id_corrected_in_record(const struct loan_facts *f, const json_t *defendant,
-                                               const json_t *input, const char *id_field)
+static bool is_entered_id_number_outdated(const struct loan_facts *f, const json_t *defendant,
+                                          const json_t *input, const char *id_field)
 {
     const char *number = json_string_value(json_object_get(input, id_field));
     return number != NULL &&
@@ -55,7 +55,7 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
     }
     JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
-            if (was_entered_id_corrected_in_record(f, d, answer, numbers[k]))
+            if (is_entered_id_number_outdated(f, d, answer, numbers[k]))
                 return merge_input_into_defendant(d, answer, numbers[k]);
     }
     return json_array_append(defendants, answer) == 0 ? GZ_OK : GZ_MEMORY;
@@ -63,7 +63,7 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
 
 /* Whether the suit's field comes from records or the calculation, so that staff may not enter
  * it. */
-static bool is_derived_suit_field(const char *member)
+static bool is_suit_field_filled_automatically(const char *member)
 {
     static const char *const members[] = {"notes",       "claim", "result", "overdue_since",
                                           "reminded_on", "books", "annexes"};
@@ -84,7 +84,7 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
         /* Two entered fields are not copied: contract_no only identifies the loan, and the
          * calculated claim already includes the costs. */
         if (strcmp(member, "contract_no") == 0 || strcmp(member, "costs") == 0) continue;
-        if (is_derived_suit_field(member))
+        if (is_suit_field_filled_automatically(member))
             return refusef(why, GZ_MALFORMED,
                            "%s 由存证记录和计算得出，不能填写：请删除该项，或更正记录", member);
         if (strcmp(member, "defendants") == 0) {
@@ -102,9 +102,9 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
 /* --- adding the loan notes to the suit -------------------------------------------------------- */
 
 /* Appends a loan note to the suit's list, with the principal and interest paid on it. The bank's
- * books and the claim calculation may split a late payment differently between principal and
- * interest. The calculation's split is used if the last repayment states a balance to check it
- * against, or if the difference is within rounding. */
+ * books and the claim calculation may disagree on how much of a late payment was principal. The
+ * calculated amount is used if it differs only by rounding, or if the last repayment states a
+ * balance against which it can be checked. Otherwise the books' amount is used. */
 static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
 {
     struct loan_sums paid = {0};
@@ -174,7 +174,7 @@ static void set_default_guarantee_titles(json_t *suit)
 
 /* Sets "in_contract" on each guarantee that is part of the loan contract. Court documents then cite
  * the loan contract's clauses for it, and the contract is filed only once. */
-static void mark_guarantees_within_loan_contract(json_t *suit)
+static void mark_guarantees_included_in_loan_contract(json_t *suit)
 {
     const json_t *title = json_path_get(suit, "contract/title");
     JSON_EACH(d, json_object_get(suit, "defendants")) {
@@ -270,16 +270,16 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     json_object_set(suit, "claim", claim->input_json);
     json_object_set(suit, "result", claim->result_json);
     json_object_set_new(suit, "evidence", json_array());
-    TRY(fill_suit_from_collected_data(collected, suit, NULL));
+    TRY(fill_suit_from_robot_data(collected, suit, NULL));
     TRY(merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), why));
     TRY(merge_staff_input_into_suit(f, suit, input.field_values, why));
     TRY(suit_manual_edits_apply(f, input.edits, suit, edit_seqs));
     TRY(suit_reapply_record_corrections(f, recorded, collected, edit_seqs, suit));
     remove_unsued_defendants(json_object_get(suit, "defendants"));
-    suit_drop_defendants_with_successor(json_object_get(suit, "defendants"));
+    suit_drop_defendants_with_legal_successor(json_object_get(suit, "defendants"));
     if (json_array_size(input.edits) > 0)
         normalise_edited_defendants(json_object_get(suit, "defendants"));
-    mark_guarantees_within_loan_contract(suit);
+    mark_guarantees_included_in_loan_contract(suit);
     *out = suit;
     suit = NULL;
     return GZ_OK;
@@ -294,7 +294,7 @@ enum gz_err suit_compose_liable_parties(const struct loan_facts *f, const json_t
     DEFER(buf_fini) struct buf why = {0};
     if (suit == NULL || edit_seqs == NULL) return GZ_MEMORY;
     DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
-    TRY(fill_suit_from_collected_data(collected, suit, NULL));
+    TRY(fill_suit_from_robot_data(collected, suit, NULL));
     enum gz_err e = merge_staff_input_into_suit(f, suit, suit_settings_for_loan(settings, f), &why);
     if (e != GZ_MEMORY) e = suit_manual_edits_apply(f, edits, suit, edit_seqs);
     if (e != GZ_MEMORY)

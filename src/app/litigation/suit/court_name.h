@@ -1,6 +1,6 @@
 /* Looks up courts' names in the list of courts that the bank last downloaded. */
 #pragma once
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 
 enum { COURT_NAME_MAX = 192 };
 

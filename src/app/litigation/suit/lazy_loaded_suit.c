@@ -139,7 +139,7 @@ enum gz_err loaded_suit_get_json(struct loaded_suit *s, json_t **out)
     return s->json == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
-enum gz_err loaded_suit_read_pre_suit_checks(struct loaded_suit *s, struct screening_results *out)
+enum gz_err loaded_suit_read_pre_filing_checks(struct loaded_suit *s, struct screening_results *out)
 {
     DEFER(json_unref) json_t *rows = NULL;
     TRY(parse_stored_suit_part(s, SUIT_PART_SCREENING, &rows));
@@ -155,7 +155,7 @@ enum gz_err loaded_suit_get_last_record_seq(struct loaded_suit *s, uint64_t *out
     *out = 0;
     if (text.n > 0 && text_to_u64(text, INT64_MAX, out) != GZ_OK) return GZ_CORRUPT;
     if (*out != 0) return GZ_OK;
-    TRY(newest_record_received_until(s->db, s->row->matter_id, s->row->drafted_ms, &then));
+    TRY(newest_loan_record_received_by_time(s->db, s->row->matter_id, s->row->drafted_ms, &then));
     *out = then.seq;
     return GZ_OK;
 }
@@ -165,20 +165,21 @@ enum gz_err loaded_suit_read_claim_calculation(struct loaded_suit *s, json_t **o
     return parse_stored_suit_part(s, SUIT_PART_CALCULATION, out);
 }
 
-void suit_edits_fini(struct suit_edits *m)
+void suit_edits_fini(struct suit_manual_edits_and_court_replies *m)
 {
     json_decref(m->stored);
 }
 
-enum gz_err loaded_suit_read_manual_edits(struct loaded_suit *s, struct suit_edits *out)
+enum gz_err loaded_suit_read_manual_edits(struct loaded_suit                         *s,
+                                          struct suit_manual_edits_and_court_replies *out)
 {
     json_t *stored = NULL;
     TRY(parse_stored_suit_part(s, SUIT_PART_EDITS, &stored));
-    *out = (struct suit_edits){.stored = stored,
-                               .last_edit_id = json_member_int(stored, "last"),
-                               .history = json_object_get(stored, "rows"),
-                               .replies = json_object_get(stored, "replies"),
-                               .promises_stamped_documents =
-                                   json_member_flag(stored, "promises_seals")};
+    *out = (struct suit_manual_edits_and_court_replies){
+        .stored = stored,
+        .last_edit_id = json_member_int(stored, "last"),
+        .history = json_object_get(stored, "rows"),
+        .replies = json_object_get(stored, "replies"),
+        .promises_stamped_documents = json_member_bool(stored, "promises_seals")};
     return GZ_OK;
 }

@@ -20,7 +20,7 @@ struct suit_filings {
     size_t                      n;
     /* The filing that opened the suit, or &no_filing if the suit was never filed. */
     const struct loaded_filing *first_instance;
-    unsigned decoded_kinds; /* a bit for each filing kind whose statuses are decoded */
+    unsigned decoded_kinds; /* bit mask of the filing kinds whose `status` is filled in */
 };
 void suit_filings_fini(struct suit_filings *f); /* Use with DEFER. */
 
@@ -68,7 +68,8 @@ enum gz_err loaded_suit_get_json_text(struct loaded_suit *s, struct bytes *out);
 enum gz_err loaded_suit_get_json(struct loaded_suit *s, json_t **out);
 /* Appends to *out the results of the pre-suit checks that were stored with the draft, including
  * officers' overrides. */
-enum gz_err loaded_suit_read_pre_suit_checks(struct loaded_suit *s, struct screening_results *out);
+enum gz_err loaded_suit_read_pre_filing_checks(struct loaded_suit       *s,
+                                               struct screening_results *out);
 /* Gets the sequence number of the loan's newest record at the time of drafting. Older drafts did
  * not store the number; for them the newest record received before the draft was stored is used. */
 enum gz_err loaded_suit_get_last_record_seq(struct loaded_suit *s, uint64_t *out);
@@ -76,9 +77,9 @@ enum gz_err loaded_suit_get_last_record_seq(struct loaded_suit *s, uint64_t *out
  * made by an older release. */
 enum gz_err loaded_suit_read_claim_calculation(struct loaded_suit *s, json_t **out);
 
-/* The manual edits, and the replies to a court, that a draft suit includes. Drafts of older
- * releases have neither. */
-struct suit_edits {
+/* The manual edits that staff made to a draft suit, and their replies to a court's requests. Drafts
+ * of older releases have neither. */
+struct suit_manual_edits_and_court_replies {
     /* Owns the JSON that the other members point to; NULL in older drafts */
     json_t *stored;
     int64_t last_edit_id; /* the ID of the newest manual edit in the draft */
@@ -86,5 +87,6 @@ struct suit_edits {
     json_t *replies;      /* the staff's answers to a court's requests, or NULL */
     bool    promises_stamped_documents; /* one of the replies promises stamped documents */
 };
-void        suit_edits_fini(struct suit_edits *m); /* Use with DEFER. */
-enum gz_err loaded_suit_read_manual_edits(struct loaded_suit *s, struct suit_edits *out);
+void        suit_edits_fini(struct suit_manual_edits_and_court_replies *m); /* Use with DEFER. */
+enum gz_err loaded_suit_read_manual_edits(struct loaded_suit                         *s,
+                                          struct suit_manual_edits_and_court_replies *out);

@@ -4,7 +4,7 @@ app_sources += files(
   'compose_suit.c',
   'apply_record_corrections.c',
   'court_name.c',
-  'draft_problem_answers.c',
+  'answers_to_suit_draft_problems.c',
   'filing_encryption.c',
   'suit_as_filed.c',
   'lazy_loaded_suit.c',

@@ -61,7 +61,7 @@ static bool filing_field_contains_name(const json_t *form_fields, const char *fi
 static const char *defendant_role_in_filing(const json_t *elements, const json_t *all_participants,
                                             const json_t *participant)
 {
-    DEFER(json_unref) json_t *label = docket_roster_label(all_participants, participant);
+    DEFER(json_unref) json_t *label = case_participant_display_name(all_participants, participant);
     const json_t             *name = json_object_get(participant, "name");
     if (filing_field_contains_name(elements, "guarantor", name)) return "guarantor";
     return filing_field_contains_name(elements, "collateral_provider", label) ? "owner"
@@ -168,5 +168,5 @@ json_t *suit_rebuild_from_filing(const json_t *filing_data, const char *court_na
 
 bool suit_is_rebuilt_from_filing(const json_t *suit)
 {
-    return json_member_flag(suit, mark);
+    return json_member_bool(suit, mark);
 }

@@ -23,16 +23,16 @@ static struct cited_record citation_entry_for_record(int64_t                    
 
 /* Whether the record `correction` corrects a field of the record `corrected` that a court may see.
  * Other corrections are not cited, because they may hold an account number. */
-static bool corrects_court_visible_field(const struct voucher_record *correction,
-                                         const struct voucher_record *corrected)
+static bool does_correction_change_court_visible_field(const struct voucher_record *correction,
+                                                       const struct voucher_record *corrected)
 {
     return bytes_eq(correction->corrects, corrected->id) && correction->corrected_name.n > 0 &&
            court_may_see_record_field(corrected->kind, correction->corrected_name);
 }
 
-enum gz_err cited_records_write_citation(const struct loan_facts            *f,
-                                         const struct voucher_record *const *records, size_t n,
-                                         struct buf *out, size_t *cited_n)
+enum gz_err write_citation_of_records(const struct loan_facts            *f,
+                                      const struct voucher_record *const *records, size_t n,
+                                      struct buf *out, size_t *cited_n)
 {
     struct cited_record *list = calloc(f->rows.records_n + 1, sizeof *list);
     size_t               found = 0;
@@ -40,7 +40,9 @@ enum gz_err cited_records_write_citation(const struct loan_facts            *f,
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         size_t                       k = 0;
-        while (k < n && records[k] != r && !corrects_court_visible_field(r, records[k])) k++;
+        while (k < n && records[k] != r &&
+               !does_correction_change_court_visible_field(r, records[k]))
+            k++;
         if (k < n) list[found++] = citation_entry_for_record(f->matter_id, r);
     }
     const enum gz_err e = exhibit_citation_encode(list, found, out);

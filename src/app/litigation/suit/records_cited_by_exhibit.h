@@ -8,9 +8,9 @@
 /* Appends a citation (litigation/exhibit_source_citation.h) of these records, and of any
  * corrections to those of their fields that a court may see. *cited_n is the number of records
  * cited. */
-enum gz_err cited_records_write_citation(const struct loan_facts            *f,
-                                         const struct voucher_record *const *records, size_t n,
-                                         struct buf *out, size_t *cited_n);
+enum gz_err write_citation_of_records(const struct loan_facts            *f,
+                                      const struct voucher_record *const *records, size_t n,
+                                      struct buf *out, size_t *cited_n);
 
 struct cited_records {
     size_t                        n;

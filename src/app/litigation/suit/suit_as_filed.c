@@ -61,7 +61,8 @@ static enum gz_err insert_docket_entry_by_time(json_t *docket, json_t *entry)
 
 /* Merges in the docket entries that the court reported earlier and has since lost. A deadline that
  * a court has set keeps running even if its platform has forgotten it. */
-static enum gz_err restore_lost_docket_entries(struct db *db, int64_t filing_id, json_t *status)
+static enum gz_err restore_docket_entries_lost_by_court(struct db *db, int64_t filing_id,
+                                                        json_t *status)
 {
     DEFER(kept_status_fini) struct kept_status k = {0};
     const enum gz_err                          e = kept_status_get(db, filing_id, &k);
@@ -92,7 +93,7 @@ static enum gz_err load_initial_filing_status(struct suit_as_filed_reader *h,
     if (!json_is_array(json_object_get(status, "docket")) &&
         json_object_set_new(status, "docket", json_array()) != 0)
         return GZ_MEMORY;
-    TRY(restore_lost_docket_entries(h->suit->db, f->id, status));
+    TRY(restore_docket_entries_lost_by_court(h->suit->db, f->id, status));
     json_decref(h->status);
     h->status = json_incref(status);
     return docket_remove_cancelled(status);
@@ -100,8 +101,8 @@ static enum gz_err load_initial_filing_status(struct suit_as_filed_reader *h,
 
 /* Adds a docket entry for supplementary material that was filed on a court's website. The website
  * issues a receipt for such material, but adds nothing to the suit's docket. */
-static enum gz_err add_docket_entry_for_web_supplement(const struct suit_as_filed_reader *h,
-                                                       const json_t                      *status)
+static enum gz_err add_docket_entry_for_website_supplement(const struct suit_as_filed_reader *h,
+                                                           const json_t *status)
 {
     if (json_object_get(status, "site") == NULL) return GZ_OK;
     DEFER(json_unref)
@@ -138,7 +139,7 @@ enum gz_err suit_as_filed_add_participants(struct suit_as_filed *h, const char *
     const size_t before = h->participant_lists.n;
     POOL_APPEND(&h->pool, h->participant_lists, &participant_list);
     if (h->participant_lists.n > before) stored = NULL;
-    return pool_check_allocations(&h->pool);
+    return pool_check_for_failed_allocation(&h->pool);
 }
 
 static json_t *defendants_from_website_form(const json_t *application)
@@ -178,8 +179,8 @@ static void load_claimed_costs(struct suit_as_filed *as_filed, const json_t *sum
 
 /* Reads the claimed loan notes and collateral from the bank's own copy of the filed suit, because
  * the form on a court's website has neither. */
-static enum gz_err load_claims_of_website_filing(const struct suit_as_filed_reader *h,
-                                                 const struct filing               *f)
+static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as_filed_reader *h,
+                                                            const struct filing               *f)
 {
     DEFER(suit_fini) struct suit former = {0};
     DEFER(loaded_suit_fini)
@@ -187,7 +188,7 @@ static enum gz_err load_claims_of_website_filing(const struct suit_as_filed_read
     struct loaded_suit *sent = h->suit;
     json_t             *suit;
     if (!hash_eq(sent->row->content_hash, f->approved)) {
-        const enum gz_err e = suit_get_reviewed_version(sent->db, sent->row, &former);
+        const enum gz_err e = suit_get_last_reviewed_draft(sent->db, sent->row, &former);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         if (e == GZ_OK) sent = &earlier;
     }
@@ -220,8 +221,8 @@ static void load_collateral_names_from_filing(struct suit_as_filed *as_filed, js
 
 /* Applies a filing's structured data to the suit as the court has it. Each part that the filing
  * contains, such as the parties or the collateral, replaces the earlier one. */
-static enum gz_err apply_filed_parties_and_claims(const struct suit_as_filed_reader *h,
-                                                  const struct filing *f, const json_t *status)
+static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_filed_reader *h,
+                                                       const struct filing *f, const json_t *status)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(filing_decrypt_data(h->suit->bank, h->suit->db, f, &text));
@@ -247,7 +248,7 @@ static enum gz_err apply_filed_parties_and_claims(const struct suit_as_filed_rea
     JSON_EACH(number, subject)
         append_json_string_to_names(&held->pool, &held->loan_note_numbers, number);
     if (elements != NULL) load_collateral_names_from_filing(held, elements);
-    return application == NULL ? GZ_OK : load_claims_of_website_filing(h, f);
+    return application == NULL ? GZ_OK : load_notes_and_collateral_from_bank_copy(h, f);
 }
 
 /* Applies an amendment of the claim from the time when the court granted it. The participants keep
@@ -270,23 +271,25 @@ static enum gz_err apply_granted_amendment(const struct suit_as_filed_reader *h,
     if (amended == NULL) return GZ_OK;
     return suit_as_filed_add_participants(
         h->as_filed, at,
-        docket_roster_amend(suit_as_filed_participants_at(h->as_filed, NULL)->stored, amended));
+        case_participants_apply_amendment(suit_as_filed_participants_at(h->as_filed, NULL)->stored,
+                                          amended));
 }
 
-/* --- applying each of the suit's filings in turn ---------------------------------------------- */
+/* --- updating the suit from each of its filings in turn --------------------------------------- */
 
 /* Applies one filing and the court's status of that filing. The status is parsed afresh instead of
  * taken from the loaded suit's cache, because this module edits the status. */
-static enum gz_err apply_filing_and_its_court_status(struct suit_as_filed_reader *h,
-                                                     const struct filing *f, enum filing_kind kind)
+static enum gz_err update_suit_from_filing_and_court_status(struct suit_as_filed_reader *h,
+                                                            const struct filing         *f,
+                                                            enum filing_kind             kind)
 {
     const bool                is_suit = kind == FILING_OF_SUIT;
     const bool                is_added = kind == FILING_OF_SUPPLEMENT && h->status != NULL;
     DEFER(json_unref) json_t *status = is_suit || is_added ? parse_json_buffer(&f->status) : NULL;
     if (!json_is_object(status)) return GZ_OK;
     TRY(is_suit ? load_initial_filing_status(h, f, status)
-                : add_docket_entry_for_web_supplement(h, status));
-    return apply_filed_parties_and_claims(h, f, status);
+                : add_docket_entry_for_website_supplement(h, status));
+    return copy_parties_and_claims_from_filing(h, f, status);
 }
 
 enum gz_err suit_as_filed_read(struct loaded_suit *s, struct suit_as_filed *out)
@@ -299,14 +302,14 @@ enum gz_err suit_as_filed_read(struct loaded_suit *s, struct suit_as_filed *out)
     POOL_EACH(f, *filings)
         TRY(f->kind == FILING_OF_AMENDMENT
                 ? apply_granted_amendment(&h, f)
-                : apply_filing_and_its_court_status(&h, &f->row, f->kind));
+                : update_suit_from_filing_and_court_status(&h, &f->row, f->kind));
     if (h.status == NULL) return GZ_MISSING;
     TRY(court_status_decode(h.status, NULL, &held.status));
     held.reference = pool_copy_string(&held.pool, bytes_str(s->row->reference));
     held.received_on =
         first_court_receipt_date(&filings->first_instance->row, held.status.received_on);
     held.filing_id = filings->first_instance->row.id;
-    TRY(pool_check_allocations(&held.pool));
+    TRY(pool_check_for_failed_allocation(&held.pool));
     *out = held;
     held = (struct suit_as_filed){0};
     return GZ_OK;
@@ -317,7 +320,7 @@ enum gz_err suit_as_filed_read_judgment_orders(struct loaded_suit *s, struct sui
     DEFER(court_document_fini) struct court_document paper = {0};
     const struct suit_filings                       *filings;
     const struct docket_entry                       *entry =
-        docket_find_current_decision(&h->status.progress.docket).judgment_orders_entry;
+        docket_find_standing_court_decision(&h->status.progress.docket).judgment_orders_entry;
     const char *sm3 = docket_entry_file_hash(entry);
     struct hash digest;
     if (text_from_hex(bytes_str(sm3), digest.b, sizeof digest.b) != GZ_OK) return GZ_OK;

@@ -42,7 +42,7 @@ struct suit_as_filed {
     struct identifier_list loan_note_numbers,
         collateral;               /* the loan note numbers and the collateral claimed */
     struct money       costs;     /* the costs claimed */
-    int64_t            filing_id; /* the filing under which the court's documents are stored */
+    int64_t            filing_id; /* the ID of the filing that the court's documents belong to */
     /* The file with what the judgment orders; empty until suit_as_filed_read_judgment_orders is
      * called. */
     struct buf         judgment_orders;

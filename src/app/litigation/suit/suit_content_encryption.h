@@ -13,7 +13,7 @@ struct suit_stored_content {
     /* The sequence number of the loan's newest record at drafting; 0 if unknown. */
     uint64_t      last_record_seq;
     const json_t *calculation; /* the claim as calculated at drafting, or NULL */
-    /* staff's manual edits (struct suit_edits), or NULL */
+    /* staff's manual edits (struct suit_manual_edits_and_court_replies), or NULL */
     const json_t *edits;
 };
 /* Encrypts the suit's whole content `t` into s->encrypted_draft and sets its digest
@@ -30,7 +30,8 @@ enum suit_content_part {
     SUIT_PART_CALCULATION,
     SUIT_PART_EDITS
 };
-/* Decrypts all parts into *all, which must be empty. GZ_CORRUPT: the stored text is damaged. */
+/* Decrypts the suit's whole stored content into *all, which must be empty. GZ_CORRUPT: the stored
+ * text is damaged. */
 enum gz_err  suit_content_decrypt_all_parts(const struct bank *bank, struct db *db,
                                             const struct suit *s, struct buf *all);
 /* Returns one part of a suit's decrypted content, or an empty value if that part is absent. */

@@ -7,7 +7,7 @@
 
 /* Returns a new array of the suit's evidence items in numbered order. The items are not copied. */
 json_t     *suit_evidence_list_items(const json_t *suit);
-/* Stores each item in the suit's "evidence" or "annexes". */
+/* Stores the items in the suit: annexes in its JSON field "annexes", the others in "evidence". */
 enum gz_err suit_evidence_store_items(json_t *suit, const json_t *items);
 
 /* Returns the recorded file that an evidence item presents. Items from earlier releases always

@@ -116,8 +116,8 @@ struct party_namesake_suffix defendant_disambiguating_suffix(const json_t *defen
     struct namesake_label_input own = {bytes_str(defendant_name(defendant)),
                                        bytes_str(defendant_id_number_or_name(defendant)), 0};
     JSON_EACH(other, defendants)
-        namesake_extend_suffix_until_distinct(&own, bytes_str(defendant_name(other)),
-                                              bytes_str(defendant_id_number_or_name(other)));
+        lengthen_id_suffix_to_distinguish_namesake(&own, bytes_str(defendant_name(other)),
+                                                   bytes_str(defendant_id_number_or_name(other)));
     return party_namesake_suffix_of(&own);
 }
 
@@ -168,20 +168,21 @@ size_t defendant_find_index(const struct loan_facts *f, const json_t *defendants
 
 /* Returns the name of the JSON field in which an item of this list (collateral or evidence) names
  * the party that it concerns. */
-static const char *party_field_name_for_list(const char *list_name)
+static const char *party_field_of_collateral_or_evidence(const char *list_name)
 {
     return strcmp(list_name, "collateral") == 0 ? "owner" : "about";
 }
 
 /* Applies an edit's "add" or "drop" step to a list of the suit. If `party_label` is not NULL, it is
  * written into the item as the name of the party concerned. */
-static enum gz_err add_or_drop_list_item(json_t *list, const json_t *step, json_t *party_label)
+static enum gz_err apply_add_or_drop_edit_to_list(json_t *list, const json_t *step,
+                                                  json_t *party_label)
 {
     const json_t *added = json_object_get(step, "add");
     DEFER(json_unref)
     json_t *item = json_deep_copy(added != NULL ? added : json_object_get(step, "drop"));
     if (party_label != NULL)
-        json_object_set(item, party_field_name_for_list(json_member_str(step, "list")),
+        json_object_set(item, party_field_of_collateral_or_evidence(json_member_str(step, "list")),
                         party_label);
     if (added != NULL) return json_array_append(list, item) == 0 ? GZ_OK : GZ_MEMORY;
     size_t at = 0;
@@ -196,7 +197,7 @@ json_t *suit_manual_edits_apply_to_costs(const json_t *edits, const json_t *cost
     JSON_EACH(correction, edits)
         JSON_EACH(step, json_object_get(correction, "steps"))
             if (strcmp(json_member_str(step, "list"), "costs") == 0 &&
-                add_or_drop_list_item(list, step, NULL) != GZ_OK)
+                apply_add_or_drop_edit_to_list(list, step, NULL) != GZ_OK)
                 return NULL;
     return json_incref(list);
 }
@@ -205,8 +206,9 @@ static void rename_party_in_list(json_t *suit, const char *list, const char *old
                                  json_t *new_name)
 {
     JSON_EACH(item, json_object_get(suit, list))
-        if (strcmp(json_member_str(item, party_field_name_for_list(list)), old_name) == 0)
-            json_object_set(item, party_field_name_for_list(list), new_name);
+        if (strcmp(json_member_str(item, party_field_of_collateral_or_evidence(list)), old_name) ==
+            0)
+            json_object_set(item, party_field_of_collateral_or_evidence(list), new_name);
 }
 
 static enum gz_err apply_set_field_step(json_t *suit, json_t *party, const json_t *step)
@@ -245,7 +247,7 @@ static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const json
             json_object_set_new(suit, list, json_array());
         DEFER(json_unref)
         json_t *label = party == NULL ? NULL : defendant_unique_display_name(defendants, party);
-        return add_or_drop_list_item(json_object_get(suit, list), step, label);
+        return apply_add_or_drop_edit_to_list(json_object_get(suit, list), step, label);
     }
     char        place[128];
     const char *member = json_member_str(step, "member");
@@ -258,8 +260,9 @@ static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const json
 /* Applies one step of a manual edit, and then updates the names by which collateral and evidence
  * refer to defendants. Such a name changes if the step changes a defendant's name or number, or
  * adds somebody of the same name. */
-static enum gz_err apply_edit_step_and_update_names(const struct loan_facts *f, const json_t *step,
-                                                    json_t *seq, json_t *suit, json_t *edit_seqs)
+static enum gz_err apply_edit_step_and_update_party_names(const struct loan_facts *f,
+                                                          const json_t *step, json_t *seq,
+                                                          json_t *suit, json_t *edit_seqs)
 {
     DEFER(json_unref) json_t *before = json_array();
     const json_t             *defendants = json_object_get(suit, "defendants");
@@ -281,7 +284,7 @@ enum gz_err suit_manual_edits_apply(const struct loan_facts *f, const json_t *ed
 {
     JSON_EACH(correction, edits)
         JSON_EACH(step, json_object_get(correction, "steps"))
-            TRY(apply_edit_step_and_update_names(f, step, json_object_get(correction, "seq"), suit,
-                                                 edit_seqs));
+            TRY(apply_edit_step_and_update_party_names(f, step, json_object_get(correction, "seq"),
+                                                       suit, edit_seqs));
     return GZ_OK;
 }

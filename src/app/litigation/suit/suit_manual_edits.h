@@ -44,7 +44,7 @@ json_t     *suit_manual_edits_apply_to_costs(const json_t *edits, const json_t *
 /* Returns the text that identifies a defendant: the credit code or identity number, else the
  * name. */
 const char *defendant_id_number_or_name(const json_t *defendant);
-/* The defendant's name. A shop without a name goes by its operator's. */
+/* Returns the defendant's name. For a sole trader without a trade name, it is the owner's. */
 const char *defendant_name(const json_t *defendant);
 /* Returns the index of the defendant who has this identity number, credit code or name, or had it
  * before a record was corrected. Returns the list's size if there is none. */

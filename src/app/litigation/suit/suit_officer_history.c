@@ -12,26 +12,26 @@ struct officer_tenure {
 
 static enum gz_err add_officer_tenure(void *officers, const struct suit_handover *h)
 {
-    struct former_officers     *f = officers;
-    const struct date           on = date_in_beijing((struct time){.s = h->at_ms / 1000});
+    struct former_officers_of_suits *f = officers;
+    const struct date                on = date_in_beijing((struct time){.s = h->at_ms / 1000});
     const struct officer_tenure term = {h->suit_id, h->from_account, date_to_days(on), f->names.n};
     TRY(buf_add(&f->names, h->from_person));
     TRY(buf_add_byte(&f->names, 0));
     return buf_add(&f->tenures, (struct bytes){(const uint8_t *)&term, sizeof term});
 }
 
-enum gz_err former_officers_read(struct db *db, struct former_officers *out)
+enum gz_err former_officers_read(struct db *db, struct former_officers_of_suits *out)
 {
     return suit_handovers_visit_all(db, add_officer_tenure, out);
 }
 
-void former_officers_fini(struct former_officers *f)
+void former_officers_fini(struct former_officers_of_suits *f)
 {
     buf_fini(&f->tenures);
     buf_fini(&f->names);
 }
 
-struct suit_officer suit_officer_on_day(const struct former_officers *f, int64_t suit_id,
+struct suit_officer suit_officer_on_day(const struct former_officers_of_suits *f, int64_t suit_id,
                                         struct suit_officer present, struct date day)
 {
     const struct officer_tenure *all = (const void *)f->tenures.p;

@@ -17,15 +17,15 @@ struct suit_officer {
 };
 
 /* The former officers of all suits. {0} holds none. */
-struct former_officers {
+struct former_officers_of_suits {
     struct buf tenures, names;
 };
 /* Reads the former officers of all suits in one query. Every hand-over of a suit changes
  * suit_list_cache_version, so a response that is cached under that version stays correct. */
-enum gz_err former_officers_read(struct db *db, struct former_officers *out);
-void        former_officers_fini(struct former_officers *f); /* Use with DEFER. */
+enum gz_err former_officers_read(struct db *db, struct former_officers_of_suits *out);
+void        former_officers_fini(struct former_officers_of_suits *f); /* Use with DEFER. */
 
 /* Returns the officer in charge of the suit at the end of `day`; `present` is today's officer. The
  * day of a hand-over belongs to the successor. */
-struct suit_officer suit_officer_on_day(const struct former_officers *f, int64_t suit_id,
+struct suit_officer suit_officer_on_day(const struct former_officers_of_suits *f, int64_t suit_id,
                                         struct suit_officer present, struct date day);

@@ -32,7 +32,7 @@ static json_t *legal_representative_of_firm(const struct loan_facts     *f,
 static bool is_record_field_corrected(const struct loan_facts *f, const struct voucher_record *r,
                                       const char *field)
 {
-    const struct voucher_text value = loan_field_with_correction(f, r, field);
+    const struct voucher_text value = loan_field_value_and_its_correction(f, r, field);
     return value.by != NULL && !bytes_eq(value.text, value.original);
 }
 
@@ -112,8 +112,8 @@ static size_t defendant_role_rank(const json_t *defendant)
     return i;
 }
 
-/* Returns the defendant's identity number or credit code, as `id_field` selects. A shop without a
- * trade name is sued as its operator, and so has the operator's identity number. */
+/* Returns the defendant's identity number or credit code, as `id_field` selects. A sole trader
+ * without a trade name is sued in the owner's name, and so has the owner's identity number. */
 static const char *defendant_id_number(const json_t *defendant, const char *id_field)
 {
     const json_t *proprietor = json_object_get(defendant, "operator");
@@ -157,7 +157,7 @@ json_t *suit_defendants_from_records(const struct loan_facts *f)
 
 /* Whether another defendant in the list is this defendant's legal successor. If a successor
  * identifies the predecessor only by a name that two defendants share, it counts for neither. */
-static bool defendant_has_successor(const json_t *defendants, const json_t *defendant)
+static bool defendant_has_legal_successor(const json_t *defendants, const json_t *defendant)
 {
     const struct bytes name = bytes_str(defendant_name(defendant));
     bool               has_namesake = false, is_named = false;
@@ -172,10 +172,11 @@ static bool defendant_has_successor(const json_t *defendants, const json_t *defe
     return is_named && !has_namesake;
 }
 
-void suit_drop_defendants_with_successor(json_t *list)
+void suit_drop_defendants_with_legal_successor(json_t *list)
 {
     for (size_t i = json_array_size(list); i-- > 0;)
-        if (defendant_has_successor(list, json_array_get(list, i))) json_array_remove(list, i);
+        if (defendant_has_legal_successor(list, json_array_get(list, i)))
+            json_array_remove(list, i);
 }
 
 static enum gz_err set_date_field(json_t *object, const char *member, struct bytes text)
@@ -197,7 +198,7 @@ static json_t *contract_clauses_from_record(const struct loan_facts     *f,
     return out;
 }
 
-static const char *signing_place_for_channel(struct bytes channel)
+static const char *place_of_signing_for_online_channel(struct bytes channel)
 {
     if (bytes_eq(channel, BYTES_LIT("手机银行"))) return "手机银行（线上签订）";
     if (bytes_eq(channel, BYTES_LIT("网上银行"))) return "网上银行（线上签订）";
@@ -206,10 +207,10 @@ static const char *signing_place_for_channel(struct bytes channel)
 
 enum gz_err suit_contract_from_record(const struct loan_facts *f, json_t **out)
 {
-    const struct voucher_record               *r = loan_first_contract(f);
-    const struct repayment_method_form_wording method =
+    const struct voucher_record                        *r = loan_first_contract(f);
+    const struct repayment_method_as_shown_in_complaint method =
         repayment_method_from_bank_text(loan_field_value(f, r, "repayment_method"));
-    const char *place = signing_place_for_channel(loan_field_value(f, r, "channel"));
+    const char *place = place_of_signing_for_online_channel(loan_field_value(f, r, "channel"));
     json_t     *c = json_object();
     *out = c;
     if (c == NULL) return GZ_MEMORY;

@@ -8,9 +8,9 @@
 #include "app/litigation/lists/choose_hearing_attendee.h"
 #include "app/litigation/lists/reassign_todos.h"
 #include "app/litigation/lists/reassign_suits.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/loan_history_parties.h"
+#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history_fixture.h"
 #include "app/record/matter_keys.h"
 #include "base/beijing.h"
@@ -83,7 +83,7 @@ static void give_loan(int n, const char *due, const char *more)
                    n, n, n, n, due, due, more);
     loan_history_free(&w.lives[n]);
     w.lives[n] = history_of_quoted(text);
-    loan_history_mark_unproved_demands(w.lives[n]);
+    loan_history_mark_demands_not_proved_served(w.lives[n]);
     POOL_EACH(party, w.lives[n]->parties)
         party->mode = strstr(more, "joint")     ? GUARANTEE_MODE_JOINT
                       : strstr(more, "general") ? GUARANTEE_MODE_GENERAL
@@ -383,7 +383,7 @@ static void the_calendar_has_the_days_of_suits_however_far(void **state)
     assert_member_text(far, "next", "{'date':'2027-03-01','items':[{'what':'补正','n':1}]}");
     read_list(&w.yu, &l);
     assert_int_equal(todo_list_get_suit_states(&l, &work), 1);
-    assert_int_equal(daily_todo_make_for_suit(&work->task_facts, DAY_HAND_IN).due.month, 3);
+    assert_int_equal(daily_todo_make_task_for_suit(&work->task_facts, DAY_HAND_IN).due.month, 3);
 
     give_loan(3, "2026-06-01",
               FILED("S3", TOLD("S3", "supplement_due", "2026-12-29")
@@ -404,8 +404,8 @@ static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
         .viewer = &w.yu, .today = w.today, .assignees.context = {&w.f.bank, w.f.db, {0}}};
     DEFER(json_unref) json_t                     *page = json_object();
     DEFER(loan_history_free) struct loan_history *history = history_of_quoted("{'id':'L1'}");
-    struct deadline                               uncounted = deadline_unknown_placeholder(w.today);
-    const struct deadline_rows                    rows = {&uncounted, .n = 1};
+    struct deadline            uncounted = placeholder_for_incalculable_deadlines(w.today);
+    const struct deadline_rows rows = {&uncounted, .n = 1};
     (void)state;
     assert_ok(todo_list_begin(&l));
     assert_ok(todo_list_add_deadlines(
@@ -478,7 +478,7 @@ static bool was_looked_at(const struct account *owner)
     DEFER(deadline_rows_fini) struct deadline_rows rows = rows_of_loan(2, is_listed);
     struct todo_assignee                           h;
     const struct deadline                         *row = &rows.all[0];
-    const struct todo_item_seen_key                look = {2, row->wording->api_name, row->last,
+    const struct todo_item_seen_by_account         look = {2, row->wording->api_name, row->last,
                                                            todo_urgency_of(row), 0};
     assert_ok(todo_assignee_get(&(struct assignee_lookup_context){&w.f.bank, w.f.db, {0}}, look,
                                 row->suit, &h));
@@ -682,8 +682,8 @@ static void tasks_and_reminders_follow_a_hand_over(void **state)
 
 static void the_successor_attends_and_earlier_days_keep_their_officer(void **state)
 {
-    DEFER(former_officers_fini) struct former_officers former = {0};
-    const struct suit_officer                          present = {w.far.id, "far"};
+    DEFER(former_officers_fini) struct former_officers_of_suits former = {0};
+    const struct suit_officer                                   present = {w.far.id, "far"};
     (void)state;
     GIVE_CASE(3, "青棠区法院", HEARING("2026-12-28", "09:00"));
     send_goer(3, &w.yu, NULL);

@@ -6,7 +6,7 @@
 #include "api/litigation/lists/filed_suits_page.h"
 #include "api/litigation/lists/suit_draft_review_page.h"
 #include "api/litigation/lists/dashboard_json.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/life_fixture.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
@@ -155,7 +155,7 @@ static struct suit add_draft(struct office *o, int64_t loan)
     DEFER(json_unref) json_t *row = json_of_quoted("{'total':'5.00','review':{'version':1}}");
     DEFER(cached_list_entry_fini)
     struct cached_list_entry v = {.matter_id = loan, .suit_id = s.id, .source_version = 1};
-    assert_ok(overview_encrypt(o->page.bank, o->db, row, NULL, &v));
+    assert_ok(list_summary_encrypt(o->page.bank, o->db, row, NULL, &v));
     WRITE(o, list_cache_put(o->db, &v));
     return s;
 }
@@ -419,10 +419,10 @@ static void changes_of_robots_and_restores_show_at_the_next_poll(void **state)
     assert_ok(buf_add_str(&scan.encrypted_data, "sealed"));
     WRITE(&o, scanned_document_add(o.db, &scan, BYTES_LIT("file")));
     ASSERT_NEWS(&o, &page, "\"scans\"");
-    DEFER(unknown_court_filing_fini)
-    struct unknown_court_filing found = {.reference = "F", .state = FOUND_FOREIGN};
+    DEFER(filing_known_only_to_court_fini)
+    struct filing_known_only_to_court found = {.reference = "F", .state = FOUND_FOREIGN};
     assert_ok(buf_add_str(&found.status_json, "{}"));
-    WRITE(&o, unknown_court_filing_put(o.db, &found));
+    WRITE(&o, filing_known_only_to_court_put(o.db, &found));
     ASSERT_NEWS(&o, &page, "\"found\"");
     o.wants_import = true;
     ASSERT_NEWS(&o, &page, "set_back");

@@ -8,7 +8,7 @@
 #include "app/evidence/export_loan_records.h"
 #include "app/litigation/lists/deadline_cache.h"
 #include "app/litigation/lists/suit_list_cache.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/filing/debt_shown_to_defendant.h"
 #include "app/litigation/history/loan_history_json.h"
@@ -125,8 +125,8 @@ static void read_loan_page(struct life *l)
     const char        *why;
     forget_pages(l);
     publish_all(x);
-    assert_ok(loan_facts_read_with_unpublished(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"),
-                                               &l->facts, &why));
+    assert_ok(loan_facts_read_with_unpublished_records(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"),
+                                                       &l->facts, &why));
     assert_ok(loan_history_read(&x->l, l->facts.matter_id, l->day, &l->history));
     l->page = loan_page_json(&x->l, &l->facts, &x->officer, l->day);
     l->total = text_in(l->page, "loan/owed/total");
@@ -175,7 +175,7 @@ static void keep_history(struct life *l)
         in->db,
         &(struct cached_loan_history){.loan_id = id, .encrypted_history = buf_bytes(&sealed)}));
     assert_ok(db_commit(in->db));
-    assert_ok(overviews_rebuild_for_loan(in, id));
+    assert_ok(list_summaries_rebuild_for_loan(in, id));
 }
 
 static enum gz_err check_duties(void *life, const struct loan_deadlines_view *loan)
@@ -193,7 +193,7 @@ static void check_lists(struct life *l)
     keep_history(l);
     assert_ok(deadline_cache_each(l->days, NULL, l->day, check_duties, l));
     assert_ok(deadline_cache_debts_json(l->days, l->day, &debts));
-    assert_ok(suit_list_cache_load_stages(l->suits, l->days, l->day));
+    assert_ok(suit_list_cache_update_suit_stages(l->suits, l->days, l->day));
     assert_ok(suit_list_cache_write_json(l->suits, &all, debts, &text));
     DEFER(json_unref) json_t *list = json_loadb((const char *)text.p, text.n, 0, NULL);
     expect_same(l, BY_LIST, text_in(list, "suits/0/owed/total"));
@@ -248,8 +248,8 @@ static void check_letters(struct life *l)
 {
     DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
     assert_ok(letter_loan_data_load(&l->x->l, l->facts.matter, l->day, &loan));
-    if (letter_lacks_required_reason(&loan)) loan.reason = "提醒按调解书还款";
-    const bool is_refused = letter_loan_refusal_reason(&loan, NOTICE_DEMAND) != NULL;
+    if (letter_needs_justification_from_staff(&loan)) loan.reason = "提醒按调解书还款";
+    const bool is_refused = why_no_letter_is_allowed_for_loan(&loan, NOTICE_DEMAND) != NULL;
     EXPECT(l, is_refused == (l->is_sold || l->is_cleared));
     for (size_t i = 0; !is_refused && i < json_array_size(loan.parties); i++) {
         const struct letter_compose_request order = {i == 0 ? NOTICE_DEMAND : NOTICE_GUARANTOR,
@@ -269,8 +269,9 @@ static void check_phone(struct life *l)
     const struct person_viewing_suit who = {.id_number = BYTES_LIT(LIN), .today = l->day};
     assert_ok(
         find_suit_served_on_defendant(l->x->l.bank, l->x->l.db, l->facts.matter_id, &who, &served));
-    const struct person_role_in_loan me = {PERSON_BORROWER, .id_number = who.id_number};
-    const struct loan_seen_by_party  loan = {l->x->l.settings, &l->facts, &me, l->history, &served};
+    const struct person_role_in_loan             me = {PERSON_BORROWER, .id_number = who.id_number};
+    const struct borrower_or_guarantor_loan_view loan = {l->x->l.settings, &l->facts, &me,
+                                                         l->history, &served};
     assert_ok(defendant_debt_calculate_json(&l->x->l, &loan, &debt));
     const char *told = text_in(debt, "owed/today");
     if (told[0] != 0 || l->given > 0) expect_same(l, BY_PHONE, told);
@@ -283,7 +284,8 @@ static void check_phone_home(struct life *l)
     DEFER(json_unref) json_t        *home = NULL;
     struct page_call                 call = {.now = beijing_midnight(l->day)};
     uint8_t                          person[PERSON_HASH_SIZE];
-    for (bool did = true; did;) assert_ok(person_index_update_next_loan(in->bank, in->db, &did));
+    for (bool did = true; did;)
+        assert_ok(person_to_loan_index_update_next_loan(in->bank, in->db, &did));
     lookup_hash_person(in->bank, BYTES_LIT(LIN), person);
     text_to_hex((struct bytes){person, sizeof person}, call.who.name);
     assert_ok(customer_app_get_home_page(

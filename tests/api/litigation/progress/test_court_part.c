@@ -1,8 +1,8 @@
 /* The court's operative part fills in the officer's form, and counts once he has accepted it. The
  * suit claims 308,778.04 through 30 September 2026. */
-#include "app/litigation/history/court_sent_operative_part.h"
+#include "app/litigation/history/operative_part_from_court.h"
 
-#include "api/litigation/progress/post_judgment_stages.h"
+#include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/judged_fixture.h"
 #include "base/text.h"
 #include "host/json_type_conversions.h"

@@ -7,7 +7,7 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/record/loan_text_encryption.h"
 #include "host/json_path.h"
@@ -68,7 +68,7 @@ static void assert_letter_says(struct judged_desk *d, const char *words)
     assert_ok(letter_loan_data_load(&l, d->history->id, day_of_text(d->today), &loan));
     const struct letter_compose_request order = {NOTICE_DEMAND, json_array_get(loan.parties, 0),
                                                  "TZ-1", ""};
-    const char                         *text = letter_loan_refusal_reason(&loan, NOTICE_DEMAND);
+    const char *text = why_no_letter_is_allowed_for_loan(&loan, NOTICE_DEMAND);
     if (text == NULL) {
         assert_ok(letter_compose(&loan, &order, &letter));
         text = json_string_value(json_path_get(letter, "rows/0/1"));

@@ -1,5 +1,5 @@
 /* The card on which a case's page opens, and the events that it offers, as the docket goes on. */
-#include "api/litigation/progress/next_decision_prompt.h"
+#include "api/litigation/progress/next_decision_on_suit_prompt.h"
 
 #include "api/litigation/progress/deadline_view.h"
 #include "app/litigation/judged_fixture.h"

@@ -14,8 +14,9 @@
 static const struct account reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
 
 /* A step among the last days, with a scan. `record` may stand for the record of the last step. */
-static enum gz_err try_act(struct judged_desk *d, const struct account                      *who,
-                           enum gz_err (*act)(struct deadline_action_request *), const char *typed)
+static enum gz_err try_act(struct judged_desk *d, const struct account *who,
+                           enum gz_err (*act)(struct staff_action_on_deadline_request *),
+                           const char *typed)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(buf_fini) struct buf                       why = {0};
@@ -26,13 +27,13 @@ static enum gz_err try_act(struct judged_desk *d, const struct account          
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
     if (json_is_true(json_object_get(said, "record")))
         json_object_set_new(said, "record", json_string(d->record));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {{l.bank, l.db, who, &permit, clock_now()},
-                                        &loan,
-                                        said,
-                                        BYTES_LIT("%PDF-1.7 a"),
-                                        .why = &why};
-    const enum gz_err              e = act(&x);
+    DEFER(staff_action_on_deadline_request_fini)
+    struct staff_action_on_deadline_request x = {{l.bank, l.db, who, &permit, clock_now()},
+                                                 &loan,
+                                                 said,
+                                                 BYTES_LIT("%PDF-1.7 a"),
+                                                 .why = &why};
+    const enum gz_err                       e = act(&x);
     if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
     return e;
 }
@@ -82,11 +83,12 @@ static void the_docket_governs_until_a_reviewer_prefers_the_entry(void **state)
     assert_pay_by(&d, "2025-06-13");
     assert_checks(&d, "生效日：法院登记为2025年6月3日，本行登记为2025年5月30日。"
                       "付款期限：法院登记为2025年6月13日，本行登记为2025年6月5日。");
-    assert_int_equal(try_act(&d, &d.officer, prefer_manual_entry_over_docket, ABOUT_LAST),
+    assert_int_equal(try_act(&d, &d.officer, let_manual_entry_override_court_docket, ABOUT_LAST),
                      GZ_DENIED);
-    assert_int_equal(try_act(&d, &reviewer, prefer_manual_entry_over_docket, "{'record':true}"),
-                     GZ_MALFORMED);
-    assert_ok(try_act(&d, &reviewer, prefer_manual_entry_over_docket, ABOUT_LAST));
+    assert_int_equal(
+        try_act(&d, &reviewer, let_manual_entry_override_court_docket, "{'record':true}"),
+        GZ_MALFORMED);
+    assert_ok(try_act(&d, &reviewer, let_manual_entry_override_court_docket, ABOUT_LAST));
     assert_pay_by(&d, "2025-06-05");
     assert_checks(&d, "");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("effective", "06-02", "")));
@@ -104,7 +106,7 @@ static void the_courts_time_to_pay_governs_that_of_the_operative_part(void **sta
     take_step(&d, enter_judgment, "{'days':'3'}");
     assert_pay_by(&d, "2025-06-13");
     assert_checks(&d, "履行天数：法院登记为 10 日，本行登记为 3 日。");
-    assert_ok(try_act(&d, &reviewer, prefer_manual_entry_over_docket, ABOUT_LAST));
+    assert_ok(try_act(&d, &reviewer, let_manual_entry_override_court_docket, ABOUT_LAST));
     assert_pay_by(&d, "2025-06-06");
     assert_checks(&d, "");
 }
@@ -144,7 +146,7 @@ static void an_appeal_overrules_an_entered_day_of_effect(void **state)
     assert_checks(&d, "生效日：法院登记2025年5月20日有上诉，本行登记为2025年5月30日。");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(APPEALED WITHDRAWN));
     assert_checks(&d, "生效日：法院登记2025年6月9日撤回上诉，本行登记为2025年5月30日。");
-    assert_ok(try_act(&d, &reviewer, prefer_manual_entry_over_docket, ABOUT_LAST));
+    assert_ok(try_act(&d, &reviewer, let_manual_entry_override_court_docket, ABOUT_LAST));
     assert_pay_by(&d, "2025-06-12");
     assert_checks(&d, "");
 }
@@ -210,16 +212,17 @@ static void enforcement_is_no_money(void **state)
     DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
     const struct litigation_context                           l = litigation_of(&d);
     assert_checks(&d, "法院告知2025年8月19日执行完毕，判项尚未登记，未到账金额不明。");
-    assert_int_equal(try_act(&d, &reviewer, confirm_enforcement_shortfall, ABOUT_LAST), GZ_DENIED);
+    assert_int_equal(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, ABOUT_LAST),
+                     GZ_DENIED);
     take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0','costs':'0'}");
     assert_checks(&d, "法院告知2025年8月19日执行完毕，仍有 106,152.50 元未到账。");
     assert_false(d.debt.is_paid);
     assert_ok(letter_loan_data_load(&l, d.history->id, day_of_text(d.today), &loan));
-    assert_non_null(strstr(letter_loan_refusal_reason(&loan, NOTICE_DEMAND), "执行完毕"));
+    assert_non_null(strstr(why_no_letter_is_allowed_for_loan(&loan, NOTICE_DEMAND), "执行完毕"));
 
     take_step(&d, enter_received_enforcement_money, TRANSFER("09-01", "106000"));
     const struct judged_desk transferred = d;
-    assert_ok(try_act(&d, &reviewer, confirm_enforcement_shortfall, ABOUT_LAST));
+    assert_ok(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, ABOUT_LAST));
     assert_checks(&d, "手工登记的2025年9月1日法院执行款 106,000.00 元使欠款结清。");
     assert_true(d.debt.is_paid);
     assert_int_equal(d.debt.calculated.shortfall, 15250);

@@ -73,7 +73,7 @@ static void a_reversed_payment_that_the_offer_allowed_for_is_not_waived(void **s
     store_plan(&d, SETTLEMENT_AGREED, 5500000);
     DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
     s.agreed_basis =
-        (struct settlement_offer_debt_basis){.paid_fen = 5000000, .is_total_paid_known = true};
+        (struct debt_basis_of_settlement_offer){.paid_fen = 5000000, .is_total_paid_known = true};
     store_changed(&d, &s);
     record_repayment(d.sued.loan, "2025-04-10", "50000.00", "5000.00", "");
     read_debt(&d);
@@ -92,7 +92,7 @@ static void a_plan_that_turns_out_kept_outlasts_its_successor(void **state)
     store_plan(&d, SETTLEMENT_AGREED, 9000000);
     DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
     const struct settlement_instalment all = {{2025, 6, 3}, money_of_fen(10500000)};
-    settlement_swap_with_previous_plan(&s);
+    swap_agreed_plan_with_previous_plan(&s);
     s.agreed_on = (struct date){2025, 4, 23};
     s.agreed =
         (struct settlement_offer){2, &all, 1, all.amount, all.amount, .made_on = s.agreed_on};
@@ -135,7 +135,7 @@ static void an_instalment_of_a_mediation_waits_for_the_nights_files(void **state
     assert_string_equal(iso_date_text_of(debt.pay_by).text, "2025-06-30");
     assert_string_equal(iso_date_text_of(loan_debt_first_enforceable_day(&debt)).text,
                         "2025-07-02");
-    assert_ok(suit_stage_gather_facts(d.history, "S", d.history->day, &facts));
+    assert_ok(suit_stage_inputs_from_history(d.history, "S", d.history->day, &facts));
     assert_int_equal(suit_stage_from_facts(facts, SUIT_APPROVED, (struct filing_progress_flags){0},
                                            d.history->day)
                          .stage,
@@ -153,7 +153,7 @@ static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void 
     (void)state;
     h->notes.all[1].overdue.principal = 100;
     const struct identifier_list notes =
-        settlement_debt_basis_for_today(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,
+        debt_basis_for_offer_made_today(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,
                                         &pool)
             .notes;
     assert_true(notes.n == 2 && identifier_list_contains(notes, BYTES_LIT("A")) &&

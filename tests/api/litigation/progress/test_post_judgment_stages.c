@@ -1,5 +1,5 @@
 /* What the stages of a decided suit say and offer, as its docket goes on. */
-#include "api/litigation/progress/post_judgment_stages.h"
+#include "api/litigation/progress/post_judgment_stage_views.h"
 
 #include "app/litigation/judged_fixture.h"
 

@@ -1,10 +1,10 @@
 /* Whatever the program finds has a way to mend it, and no page names a command or a file. */
-#include "api/litigation/suit/draft_problem_actions.h"
+#include "api/litigation/suit/buttons_to_fix_suit_draft.h"
 
 #include <string.h>
 
-#include "api/litigation/suit/suit_correction_actions.h"
-#include "app/error_advice.h"
+#include "api/litigation/suit/suit_correction_buttons.h"
+#include "app/error_advice_texts.h"
 #include "check.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -28,7 +28,7 @@ static void each_finding_that_asks_something_has_an_act(void **state)
                     .facts = &facts, .reference = "S1", .problem_key = "k"};
         DEFER(json_unref) json_t *acts = json_array();
         const bool asks = r->level != SCREENING_FIXED && strcmp(r->ui_actions, "wait") != 0;
-        if (!draft_problem_offer_remedies(&p, r->ui_actions, acts) ||
+        if (!draft_problem_add_fix_buttons(&p, r->ui_actions, acts) ||
             asks != (json_array_size(acts) > 0))
             fail_msg("%s: %s", r->code, r->ui_actions);
         assert_for_pages(r->message);
@@ -42,11 +42,11 @@ static void a_link_leads_to_the_record_and_back(void **state)
     DEFER(json_unref) json_t          *acts = json_array();
     const struct draft_problem_context p = {.facts = &facts, .reference = "", .records = records};
     (void)state;
-    assert_true(draft_problem_offer_remedies(&p, "record", acts));
+    assert_true(draft_problem_add_fix_buttons(&p, "record", acts));
     assert_string_equal(json_member_str(json_array_get(acts, 0), "to"),
                         "/loans/m1?record=r7&back=/suits/m1");
-    assert_false(draft_problem_offer_remedies(&p, "add:loan.nothing", acts));
-    assert_false(draft_problem_offer_remedies(&p, "guess", acts));
+    assert_false(draft_problem_add_fix_buttons(&p, "add:loan.nothing", acts));
+    assert_false(draft_problem_add_fix_buttons(&p, "guess", acts));
 }
 
 static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void **state)
@@ -60,8 +60,8 @@ static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void 
                                             .reason = "王伟明的保证期间即将届满",
                                             .party = "王伟明"};
     (void)state;
-    correction_offer_for_screening_result(&(struct next_draft_preview){.suit = suit}, suit, &ending,
-                                          acts);
+    correction_add_buttons_for_failed_check(&(struct next_draft_preview){.suit = suit}, suit,
+                                            &ending, acts);
     assert_int_equal(json_array_size(acts), 1);
     assert_string_equal(json_member_str(json_array_get(acts, 0), "name"), "填写王伟明的保证合同");
 }

@@ -20,7 +20,7 @@ static enum gz_err send_answer(struct sued *x, const char *quoted)
     DEFER(json_unref) json_t              *body = json_of_quoted(quoted);
     struct page_call                       call = call_of(x, body);
     assert_ok(suit_view_open(&x->l, &call.permit, BYTES_LIT("S"), call.now, &v, &call.why));
-    const enum gz_err e = draft_problem_store_answer(&x->l, &call, &v);
+    const enum gz_err e = draft_problem_store_staff_response(&x->l, &call, &v);
     buf_fini(&call.why);
     return e;
 }

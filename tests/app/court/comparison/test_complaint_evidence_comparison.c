@@ -70,8 +70,9 @@ static json_t *cited_records(void)
 
 static void compare_filing(struct comparison_outcome *out)
 {
-    DEFER(proved_records_fini) struct proved_records proved = {0};
-    DEFER(loan_records_fini) struct loan_records     held = {.completeness = standing};
+    DEFER(proved_records_fini) struct bank_records_proved_by_evidence proved = {0};
+    DEFER(loan_records_fini)
+    struct sued_loan_records_and_completeness held = {.completeness = standing};
     assert_ok(proved_records_from_evidence(evidence, &proved));
     assert_ok(proved_records_from_json_array(delivered, &held.counted));
     assert_ok(comparison_run_all_checks(

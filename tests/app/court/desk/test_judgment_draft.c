@@ -86,16 +86,16 @@ struct trial {
 
 enum { DEFENDANTS_MAX = 4 };
 struct drafted {
-    struct court                court;
-    struct court_rules         *rules;
-    json_t                     *status, *answer;
-    struct submitted_document   paper;
-    struct case_defendant       defendants[DEFENDANTS_MAX];
-    struct statement_of_defence answers[DEFENDANTS_MAX];
-    struct disputed_issue       issues[TOPIC_COSTS + DEFENDANTS_MAX];
-    struct case_dispute         contest;
-    struct proposed_judgment    judgment;
-    struct buf                  text; /* ends with a NUL */
+    struct court                       court;
+    struct court_filing_rule_versions *rules;
+    json_t                            *status, *answer;
+    struct submitted_document          paper;
+    struct case_defendant              defendants[DEFENDANTS_MAX];
+    struct statement_of_defence        answers[DEFENDANTS_MAX];
+    struct disputed_issue              issues[TOPIC_COSTS + DEFENDANTS_MAX];
+    struct case_dispute                contest;
+    struct proposed_judgment           judgment;
+    struct buf                         text; /* ends with a NUL */
 };
 
 static void drafted_fini(struct drafted *d)
@@ -209,7 +209,7 @@ static void decide(const struct trial *t, struct drafted *d)
         const struct issue_finding found = findings_decode_for_issue(&a->findings, &c->issues[i]);
         a->outcomes[i].result = found.result == RESULT_ABSENT ? RESULT_PROVED : found.result;
         if (c->issues[i].kind == ISSUE_LIABILITY)
-            a->parties[in.parties_n++] = defendant_liability_with_finding(
+            a->parties[in.parties_n++] = defendant_liability_as_found_by_judge(
                 c, case_defendant_at_position(&c->court_case, c->issues[i].number),
                 found.result == RESULT_ABSENT ? LIABLE_DEBTOR : found.liability);
     }

@@ -1,4 +1,4 @@
-#include "app/litigation/collected/fill_suit_from_collected_data.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
 
 #include <stdbool.h>
 #include <stdlib.h>
@@ -37,7 +37,7 @@ static void what_is_missing_is_filled_and_nothing_else(void **state)
     (void)state;
     DEFER(json_unref) json_t *collected = json_quoted(collected_text);
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
-    assert_ok(fill_suit_from_collected_data(collected, suit, NULL));
+    assert_ok(fill_suit_from_robot_data(collected, suit, NULL));
     assert_string_equal(said(suit, 0, "employer", NULL), "甲公司");
     assert_string_equal(said(suit, 0, "post", NULL), "职员");
     assert_string_equal(said(suit, 0, "phone", NULL), "12"); /* the record goes first */
@@ -62,7 +62,7 @@ static void what_was_not_read_of_a_guarantee_is_asked_for(void **state)
                        cards[i]);
         DEFER(json_unref) json_t *collected = json_quoted(text);
         DEFER(json_unref) json_t *suit = json_quoted(suit_text);
-        assert_ok(fill_suit_from_collected_data(collected, suit, NULL));
+        assert_ok(fill_suit_from_robot_data(collected, suit, NULL));
         const json_t *guarantee =
             json_object_get(json_array_get(json_object_get(suit, "defendants"), 0), "guarantee");
         assert_int_equal(guarantee == NULL, i == 1);
@@ -77,10 +77,10 @@ static void each_fact_says_where_it_stood_and_whether_it_is_used(void **state)
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     DEFER(json_unref) json_t *facts = json_array();
     DEFER(json_unref) json_t *sources = json_object();
-    assert_ok(fill_suit_from_collected_data(collected, suit, NULL));
+    assert_ok(fill_suit_from_robot_data(collected, suit, NULL));
     json_object_set_new(json_array_get(json_object_get(suit, "defendants"), 0), "post",
                         json_string("经理")); /* staff know better */
-    assert_ok(list_collected_values_for_suit(collected, suit, facts));
+    assert_ok(list_robot_and_scan_values_for_suit(collected, suit, facts));
     for (size_t i = 0; i < json_array_size(facts); i++) {
         const json_t *fact = json_array_get(facts, i);
         const char   *at = json_string_value(json_object_get(fact, "at"));
@@ -89,7 +89,7 @@ static void each_fact_says_where_it_stood_and_whether_it_is_used(void **state)
         assert_int_equal(
             json_integer_value(json_object_get(json_object_get(fact, "source"), "picture")), 7);
     }
-    assert_ok(add_sources_of_collected_suit_fields(collected, suit, sources));
+    assert_ok(add_provenance_of_robot_and_scan_values(collected, suit, sources));
     const json_t *source = json_object_get(sources, "/defendants/0/employer");
     assert_string_equal(json_string_value(json_object_get(source, "system")), "客户系统");
     assert_string_equal(json_string_value(json_object_get(source, "id")), "R");
@@ -104,13 +104,13 @@ static void how_the_loan_is_secured_is_a_fact(void **state)
         json_quoted("{'cards':[{'about':'loan','of':'','values':{'担保种类':'保证'}," SOURCE "}]}");
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     DEFER(json_unref) json_t *facts = json_array();
-    assert_ok(list_collected_values_for_suit(collected, suit, facts));
+    assert_ok(list_robot_and_scan_values_for_suit(collected, suit, facts));
     const json_t *fact = json_array_get(facts, 0);
     assert_string_equal(json_string_value(json_object_get(fact, "value")), "保证");
     assert_true(json_is_true(json_object_get(fact, "is_used"))); /* no mortgage on either side */
     json_object_set_new(suit, "collateral", json_quoted("[{'kind':'抵押'}]"));
     assert_ok(json_array_clear(facts) == 0 ? GZ_OK : GZ_MEMORY);
-    assert_ok(list_collected_values_for_suit(collected, suit, facts));
+    assert_ok(list_robot_and_scan_values_for_suit(collected, suit, facts));
     assert_false(json_is_true(json_object_get(json_array_get(facts, 0), "is_used")));
 }
 
@@ -119,7 +119,7 @@ static void without_robots_a_suit_stays_as_it_is(void **state)
     (void)state;
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     DEFER(json_unref) json_t *before = json_deep_copy(suit);
-    assert_ok(fill_suit_from_collected_data(NULL, suit, NULL));
+    assert_ok(fill_suit_from_robot_data(NULL, suit, NULL));
     assert_true(json_equal(suit, before));
 }
 

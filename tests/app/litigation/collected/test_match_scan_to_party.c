@@ -130,7 +130,7 @@ static void a_record_that_was_replaced_is_nobody(void **state)
     DEFER(json_unref)
     json_t *old =
         json_quoted("{'fields':[{'name':'姓名','text':'申','check':'?','settled_by_name':true}]}");
-    scan_confirm_unclear_ocr_fields(&f, old);
+    scan_confirm_unclear_fields_from_records(&f, old);
     assert_false(recognition_field_is_confident(json_array_get(json_object_get(old, "fields"), 0)));
 }
 

@@ -1,5 +1,5 @@
 /* The rows of a history, in words. JSON is written with ' for ". */
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/life_fixture.h"

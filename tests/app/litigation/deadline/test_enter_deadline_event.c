@@ -143,7 +143,7 @@ static void who_is_not_sued_is_not_held(void **state)
 static bool is_sued_besides(const struct desk *d, const char *suit)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
-    return loan_has_other_counter_filed_suit(days.history, suit);
+    return loan_has_other_suit_filed_on_paper(days.history, suit);
 }
 
 static void a_suit_on_paper_stands_against_another_until_it_ends(void **state)
@@ -280,18 +280,22 @@ static void a_waiver_counts_once_another_has_confirmed_it(void **state)
     assert_row(&d, "guarantee", "waits_for_review", "true");
     assert_row(&d, "limitation", "waits_for_review", "");
     assert_refused(&d, say_as(&d, &d.officer, request_waiver_of_right, GIVE_UP), "请等待复核");
-    assert_refused(&d, say_as(&d, &d.officer, confirm_waiver_or_status_change, "{}"), "另一人复核");
-    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver_or_status_change, "{}"), "“理由”");
-    assert_ok(say_as(&d, &d.reviewer, reject_waiver_or_status_change, "{'reason':'再查一查'}"));
+    assert_refused(&d, say_as(&d, &d.officer, approve_waiver_or_loan_status_change, "{}"),
+                   "另一人复核");
+    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver_or_loan_status_change, "{}"),
+                   "“理由”");
+    assert_ok(
+        say_as(&d, &d.reviewer, reject_waiver_or_loan_status_change, "{'reason':'再查一查'}"));
     assert_row(&d, "guarantee", "waits_for_review", "");
     assert_ok(say_as(&d, &d.officer, request_waiver_of_right, GIVE_UP));
     const struct desk asked = d;
-    assert_ok(say_as(&d, &d.reviewer, confirm_waiver_or_status_change, "{}"));
+    assert_ok(say_as(&d, &d.reviewer, approve_waiver_or_loan_status_change, "{}"));
     assert_row(&d, "guarantee", "last", "");
     assert_row(&d, "limitation", "last", "2027-06-03");
     d = asked;
-    assert_refused(&d, say_as(&d, &d.reviewer, reject_waiver_or_status_change, "{'reason':'晚了'}"),
-                   "不是待复核");
+    assert_refused(
+        &d, say_as(&d, &d.reviewer, reject_waiver_or_loan_status_change, "{'reason':'晚了'}"),
+        "不是待复核");
     assert_ok(say_as(&d, &d.officer, revoke_manual_loan_event, "{'reason':'找到财产了'}"));
     assert_row(&d, "guarantee", "last", "2026-06-03");
 
@@ -309,7 +313,7 @@ static void a_right_that_is_renewed_comes_back(void **state)
     struct desk d = desk_open(state, "2026-05-20");
     assert_ok(
         say_as(&d, &d.officer, request_waiver_of_right, "{'code':'limitation','reason':'核销'}"));
-    assert_ok(say_as(&d, &d.reviewer, confirm_waiver_or_status_change, "{}"));
+    assert_ok(say_as(&d, &d.reviewer, approve_waiver_or_loan_status_change, "{}"));
     assert_row(&d, "limitation", "last", "");
     d.today = "2026-05-22";
     desk_enter(&d, "promised", "2026-05-21", "");

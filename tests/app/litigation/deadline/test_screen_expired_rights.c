@@ -1,5 +1,5 @@
 /* From the list of last days to what is said of a suit. JSON is written with ' for ". */
-#include "app/litigation/deadline/screen_expired_rights.h"
+#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/life_fixture.h"

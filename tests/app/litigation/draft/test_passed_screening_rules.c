@@ -114,8 +114,8 @@ static void of_a_loan_that_was_stopped_early_nothing_is_passed(void **state)
 static void what_another_system_contradicts_is_not_passed(void **state)
 {
     struct world *w = *state;
-    assert_ok(screening_results_add_text(&w->loan.findings, SCREENING_CONFLICT_REPAYMENT,
-                                         bytes_str("不一致"), NULL));
+    assert_ok(screening_results_add_with_reason(&w->loan.findings, SCREENING_CONFLICT_REPAYMENT,
+                                                bytes_str("不一致"), NULL));
     assert_false(is_said(w, "passed", "金额") || is_said(w, "unchecked", "金额"));
 }
 

@@ -1,6 +1,6 @@
 /* A suit's evidence is complete, and what speaks against the bank is never left out. */
 #include "app/litigation/correction/suit_changes_since_draft.h"
-#include "app/litigation/draft/consent_bundle_pdf.h"
+#include "app/litigation/draft/customer_consents_pdf.h"
 #include "app/litigation/draft/record_printout.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
@@ -243,7 +243,7 @@ static void a_guarantee_in_the_contract_is_cited_by_its_clauses(void **state)
     (void)listed_names(x,
                        "{'contract':{'clauses':{'guarantee':'第七条','service':'第八条'}},"
                        "'defendants':[{'id_number':'" ZHOU "','service_address':'望海街61号'}]}");
-    assert_ok(suit_build_filing_data(x->text, &line));
+    assert_ok(suit_to_court_filing_json(x->text, &line));
     const json_t *elements = json_object_get(line, "elements");
     assert_string_equal(json_member_str(elements, "basis_contract"),
                         "《借款合同》第四条、第九条、第七条");
@@ -256,7 +256,7 @@ static void a_check_that_fails_after_the_draft_outdates_it(void **state)
     DEFER(suit_changes_fini) struct suit_changes changes = {0};
     struct newest_loan_record                    drafted;
     file_suit(x, "{}");
-    assert_ok(newest_record_received_until(x->l.db, x->suit.matter_id, INT64_MAX, &drafted));
+    assert_ok(newest_loan_record_received_by_time(x->l.db, x->suit.matter_id, INT64_MAX, &drafted));
     record_check(x, "2024-03-01", LIN, SIGNING, "不通过");
     DEFER(loaded_suit_fini)
     struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
@@ -276,7 +276,7 @@ static void an_older_approved_suit_is_stopped_by_a_failed_check(void **state)
                      is_failed ? "不通过" : "通过");
         screen_suit(x, "{}", &s);
         DEFER(json_unref) json_t *counted = loan_claim_encode_snapshot(&s.claim);
-        assert_ok(suit_settings_add_rules_to_snapshot(x->l.settings, counted));
+        assert_ok(claim_snapshot_add_interest_rules(x->l.settings, counted));
         const struct suit_stored_content text = {
             .suit = s.suit,
             .last_record_seq = s.facts.rows.records[s.facts.rows.records_n - 1].seq,
@@ -363,10 +363,10 @@ static void only_the_court_gets_the_number_of_a_notices_addressee(void **state)
     assert_ok(
         evidence_issue_court_certificate(x->l.bank, x->l.db, file, buf_bytes(&letter), &made));
     assert_true(discloses_party_number(&made));
-    assert_ok(evidence_issue_cert_for_defendants(x->l.bank, x->l.db, &s.facts, file,
-                                                 buf_bytes(&letter), &made));
+    assert_ok(evidence_issue_certificate_for_defendants(x->l.bank, x->l.db, &s.facts, file,
+                                                        buf_bytes(&letter), &made));
     assert_false(discloses_party_number(&made));
-    assert_ok(party_issue_record_certificate(x->l.bank, x->l.db, notice->id, &made));
+    assert_ok(issue_record_certificate_for_party(x->l.bank, x->l.db, notice->id, &made));
     assert_false(discloses_party_number(&made));
     assert_ok(record_printout_pdf(&s.facts, "催收记录", &notice, 1, sued_fonts, &made));
     assert_ok(pdf_tool_extract_plain_text(buf_bytes(&made), &text));

@@ -8,9 +8,9 @@ static inline enum gz_err read_party(const json_t *status, uint64_t his, struct 
                                      struct defendant_case_status *out,
                                      const struct docket         **docket)
 {
-    static struct court_case_progress          course;
-    const struct defendant_participant_numbers places = {his, 2};
-    struct case_status                         standing;
+    static struct court_case_progress                 course;
+    const struct participant_numbers_of_one_defendant places = {his, 2};
+    struct case_status                                standing;
     *out = (struct defendant_case_status){0};
     court_progress_fini(&course);
     assert_ok(court_progress_decode(status, NULL, &course));

@@ -31,7 +31,7 @@ static void add_filed(struct filing *f, struct robot_task *t, struct website_fil
 
 static enum gz_err join_todo(void *ctx, const struct filing_todo *t)
 {
-    return buf_addf(ctx, "%s %.*s\n", filing_task_name(t->task), (int)t->detail.n,
+    return buf_addf(ctx, "%s %.*s\n", filing_staff_task_name(t->task), (int)t->detail.n,
                     (const char *)t->detail.p);
 }
 
@@ -60,7 +60,8 @@ static const char *tells(const char *once, const char *todo, const char *others)
     assert_ok(website_robot_report_apply(db, &news, &site));
     assert_string_equal(site.receipt_number, "A1");
     assert_ok(filing_todo_list(db, f.id, join_todo, &told));
-    assert_ok(website_filing_list_duplicate_receipts(db, BYTES_LIT("网站"), join_receipt, &known));
+    assert_ok(
+        list_website_receipts_of_duplicate_filings(db, BYTES_LIT("网站"), join_receipt, &known));
     assert_ok(buf_add_byte(&told, 0));
     assert_ok(buf_add_byte(&known, 0));
     DEFER(filing_fini) struct filing stored = {0};

@@ -17,17 +17,17 @@
     } while (0)
 
 /* 900 by the contract, and 50 of costs that a suit claims. */
-static struct amount_due_case_facts overdue_case(void)
+static struct facts_for_payment_due overdue_case(void)
 {
-    return (struct amount_due_case_facts){.debt = {DEBT_CONTRACT,
+    return (struct facts_for_payment_due){.debt = {DEBT_CONTRACT,
                                                    {.total = 950, .paid_on = OWED_NEVER},
                                                    .contract_debt.principal = 900},
                                           .are_records_complete = true};
 }
 
-static struct amount_due_case_facts judged_case(enum liability liability, int64_t share)
+static struct facts_for_payment_due judged_case(enum liability liability, int64_t share)
 {
-    struct amount_due_case_facts c = {.debt = {DEBT_JUDGMENT,
+    struct facts_for_payment_due c = {.debt = {DEBT_JUDGMENT,
                                                {.total = 800, .paid_on = OWED_NEVER},
                                                .effective_on = DAY(995),
                                                .pay_by = DAY(1005),
@@ -61,7 +61,7 @@ static void the_contract_asks_the_guarantor_only_for_arrears(void **state)
 
 static void a_plan_defers_the_debt_until_it_is_broken(void **state)
 {
-    struct amount_due_case_facts c = overdue_case();
+    struct facts_for_payment_due c = overdue_case();
     (void)state;
     c.plan = (struct instalment_plan_status){INSTALMENT_PLAN_RUNNING, .next_number = 1,
                                              .next_instalment = {1008, 300}};
@@ -79,7 +79,7 @@ static void a_plan_defers_the_debt_until_it_is_broken(void **state)
 
 static void a_judgment_asks_each_for_his_own_share(void **state)
 {
-    struct amount_due_case_facts c = judged_case(LIABLE_JOINT, 500);
+    struct facts_for_payment_due c = judged_case(LIABLE_JOINT, 500);
     (void)state;
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), JUDGED, JUDGMENT, 500, 1005);
     c.debt.is_in_force = false;
@@ -98,7 +98,7 @@ static void a_judgment_asks_each_for_his_own_share(void **state)
 
 static void nothing_is_told_of_a_decision_that_is_unserved_or_not_entered(void **state)
 {
-    struct amount_due_case_facts c = judged_case(LIABLE_UNNAMED, 0);
+    struct facts_for_payment_due c = judged_case(LIABLE_UNNAMED, 0);
     (void)state;
     c.party_share = (struct loan_debt){0};
     ASSERT_LINE(payment_due_under_plan_or_suit(BORROWER, &c), UNKNOWN, JUDGMENT, 0, 1005);
@@ -112,7 +112,7 @@ static void nothing_is_told_of_a_decision_that_is_unserved_or_not_entered(void *
 
 static void a_default_under_a_mediation_makes_due_what_its_terms_say(void **state)
 {
-    struct amount_due_case_facts c = judged_case(LIABLE_DEBTOR, 800);
+    struct facts_for_payment_due c = judged_case(LIABLE_DEBTOR, 800);
     (void)state;
     c.party_share.basis = DEBT_SETTLEMENT;
     c.mediation_terms = (struct instalment_plan_status){INSTALMENT_PLAN_RUNNING, .next_number = 1,

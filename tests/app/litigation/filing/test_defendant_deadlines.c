@@ -106,7 +106,7 @@ static bool sees_suit(const char *entries, uint64_t his)
     const struct docket told = suit.status.progress.docket;
     assert_ok(defendant_docket_add_staff_entries(&suit, &told, h));
     return defendant_case_status_on(&suit.status.progress,
-                                    (struct defendant_participant_numbers){his, 2}, h->day,
+                                    (struct participant_numbers_of_one_defendant){his, 2}, h->day,
                                     &at) == GZ_OK;
 }
 

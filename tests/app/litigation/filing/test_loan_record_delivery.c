@@ -1,5 +1,5 @@
 /* When a suit's deliveries begin and end. tests/e2e/test_deliveries.py has a court take them. */
-#include "app/litigation/filing/loan_record_delivery.h"
+#include "app/litigation/filing/send_loan_records_to_court.h"
 
 #include "app/litigation/entering_fixture.h"
 #include "app/litigation/sued_fixture.h"
@@ -7,7 +7,7 @@
 #include "app/log_fixture.h"
 #include "app/record/intake_closed.h"
 #include "store/db/sql_query_helpers.h"
-#include "store/litigation/court_record_delivery_progress.h"
+#include "store/litigation/progress_of_sending_records_to_court.h"
 
 #define PENDING STATUS("accepted", "03-03", ENTRY("accepted", "03-04", ""))
 #define TAKES   "{'takes_records':true}"
@@ -136,9 +136,9 @@ static void a_suit_that_no_court_has_is_not_stuck(void **state)
     open_office(state, &o);
     assert_true(begins_delivery(&o));
     run_sql(&o, "UPDATE record_delivery SET failing_s = ?", 1);
-    assert_ok(record_delivery_find_failing(o.db, 1, reference));
+    assert_ok(find_suit_failing_to_send_records_to_court(o.db, 1, reference));
     run_sql(&o, "UPDATE filing SET state = ?", FILING_DROPPED);
-    assert_err(record_delivery_find_failing(o.db, 1, reference), GZ_MISSING);
+    assert_err(find_suit_failing_to_send_records_to_court(o.db, 1, reference), GZ_MISSING);
 }
 
 /* The service stays closed in this process, so this test is the last. */

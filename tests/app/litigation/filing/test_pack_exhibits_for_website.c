@@ -17,7 +17,7 @@ static void make_exhibits(const char *kinds, struct pdf_join_list *out)
 {
     for (int i = 0; kinds[i] != 0; i++) {
         struct buf *pdf;
-        assert_ok(pdf_join_list_add(out, &pdf));
+        assert_ok(pdf_join_list_add_empty_buffer(out, &pdf));
         cairo_surface_t *page = pdf_surface_new(pdf, 100 + i, 100);
         cairo_surface_show_page(page);
         assert_ok(pdf_surface_end(page, GZ_OK));
@@ -42,7 +42,7 @@ static enum gz_err receive_file(void *ctx, const char *note, struct bytes pdf)
 {
     struct received *r = ctx;
     struct buf      *file;
-    TRY(pdf_join_list_add(&r->files, &file));
+    TRY(pdf_join_list_add_empty_buffer(&r->files, &file));
     TRY(buf_add(file, pdf));
     return buf_addf(&r->notes, "%s;", note);
 }

@@ -255,7 +255,7 @@ static bool has_paper(const char *entries)
     struct suit_served_on_defendant suit = {.participant_bits = FIRST};
     assert_ok(court_status_decode(status, NULL, &suit.on_file.status));
     assert_ok(defendant_case_status_on(&suit.on_file.status.progress,
-                                       (struct defendant_participant_numbers){FIRST, 2},
+                                       (struct participant_numbers_of_one_defendant){FIRST, 2},
                                        (struct date){2026, 5, 7}, &suit.party_status));
     const bool has = served_decision_has_document(&suit);
     court_status_fini(&suit.on_file.status);

@@ -1,5 +1,5 @@
 /* A docket only grows: which entries does a court have no more, and what goes back to it? */
-#include "app/litigation/filing/resubmit_lost_filings.h"
+#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 
 #include "host/json_ref.h"
 #include "store/litigation/filing_todo.h"

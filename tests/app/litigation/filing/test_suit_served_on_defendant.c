@@ -42,7 +42,7 @@ static void draft_for(const struct sued_loan *x, struct suit *s, const char *tot
     s->encrypted_draft.n = 0;
     assert_ok(suit_content_encrypt(x->bank, x->db, &(struct suit_stored_content){.suit = text}, s));
     assert_ok(db_begin(x->db));
-    if (s->id != 0) assert_ok(suit_save_reviewed_version(x->db, s->id));
+    if (s->id != 0) assert_ok(suit_save_copy_of_reviewed_draft(x->db, s->id));
     assert_ok(s->id == 0 ? suit_add(x->db, s) : suit_update(x->db, s));
     assert_ok(db_commit(x->db));
 }

@@ -1,5 +1,5 @@
 /* Who decides about filings that only the court knows, and what he may say of them. */
-#include "app/litigation/filing/unknown_court_filings.h"
+#include "app/litigation/filing/filings_known_only_to_court.h"
 
 #include "store/store_fixture.h"
 
@@ -8,12 +8,12 @@ static const struct account reviewer = {.name = "feng", .role = ROLE_REVIEWER};
 
 static void put(const char *reference, const char *status)
 {
-    DEFER(unknown_court_filing_fini)
-    struct unknown_court_filing f = {.state = FOUND_HOMELESS, .found_ms = 1};
+    DEFER(filing_known_only_to_court_fini)
+    struct filing_known_only_to_court f = {.state = FOUND_HOMELESS, .found_ms = 1};
     (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
     assert_ok(buf_add_str(&f.status_json, status));
     assert_ok(db_begin(db));
-    assert_ok(unknown_court_filing_put(db, &f));
+    assert_ok(filing_known_only_to_court_put(db, &f));
     assert_ok(db_commit(db));
 }
 
@@ -22,25 +22,25 @@ static void who_drafts_cannot_settle_them(void **state)
     DEFER(buf_fini) struct buf why = {0};
     (void)state;
     put("S", "{\"kind\":\"first_instance\"}");
-    assert_err(unknown_filing_dismiss(db, &officer, BYTES_LIT("S"), &why), GZ_DENIED);
+    assert_err(dismiss_filing_known_only_to_court(db, &officer, BYTES_LIT("S"), &why), GZ_DENIED);
     assert_true(why.n > 0);
-    assert_ok(unknown_filing_dismiss(db, &reviewer, BYTES_LIT("S"), &why));
-    assert_err(unknown_filing_dismiss(db, &reviewer, BYTES_LIT("S"), &why), GZ_MISSING);
+    assert_ok(dismiss_filing_known_only_to_court(db, &reviewer, BYTES_LIT("S"), &why));
+    assert_err(dismiss_filing_known_only_to_court(db, &reviewer, BYTES_LIT("S"), &why), GZ_MISSING);
 }
 
 /* Else it would stand here as a suit of its own, beside the one that it is about. */
 static void a_withdrawal_gets_no_loan_of_its_own(void **state)
 {
-    DEFER(buf_fini) struct buf                                   why = {0};
-    DEFER(unknown_court_filing_fini) struct unknown_court_filing f = {0};
-    const struct litigation_context                              l = {.db = db};
+    DEFER(buf_fini) struct buf                                               why = {0};
+    DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {0};
+    const struct litigation_context                                          l = {.db = db};
     (void)state;
     put("S-C1", "{\"kind\":\"withdrawal\"}");
     assert_err(
-        unknown_filing_assign_to_loan(&l, &officer, BYTES_LIT("S-C1"), BYTES_LIT("HT-1"), &why),
+        assign_court_only_filing_to_loan(&l, &officer, BYTES_LIT("S-C1"), BYTES_LIT("HT-1"), &why),
         GZ_CONFLICT);
     assert_true(why.n > 0);
-    assert_ok(unknown_court_filing_get(db, BYTES_LIT("S-C1"), &f));
+    assert_ok(filing_known_only_to_court_get(db, BYTES_LIT("S-C1"), &f));
     assert_int_equal(f.matter_id, 0);
 }
 
@@ -48,11 +48,11 @@ static void a_withdrawal_gets_no_loan_of_its_own(void **state)
 static void what_a_court_never_gives_out_waits_for_a_person(void **state)
 {
     (void)state;
-    assert_false(unknown_court_filing_needs_staff(
-        unknown_filing_state_after_wait(FOUND_UNREAD, UNREAD_AGAIN_MS)));
-    assert_true(unknown_court_filing_needs_staff(
-        unknown_filing_state_after_wait(FOUND_UNREAD, UNREAD_MS_MAX + 1)));
-    assert_int_equal(unknown_filing_state_after_wait(FOUND_FOREIGN, UNREAD_MS_MAX + 1),
+    assert_false(filing_known_only_to_court_needs_staff(
+        mark_filing_withheld_if_unread_too_long(FOUND_UNREAD, UNREAD_AGAIN_MS)));
+    assert_true(filing_known_only_to_court_needs_staff(
+        mark_filing_withheld_if_unread_too_long(FOUND_UNREAD, UNREAD_MS_MAX + 1)));
+    assert_int_equal(mark_filing_withheld_if_unread_too_long(FOUND_FOREIGN, UNREAD_MS_MAX + 1),
                      FOUND_FOREIGN);
 }
 

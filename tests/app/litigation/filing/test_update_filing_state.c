@@ -8,7 +8,7 @@
 #include "litigation/case/filed_suit_progress.h"
 #include "quoted_json.h"
 
-static enum filed_suit_api_stage stage_of(const char *status_text)
+static enum suit_stage_shown_in_api stage_of(const char *status_text)
 {
     DEFER(json_unref) json_t                    *stored = json_quoted(status_text);
     DEFER(court_status_fini) struct court_status status = {0};
@@ -18,7 +18,7 @@ static enum filed_suit_api_stage stage_of(const char *status_text)
                                              .is_fee_unpaid =
                                                  money_fen(court_status_unpaid_fee(&status)) > 0,
                                              .is_dismissed = court_status_is_dismissed(&status)};
-    return filed_suit_api_stage_of(filed_suit_progress_of(&f));
+    return filed_suit_stage_as_shown_in_api(filed_suit_progress_of(&f));
 }
 
 static void a_dismissed_case_is_stopped(void **state)

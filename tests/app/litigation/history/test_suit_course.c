@@ -22,7 +22,7 @@
 #define JUDGMENT ENTRY("decision", "05-06", ",'result':'judgment'")
 
 static struct loan_history *course_of(const char *rolls, const char *status, const char *entries,
-                                      enum deadline_viewpoint reader)
+                                      enum side_that_deadlines_are_calculated_for reader)
 {
     char                 text[4096];
     struct loan_history *course = loan_history_new();

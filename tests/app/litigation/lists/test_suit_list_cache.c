@@ -8,7 +8,7 @@
 #include "app/bank_fixture.h"
 #include "app/litigation/lists/defaulted_borrower_name.h"
 #include "app/litigation/lists/draft_review_queue.h"
-#include "app/litigation/lists/loan_and_suit_overviews.h"
+#include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/record/matter_keys.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -63,7 +63,7 @@ static void put_loan(struct board_fixture *x, int64_t matter_id, int n, const ch
                             "sub_branch", sub_branch, "result", result, "expiry", "on", ends);
     DEFER(json_unref) json_t                              *detail = json_pack("{s:[]}", "findings");
     DEFER(cached_list_entry_fini) struct cached_list_entry o = {.matter_id = matter_id};
-    assert_ok(overview_encrypt(&x->f.bank, x->f.db, row, detail, &o));
+    assert_ok(list_summary_encrypt(&x->f.bank, x->f.db, row, detail, &o));
     assert_ok(list_cache_put(x->f.db, &o));
     struct loan_branch b;
     (void)snprintf(b.lender, sizeof b.lender, "%s", lender);
@@ -148,9 +148,9 @@ static void what_is_made_anew_takes_the_old_one_s_place(void **state)
     assert_ok(db_commit(x.f.db));
     assert_loans(&x, "白鹭支行", "loan-7 ");
     DEFER(json_unref) json_t *task = json_object();
-    overview_copy_borrower_name(&x.f.bank, x.f.db, id + 1, task);
+    copy_borrower_name_from_list_summary(&x.f.bank, x.f.db, id + 1, task);
     assert_int_equal(json_object_size(task), 0);
-    overview_copy_borrower_name(&x.f.bank, x.f.db, id, task);
+    copy_borrower_name_from_list_summary(&x.f.bank, x.f.db, id, task);
     assert_string_equal(json_member_str(task, "borrower"), "借款人7");
     struct cached_list_entry paid = {.matter_id = id};
     assert_ok(db_begin(x.f.db));
@@ -177,7 +177,7 @@ static struct suit add_suit(struct board_fixture *x, int n, const char *sub_bran
     DEFER(json_unref) json_t *row = json_pack("{s:s}", "total", "5.00");
     DEFER(cached_list_entry_fini)
     struct cached_list_entry o = {.matter_id = s.matter_id, .suit_id = s.id, .source_version = 1};
-    assert_ok(overview_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
+    assert_ok(list_summary_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
     assert_ok(list_cache_put(x->f.db, &o));
     return s;
 }
@@ -331,7 +331,7 @@ static void put_draft(struct board_fixture *x, const struct suit *s, int n, unsi
                             "version", (json_int_t)s->version, "marks", marks);
     DEFER(cached_list_entry_fini)
     struct cached_list_entry o = {.matter_id = s->matter_id, .suit_id = s->id, .source_version = 1};
-    assert_ok(overview_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
+    assert_ok(list_summary_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
     assert_ok(list_cache_put(x->f.db, &o));
 }
 
@@ -373,7 +373,7 @@ static enum gz_err may_approve(const struct review_queue_viewer *r, const char *
                                uint64_t version, enum draft_approval_method way)
 {
     DEFER(buf_fini) struct buf why = {0};
-    return review_queue_check_approval(r, bytes_str(reference), version, way, &why);
+    return review_queue_check_may_approve_draft(r, bytes_str(reference), version, way, &why);
 }
 
 /* by: who has opened it before; NULL: nobody. */

@@ -18,7 +18,7 @@
 #include "document/pdf_read.h"
 #include "host/json_path.h"
 #include "ledger/genesis.h"
-#include "store/litigation/court_sync_state.h"
+#include "store/litigation/bank_sync_state_with_court.h"
 #include "witness/network.h"
 
 #define BANK  "鲁商示范银行股份有限公司云汀分行"
@@ -452,7 +452,7 @@ static inline void mend_case(struct sued *x, const char *step)
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(json_unref) json_t *mending = json_pack("{s:[o]}", "steps", json_of_quoted(step));
     const char               *why;
-    assert_ok(
-        loan_facts_read_with_unpublished(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"), &f, &why));
+    assert_ok(loan_facts_read_with_unpublished_records(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"),
+                                                       &f, &why));
     assert_ok(suit_manual_edits_add(x->l.bank, x->l.db, &f, &x->officer, clock_now(), mending));
 }

@@ -35,7 +35,8 @@ static void clerks_init(struct clerks *c, void **state)
     assert_ok(account_add(c->x->l.db, &c->reviewer));
     /* The suit has seen the records so far, and none that comes within this millisecond. */
     struct newest_loan_record newest;
-    assert_ok(newest_record_received_until(c->x->l.db, c->x->suit.matter_id, INT64_MAX, &newest));
+    assert_ok(
+        newest_loan_record_received_by_time(c->x->l.db, c->x->suit.matter_id, INT64_MAX, &newest));
     c->x->suit.drafted_ms = newest.received_ms;
     assert_ok(suit_update(c->x->l.db, &c->x->suit));
     assert_ok(db_commit(c->x->l.db));

@@ -2,12 +2,12 @@
 #include <libgen.h>
 
 #include "app/litigation/life_fixture.h"
-#include "app/litigation/notice/acceleration_notice_hint.h"
-#include "app/litigation/notice/letter_deadline_effect.h"
+#include "app/litigation/notice/explain_why_principal_is_not_due.h"
+#include "app/litigation/notice/letter_effect_on_deadlines.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/notice/record_debtor_letter_delivery.h"
 #include "app/litigation/notice/draft_debtor_letters.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/draft/suit_fact_provenance.h"
 #include "app/loan/verify_evidence.h"
@@ -175,7 +175,7 @@ static const char *effect_reached(struct office *o)
     DEFER(buf_fini) struct buf                    words = {0};
     assert_ok(stored_letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
     assert_ok(
-        describe_delivered_letter_effect(history, letter, date_in_beijing(o->desk.now), &words));
+        describe_effect_of_delivered_letter(history, letter, date_in_beijing(o->desk.now), &words));
     return keep_said(o, buf_bytes(&words));
 }
 
@@ -217,9 +217,9 @@ static bool is_stopped_as_not_due(struct office *o)
 static const char *delivered_call_says(struct office *o)
 {
     DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {0};
-    struct acceleration_notice_hint                           call;
+    struct why_principal_is_not_due                           call;
     assert_ok(letter_loan_data_load(&o->l, o->handle, date_in_beijing(o->desk.now), &loan));
-    assert_ok(acceleration_notice_hint_make(&loan.facts, NULL, loan.today, &call));
+    assert_ok(explain_why_principal_is_not_due(&loan.facts, NULL, loan.today, &call));
     DEFER(json_unref) json_t *says = call.message;
     return says == NULL ? "-" : keep_said(o, bytes_str(json_string_value(says)));
 }
@@ -303,8 +303,8 @@ static void a_letter_is_one_reminder_and_is_fixed_as_it_was_written(void **state
     assert_true(bytes_eq(buf_bytes(&drawn), buf_bytes(&fixed)));
     assert_ok(letter_loan_data_load(&o.l, o.handle, day_of_text("2024-07-08"), &loan));
     const struct loan_entry *reminder = loan_latest_payment_reminder(&loan.claim.calculation);
-    assert_true(
-        bytes_eq(loan_claim_record_of_entry(&loan.claim, reminder)->id, x.delivery.outcome->id));
+    assert_true(bytes_eq(loan_claim_source_record_of_entry(&loan.claim, reminder)->id,
+                         x.delivery.outcome->id));
     assert_ok(suit_loan_timeline_json(&x.facts, NULL, &history));
     size_t told = 0;
     for (size_t i = 0; i < json_array_size(history); i++)

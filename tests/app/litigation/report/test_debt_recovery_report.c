@@ -28,11 +28,11 @@ static void two_suits_fini(struct two_suits *x)
 
 static struct recovery_report_input read_suits(const char *events, struct two_suits *x)
 {
-    static const struct former_officers nobody;
-    static const int64_t                claims[] = {10000, 7200};
-    const struct deadline_rows          no_rows = {0};
-    struct suit_figures                 figures[2];
-    char                                text[2048];
+    static const struct former_officers_of_suits nobody;
+    static const int64_t                         claims[] = {10000, 7200};
+    const struct deadline_rows                   no_rows = {0};
+    struct suit_figures                          figures[2];
+    char                                         text[2048];
     (void)snprintf(
         text, sizeof text,
         "{'day':'2026-04-10','is_counted':true,"
@@ -51,7 +51,7 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
         struct case_status_known_to_bank facts;
         figures[i] =
             (struct suit_figures){.fee = court_fee_status_of_suit(x->history, suit, &no_rows)};
-        assert_ok(suit_stage_gather_facts(x->history, suit->reference, today, &facts));
+        assert_ok(suit_stage_inputs_from_history(x->history, suit->reference, today, &facts));
         assert_ok(suit_figures_calculate(x->history, suit, &facts, today, &figures[i]));
     }
     mark_suits_about_same_debt(x->history, figures);
@@ -71,8 +71,8 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
     return (struct recovery_report_input){&x->all, &nobody};
 }
 
-static void assert_column(struct recovery_report_lines lines, enum recovery_figure figure,
-                          const char *expected)
+static void assert_column(struct recovery_report_lines     lines,
+                          enum debt_recovery_report_column figure, const char *expected)
 {
     char text[256] = "";
     POOL_EACH(line, lines)
@@ -154,7 +154,7 @@ static void both_reports_agree_on_cash_and_rate(void **state)
         assert_int_equal(by_event.total.values[RECOVERY_CASH], 6600);
         assert_int_equal(by_event.total.values[RECOVERY_RATE_CASH], cases[i].rate_cash);
         assert_int_equal(by_event.total.values[RECOVERY_RATE_BASE], cases[i].rate_base);
-        assert_ok(report_total_of_suits(&x.all, &by_filing));
+        assert_ok(report_sum_figures_of_all_suits(&x.all, &by_filing));
         assert_int_equal(by_filing.values[SUIT_FIGURE_RECOVERED], 6600);
         assert_int_equal(by_filing.values[SUIT_FIGURE_PRICED_RECOVERED], cases[i].rate_cash);
         assert_int_equal(by_filing.values[SUIT_FIGURE_RATE_BASE], cases[i].rate_base);
@@ -177,10 +177,10 @@ static void cash_counts_in_the_rate_of_the_suit_that_has_the_claim(void **state)
 /* Suit B is handed over on 1 April at 00:30 in Beijing, which is still 31 March in UTC. */
 static void cash_stays_with_the_officer_of_its_day(void **state)
 {
-    DEFER(two_suits_fini) struct two_suits             x = {0};
-    DEFER(sued_fini) struct sued                       b = draft_suit_saying(state, "{}");
-    DEFER(former_officers_fini) struct former_officers former = {0};
-    struct db                                         *db = b.loan.b->f.db;
+    DEFER(two_suits_fini) struct two_suits                      x = {0};
+    DEFER(sued_fini) struct sued                                b = draft_suit_saying(state, "{}");
+    DEFER(former_officers_fini) struct former_officers_of_suits former = {0};
+    struct db                                                  *db = b.loan.b->f.db;
 
     struct account next = {
         .name = "b", .role = ROLE_OFFICER, .person = "y", .branch = "x", .password = "x"};

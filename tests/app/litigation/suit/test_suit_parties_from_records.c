@@ -97,7 +97,7 @@ static void who_is_no_more_is_not_sued_beside_his_successor(void **state)
         json_quoted("[{'name':'丙店(东区)'},{'operator':{'name':'赵六'}},{'name':'甲公司'},"
                     "{'name':'王五','stands_for':{'name':'丙店（东区）'}},"
                     "{'name':'赵七','stands_for':{'name':'赵六'}}]");
-    suit_drop_defendants_with_successor(list);
+    suit_drop_defendants_with_legal_successor(list);
     assert_int_equal(json_array_size(list), 3);
     assert_string_equal(json_string_value(json_object_get(json_array_get(list, 0), "name")),
                         "甲公司");

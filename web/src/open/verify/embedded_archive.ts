@@ -1,5 +1,5 @@
 /**
- * Reads the ZIP archive that src/document/self_checking_html_page.c embeds in a self-checking HTML file.
+ * Reads the ZIP archive that src/document/self_checking_evidence_page.c embeds in a self-checking HTML file.
  */
 import type { DroppedFile } from './dropped_files'
 import { ZipExtractor, listZipMembers } from './zip'

@@ -1,5 +1,5 @@
 /* The appeal (上诉). LAW 民事诉讼法#157 #171 */
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
@@ -73,7 +73,7 @@ static const struct appealable_decision *find_appealable_decision(const struct m
     if (suit_summarise_decision(d->context->history, d->context->suit->reference).document_kind ==
         DECIDED_BY_JUDGMENT)
         return &appealables[0];
-    return has_appealable_ruling(d) && !motion_suit_is_decided(d) ? &appealables[3] : NULL;
+    return has_appealable_ruling(d) && !motion_has_court_decided_suit(d) ? &appealables[3] : NULL;
 }
 
 static bool is_event_on_or_after(const struct loan_event *event, const struct loan_event *other)
@@ -83,7 +83,7 @@ static bool is_event_on_or_after(const struct loan_event *event, const struct lo
 
 static enum gz_err check_appealable(struct motion_builder *d, const struct appealable_decision *a)
 {
-    if (a == NULL && motion_suit_is_decided(d))
+    if (a == NULL && motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT,
                       "本案无判决：调解书不能上诉；已有判决但未显示的，请先在“期限”中登记");
     if (a == NULL)
@@ -147,9 +147,10 @@ static enum gz_err build_appeal_form(struct motion_builder *d)
     TRY(find_appeal_deadline(d, a, &last));
     TRY(court_sync_state_get(d->context->l->db, &feed));
     court_name_of_appellate_court(&feed, json_member_bytes(d->file.parties, "court"), above);
-    motion_depend_on_fact(d, "法院的裁判", json_string(a->name));
-    motion_depend_on_fact(d, "上诉期是否届满", json_boolean(motion_is_date_before_today(d, last)));
-    d->kind_data = json_pack("{s:o*, s:o}", "last", json_of_date_if_any(last), "time",
+    motion_watch_fact_for_changes(d, "法院的裁判", json_string(a->name));
+    motion_watch_fact_for_changes(d, "上诉期是否届满",
+                                  json_boolean(motion_is_date_before_today(d, last)));
+    d->kind_data = json_pack("{s:o*, s:o}", "last", json_of_date_unless_unset(last), "time",
                              describe_appeal_deadline(d, last));
     json_object_set_new(
         d->form, "says",
@@ -166,8 +167,8 @@ static void add_contested_amount(struct motion_builder *d, struct money amount)
 {
     json_object_set_new(d->text, "amount", json_of_money(amount));
     motion_set_filing_field(d, "amount", json_of_money(amount));
-    motion_add_key_figure_for_review(d, "上诉金额", NULL,
-                                     json_string(format_yuan_for_display(amount).text));
+    motion_show_figure_to_reviewer(d, "上诉金额", NULL,
+                                   json_string(format_yuan_for_display(amount).text));
     motion_add_reviewer_warning(
         d, json_sprintf(
                "上诉费约%s，以法院通知为准：未按期交纳的，按撤回上诉处理。",
@@ -186,22 +187,22 @@ static enum gz_err compose_appeal(struct motion_builder *d)
         return refuse(d->why, GZ_MALFORMED, "“二审法院”与原审法院相同：请填写其上一级法院");
     json_object_set_new(d->text, "says",
                         json_sprintf("不服%s，向%s上诉", a->name, json_string_value(above)));
-    motion_add_key_figure_for_review(
+    motion_show_figure_to_reviewer(
         d, "上诉请求", NULL, motion_join_texts(json_object_get(d->values, "request"), NULL, "\n"));
     if (last.year != 0)
-        motion_add_key_figure_for_review(d, "上诉期至", NULL,
-                                         json_string(format_date_for_display(last).text));
+        motion_show_figure_to_reviewer(d, "上诉期至", NULL,
+                                       json_string(format_date_for_display(last).text));
     motion_add_reviewer_warning(d, json_incref(json_object_get(d->kind_data, "time")));
     if (money_fen(amount) > 0) add_contested_amount(d, amount);
     return motion_add_templated_document(
         d, "appeal_petition", "forms/motion-appeal",
-        json_pack(
-            "{s:s, s:o*, s:o, s:O, s:O, s:O}", "decision", a->document_name, "decided_on",
-            a == appealables
-                ? json_of_date_if_any(loan_event_date(motion_latest_suit_event(d, ON(DECIDED))))
-                : NULL,
-            "amount", json_of_money(amount), "requests", json_object_get(d->values, "request"),
-            "reasons", json_object_get(d->values, "reason"), "above", above));
+        json_pack("{s:s, s:o*, s:o, s:O, s:O, s:O}", "decision", a->document_name, "decided_on",
+                  a == appealables ? json_of_date_unless_unset(
+                                         loan_event_date(motion_latest_suit_event(d, ON(DECIDED))))
+                                   : NULL,
+                  "amount", json_of_money(amount), "requests",
+                  json_object_get(d->values, "request"), "reasons",
+                  json_object_get(d->values, "reason"), "above", above));
 }
 
 const struct motion_kind_definition appeal_rules = {"appeal", "民事上诉状", "起草上诉状",

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
@@ -132,7 +132,7 @@ static enum gz_err add_freeze_renewal_form_field(struct motion_builder *d, const
     return motion_add_form_field(d, &field, renewals[left < 0 || left > RENEWAL_OFFER_DAYS].word);
 }
 
-static enum gz_err build_preservation_form(struct motion_builder *d)
+static enum gz_err build_asset_freeze_form(struct motion_builder *d)
 {
     const json_t *asset;
     size_t        i;
@@ -140,11 +140,11 @@ static enum gz_err build_preservation_form(struct motion_builder *d)
     if (loan_event_has_choice_value(motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED)),
                                     ENFORCEMENT_END_PAID))
         return refuse(d->why, GZ_CONFLICT, "本案已执行完毕，无需保全");
-    TRY(motion_depend_on_repayments(d));
+    TRY(motion_watch_repayments_for_changes(d));
     TRY(list_frozen_assets(d, &d->kind_data));
-    motion_depend_on_fact(d, "法院现有的请求",
-                          json_incref(json_object_get(d->file.claim, "amount")));
-    motion_depend_on_fact(d, "法院保全的财产", json_incref(d->kind_data));
+    motion_watch_fact_for_changes(d, "法院现有的请求",
+                                  json_incref(json_object_get(d->file.claim, "amount")));
+    motion_watch_fact_for_changes(d, "法院保全的财产", json_incref(d->kind_data));
     json_object_set_new(
         d->form, "says",
         json_string(json_array_size(d->kind_data) > 0
@@ -206,7 +206,7 @@ static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_t
                                            json_member_str(asset, "kind"));
         json_array_append_new(assets->renewal_lines, json_pack("{s:o, s:O}", "text", text, "until",
                                                                json_object_get(asset, "until")));
-        motion_add_key_figure_for_review(d, "续行", NULL, json_incref(text));
+        motion_show_figure_to_reviewer(d, "续行", NULL, json_incref(text));
         motion_add_reviewer_warning(d, json_sprintf("%s：%s", name, json_string_value(time)));
     }
     return GZ_OK;
@@ -229,7 +229,7 @@ static enum gz_err add_new_assets_to_freeze(struct motion_builder *d, const stru
                               "”每项最多 500 个字：请精简内容");
         json_t *text = add_asset_to_freeze(assets, 0, json_string_value(name), f->key);
         json_array_append_new(assets->new_lines, text);
-        motion_add_key_figure_for_review(d, f->label, NULL, json_incref(text));
+        motion_show_figure_to_reviewer(d, f->label, NULL, json_incref(text));
     }
     return GZ_OK;
 }
@@ -240,7 +240,8 @@ static struct money paid_since_claim_cutoff(const struct motion_builder *d)
     const json_t *elements = json_object_get(d->file.claim, "elements");
     struct date   last = d->day;
     (void)(date_decode(json_member_bytes(elements, "interest_until"), &last) == GZ_OK);
-    return motion_paid_since(d, iso_date_text_of(date_of_days(date_to_days(last) + 1)).text);
+    return motion_sum_repayments_since(d,
+                                       iso_date_text_of(date_of_days(date_to_days(last) + 1)).text);
 }
 
 /* Rejects an excessive amount to freeze, because an applicant who freezes too much owes damages
@@ -268,7 +269,8 @@ static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money
 
 /* Returns a new object with the amount to freeze and the template fields that describe the debt
  * (used by the section OWED of motion-texts.txt). */
-static json_t *debt_template_fields(const struct motion_builder *d, const json_t *freeze_amount)
+static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
+                                                const json_t                *freeze_amount)
 {
     const struct operative_part *part =
         loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->part;
@@ -286,11 +288,11 @@ static json_t *debt_template_fields(const struct motion_builder *d, const json_t
         PUT("paid", paid_since_claim_cutoff(d)));
 }
 
-static enum gz_err add_preservation_documents(struct motion_builder         *d,
+static enum gz_err add_asset_freeze_documents(struct motion_builder         *d,
                                               const struct assets_to_freeze *assets,
                                               const json_t                  *amount)
 {
-    DEFER(json_unref) json_t *facts = debt_template_fields(d, amount);
+    DEFER(json_unref) json_t *facts = debt_figures_for_motion_template(d, amount);
     TRY(json_put(facts, "things", json_incref(assets->new_lines)));
     TRY(json_put(facts, "renewed", json_incref(assets->renewal_lines)));
     if (json_array_size(assets->new_lines) > 0)
@@ -301,7 +303,7 @@ static enum gz_err add_preservation_documents(struct motion_builder         *d,
                                          json_incref(facts));
 }
 
-static enum gz_err write_preservation_motion(struct motion_builder *d)
+static enum gz_err write_asset_freeze_motion(struct motion_builder *d)
 {
     DEFER(assets_to_freeze_fini)
     struct assets_to_freeze               t = {json_array(), json_array(), json_array(),
@@ -309,7 +311,7 @@ static enum gz_err write_preservation_motion(struct motion_builder *d)
     json_t                               *amount = json_object_get(d->values, "amount");
     const struct formatted_amount_or_date yuan =
         format_yuan_for_display(json_member_money(d->values, "amount"));
-    motion_add_key_figure_for_review(d, "保全金额", NULL, json_string(yuan.text));
+    motion_show_figure_to_reviewer(d, "保全金额", NULL, json_string(yuan.text));
     TRY(check_amount_to_freeze(d, json_member_money(d->values, "amount")));
     TRY(add_freeze_renewals(d, &t));
     for (size_t i = 0; i < COUNT_OF(asset_fields); i++)
@@ -329,9 +331,9 @@ static enum gz_err write_preservation_motion(struct motion_builder *d)
     if (d->file.is_motion_pending[MOTION_PRESERVATION])
         motion_add_reviewer_warning(
             d, json_string("法院尚未答复上一份保全申请：请勿就同一财产重复申请。"));
-    return add_preservation_documents(d, &t, amount);
+    return add_asset_freeze_documents(d, &t, amount);
 }
 
 const struct motion_kind_definition preservation_rules = {
-    "preservation", "财产保全申请书", "申请财产保全或续行保全", build_preservation_form,
-    write_preservation_motion};
+    "preservation", "财产保全申请书", "申请财产保全或续行保全", build_asset_freeze_form,
+    write_asset_freeze_motion};

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "app/case_participant_roster.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/motion/kinds/defendant_contact_changes.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
@@ -53,14 +53,13 @@ static enum gz_err build_amendment_data(struct motion_builder *d, const struct r
 {
     static const char *const unknown[] = {"interest_paid", "interest_paid_until", "overdue_days"};
     DEFER(json_unref)
-    json_t *bare = suit_copy_with_placeholder_evidence(r->suit),
-           *suit = json_deep_copy(bare);
+    json_t *bare = suit_copy_with_placeholder_evidence(r->suit), *suit = json_deep_copy(bare);
     DEFER(json_unref) json_t *line = NULL, *newest = NULL;
-    enum gz_err               e = suit_build_filing_data(suit, &line);
+    enum gz_err               e = suit_to_court_filing_json(suit, &line);
     json_member_set(suit, "form", complaint_template_newest_version());
     if (is_claim_fully_paid(r)) drop_collateral_and_guarantors(suit);
     if (json_equal(suit, bare)) newest = json_incref(line);
-    else if (e == GZ_OK) e = suit_build_filing_data(suit, &newest);
+    else if (e == GZ_OK) e = suit_to_court_filing_json(suit, &newest);
     if (e == GZ_MALFORMED)
         return refuse(d->why, GZ_CONFLICT, "案件信息不全，无法生成诉讼请求：请先在“当事人”中补填");
     TRY(e);
@@ -200,25 +199,25 @@ static enum gz_err build_amendment_form(struct motion_builder *d)
     DEFER(json_unref) json_t                              *notices = NULL, *line = NULL;
     const char                                            *reason;
     TRY(motion_check_suit_not_ended(d));
-    if (motion_suit_is_decided(d))
+    if (motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT,
                       "法院已作出裁判，不能再变更诉讼请求：此后的还款在执行时扣减");
     TRY(suit_recalculate(d, &now));
-    TRY(recalculated_suit_run_screening(d, &now, &notices));
+    TRY(recalculated_suit_run_pre_filing_checks(d, &now, &notices));
     TRY(find_amendment_reason(d, &now, &reason));
     TRY(build_amendment_data(d, &now, &line));
     DEFER(json_unref) json_t *contacts = defendant_contact_changes_find(&d->file, now.suit, line);
     if (reason == NULL && json_array_size(contacts) == 0)
         return refuse(d->why, GZ_CONFLICT,
                       "无需变更：法院现有的请求与记录一致，后续利息已包含在请求中");
-    TRY(motion_depend_on_repayments(d));
-    motion_depend_on_fact(d, "法院现有的请求",
-                          json_incref(json_object_get(d->file.claim, "amount")));
-    motion_depend_on_fact(d, "欠款的计算",
-                          json_incref(json_path_get(line, "elements/claims_text")));
-    motion_depend_on_fact(d, "要起诉的被告",
-                          defendants_of_participants(json_object_get(line, "participants")));
-    motion_depend_on_fact(d, "被告的地址或者电话", json_incref(contacts));
+    TRY(motion_watch_repayments_for_changes(d));
+    motion_watch_fact_for_changes(d, "法院现有的请求",
+                                  json_incref(json_object_get(d->file.claim, "amount")));
+    motion_watch_fact_for_changes(d, "欠款的计算",
+                                  json_incref(json_path_get(line, "elements/claims_text")));
+    motion_watch_fact_for_changes(
+        d, "要起诉的被告", defendants_of_participants(json_object_get(line, "participants")));
+    motion_watch_fact_for_changes(d, "被告的地址或者电话", json_incref(contacts));
     d->kind_data = json_pack("{s:s, s:O, s:O}", "reason", reason != NULL ? reason : "contact",
                              "notices", notices, "changed", contacts);
     DEFER(json_unref) json_t *says = describe_amendment(d, line);
@@ -233,8 +232,8 @@ static enum gz_err build_amendment_form(struct motion_builder *d)
 static void add_amount_change_for_review(struct motion_builder *d, const char *name,
                                          struct money before, struct money after)
 {
-    motion_add_key_figure_for_review(d, name, json_string(format_yuan_for_display(before).text),
-                                     json_string(format_yuan_for_display(after).text));
+    motion_show_figure_to_reviewer(d, name, json_string(format_yuan_for_display(before).text),
+                                   json_string(format_yuan_for_display(after).text));
 }
 
 static void add_amendment_figures_for_review(struct motion_builder *d, const json_t *filing_json)
@@ -251,7 +250,7 @@ static void add_amendment_figures_for_review(struct motion_builder *d, const jso
         if (money_fen(before) + money_fen(after) > 0)
             add_amount_change_for_review(d, sums[i].name, before, after);
     }
-    motion_add_key_figure_for_review(
+    motion_show_figure_to_reviewer(
         d, "计算截止日",
         json_string(format_date_for_display(json_member_date(a, "interest_until")).text),
         json_string(format_date_for_display(json_member_date(b, "interest_until")).text));
@@ -259,9 +258,9 @@ static void add_amendment_figures_for_review(struct motion_builder *d, const jso
         const char *before = json_member_str(a, text_fields[i][0]),
                    *after = json_member_str(b, text_fields[i][0]);
         if (strcmp(before, after) != 0)
-            motion_add_key_figure_for_review(d, text_fields[i][1],
-                                             json_string(before[0] == 0 ? "无" : before),
-                                             json_string(after[0] == 0 ? "无" : after));
+            motion_show_figure_to_reviewer(d, text_fields[i][1],
+                                           json_string(before[0] == 0 ? "无" : before),
+                                           json_string(after[0] == 0 ? "无" : after));
     }
 }
 
@@ -287,11 +286,13 @@ static enum gz_err warn_of_new_defendant_deadlines(struct motion_builder *d, con
     return GZ_OK;
 }
 
-/* Copies the participants, replacing each name with the party's display label. */
+/* Returns a copy of the suit's participants in which each name is replaced by a display label that
+ * tells parties with the same name apart. */
 static json_t *participants_with_display_labels(const json_t *participants)
 {
     json_t *list = json_deep_copy(participants);
-    JSON_EACH(one, list) json_object_set_new(one, "name", docket_roster_label(participants, one));
+    JSON_EACH(one, list)
+        json_object_set_new(one, "name", case_participant_display_name(participants, one));
     return list;
 }
 
@@ -314,8 +315,8 @@ static void amend_defendants(struct motion_builder *d, json_t *filing_json, json
     json_object_set_new(facts, "joined", defendants_not_in(sued, accepted_defendants));
     json_object_set(facts, "dropped", dropped);
     motion_set_filing_field(d, "participants", json_incref(participants));
-    motion_add_key_figure_for_review(d, "被告", motion_join_texts(before, "name", "、"),
-                                     motion_join_texts(after, "name", "、"));
+    motion_show_figure_to_reviewer(d, "被告", motion_join_texts(before, "name", "、"),
+                                   motion_join_texts(after, "name", "、"));
     if (json_array_size(dropped) > 0)
         motion_add_reviewer_warning(
             d, json_sprintf(
@@ -372,9 +373,10 @@ static enum gz_err add_amendment_documents(struct motion_builder          *d,
 {
     DEFER(json_unref) json_t *bare = suit_copy_with_placeholder_evidence(r->suit);
     const json_t             *elements = json_object_get(filing_json, "elements");
-    /* d->kind_data already has the reason for the amendment and the changed contact details. */
+    /* The template's facts start as a copy of d->kind_data, which holds the reason for the
+     * amendment and the changed contact details. */
     json_t                   *table = NULL, *facts = json_copy(d->kind_data);
-    json_object_set_new(facts, "words", motion_form_answer_as_clause(d, "reason"));
+    json_object_set_new(facts, "words", motion_form_field_as_sentence_fragment(d, "reason"));
     json_object_set_new(facts, "requests", split_lines(json_member_bytes(elements, "claims_text")));
     if (!r->only_costs_remain)
         json_object_set(facts, "counted_until", json_object_get(elements, "interest_until"));
@@ -398,9 +400,9 @@ static void add_changed_contacts(struct motion_builder *d, const json_t *filing_
     JSON_EACH(change, json_object_get(d->kind_data, "changed")) {
         motion_set_filing_field(d, "participants",
                                 json_incref(json_object_get(filing_json, "participants")));
-        motion_add_key_figure_for_review(d, json_member_str(change, "text"),
-                                         json_incref(json_object_get(change, "before")),
-                                         json_incref(json_object_get(change, "after")));
+        motion_show_figure_to_reviewer(d, json_member_str(change, "text"),
+                                       json_incref(json_object_get(change, "before")),
+                                       json_incref(json_object_get(change, "after")));
     }
 }
 
@@ -429,7 +431,7 @@ static enum gz_err compose_amendment(struct motion_builder *d)
         return motion_add_templated_document(
             d, "amendment_request", "forms/motion-contact",
             json_pack("{s:O, s:o}", "changed", json_object_get(d->kind_data, "changed"), "words",
-                      motion_form_answer_as_clause(d, "reason")));
+                      motion_form_field_as_sentence_fragment(d, "reason")));
     }
     TRY(set_amendment_claim(d, filing_json));
     add_amendment_figures_for_review(d, filing_json);

@@ -33,8 +33,8 @@ static enum gz_err copy_court_document_pdf(const struct litigation_context *l, s
     return append_file_as_pdf(&file, out);
 }
 
-static enum gz_err copy_filed_document_pdf(const struct litigation_context *l, struct bytes suit,
-                                           const char *name, struct buf *out)
+static enum gz_err copy_suit_document_as_pdf(const struct litigation_context *l, struct bytes suit,
+                                             const char *name, struct buf *out)
 {
     DEFER(suit_fini) struct suit                               s = {0};
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
@@ -58,7 +58,7 @@ static enum gz_err join_original_files_as_pdf(const struct litigation_context *l
         const struct evidence_file       file = suit_evidence_item_file(item);
         struct buf                      *pdf;
         TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
-        TRY(pdf_join_list_add(&stack, &pdf));
+        TRY(pdf_join_list_add_empty_buffer(&stack, &pdf));
         TRY(append_file_as_pdf(&original, pdf));
     }
     return stack.n == 0 ? GZ_MISSING : pdf_join_list_merge(&stack, out);
@@ -71,6 +71,6 @@ enum gz_err attachment_copy_as_pdf(const struct litigation_context *l, const jso
     const struct bytes sm3 = json_member_bytes(source, "court_paper");
     const char        *filed = json_member_str(source, "filed");
     if (sm3.n > 0) return copy_court_document_pdf(l, suit, sm3, out);
-    if (filed[0] != 0) return copy_filed_document_pdf(l, suit, filed, out);
+    if (filed[0] != 0) return copy_suit_document_as_pdf(l, suit, filed, out);
     return join_original_files_as_pdf(l, json_object_get(source, "records"), out);
 }

@@ -47,7 +47,7 @@ json_t *defendants_of_participants(const json_t *participants)
     return list;
 }
 
-enum gz_err suit_build_filing_data(const json_t *suit, json_t **out)
+enum gz_err suit_to_court_filing_json(const json_t *suit, json_t **out)
 {
     DEFER(suit_parsed_for_printing_fini) struct suit_parsed_for_printing opened = {0};
     DEFER(json_unref) json_t                                            *line = json_object();
@@ -80,7 +80,8 @@ static void set_json_item_by_number(json_t *items_by_number, json_int_t number, 
     json_object_set_new(items_by_number, key, value);
 }
 
-static void index_evidence_and_assets(struct court_case_file *file, const json_t *filing_json)
+static void index_evidence_and_assets_by_number(struct court_case_file *file,
+                                                const json_t           *filing_json)
 {
     JSON_EACH(item, json_object_get(filing_json, "evidence"))
         set_json_item_by_number(file->evidence, json_member_int(item, "number"),
@@ -103,7 +104,7 @@ static enum gz_err mark_evidence_items_filed(struct court_case_file *file, const
     return GZ_OK;
 }
 
-static void apply_filed_claim_to_court_file(struct court_case_file_builder *x,
+static void update_claim_in_court_case_file(struct court_case_file_builder *x,
                                             const json_t                   *filing_json,
                                             enum filing_legal_effect        effect)
 {
@@ -140,16 +141,16 @@ static bool was_dropped_or_unsent(const struct filing *f)
            (f->context.state == FILING_HELD && filing_is_unsent(f));
 }
 
-static void set_motion_status_in_court_file(struct court_case_file *file, enum motion_kind kind,
-                                            struct date              received_on,
-                                            enum filing_legal_effect effect)
+static void set_motion_status_in_court_case_file(struct court_case_file *file,
+                                                 enum motion_kind kind, struct date received_on,
+                                                 enum filing_legal_effect effect)
 {
     file->is_motion_pending[kind] |= effect == FILING_AWAITS_RULING;
     if (received_on.year != 0) file->motion_received_on[kind] = received_on;
 }
 
-static enum gz_err apply_filing_to_court_file(struct court_case_file_builder *x,
-                                              const struct loaded_filing     *loaded)
+static enum gz_err add_filing_to_court_case_file(struct court_case_file_builder *x,
+                                                 const struct loaded_filing     *loaded)
 {
     const struct filing             *f = &loaded->row;
     const struct litigation_context *l = x->m->l;
@@ -160,12 +161,12 @@ static enum gz_err apply_filing_to_court_file(struct court_case_file_builder *x,
     TRY(filing_decrypt_data(l->bank, l->db, f, &text));
     DEFER(json_unref) json_t      *line = json_parse(buf_bytes(&text));
     const enum filing_legal_effect effect = is_motion ? effect_of_filing(loaded) : FILING_IN_EFFECT;
-    index_evidence_and_assets(x->file, line);
+    index_evidence_and_assets_by_number(x->file, line);
     if (effect == FILING_HAS_NO_EFFECT) return GZ_OK;
     if (is_motion)
-        set_motion_status_in_court_file(x->file, kind, loaded->status.received_on, effect);
+        set_motion_status_in_court_case_file(x->file, kind, loaded->status.received_on, effect);
     else x->approved = f->approved;
-    if (!is_motion || kind == MOTION_AMENDMENT) apply_filed_claim_to_court_file(x, line, effect);
+    if (!is_motion || kind == MOTION_AMENDMENT) update_claim_in_court_case_file(x, line, effect);
     return filing_list_evidence_numbers(l->db, f->id, mark_evidence_filed, x->file->filed_evidence);
 }
 
@@ -181,15 +182,15 @@ static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion 
     x->has_counter_amendment |= is_filed_at_counter && m->kind == MOTION_AMENDMENT;
     if (x->has_counter_amendment && m->kind == MOTION_AMENDMENT &&
         motion_state_is_at_court(m->state))
-        apply_filed_claim_to_court_file(
+        update_claim_in_court_case_file(
             x, line, m->state == MOTION_RECEIVED ? FILING_AWAITS_RULING : FILING_IN_EFFECT);
-    /* An online filing's list of files names only the first file of each evidence record, so the
-     * other files are taken from the motion. */
+    /* The stored list of an online filing's files has only the first file of each evidence record.
+     * The other files are therefore marked as filed from the motion's own data. */
     if (m->state == MOTION_RECEIVED || m->state == MOTION_ACCEPTED)
         TRY(mark_evidence_items_filed(x->file, json_object_get(line, "evidence")));
     if (!is_filed_at_counter) return GZ_OK;
     if (m->kind == MOTION_WITHDRAWAL) x->file->motion_received_on[m->kind] = m->submitted_on;
-    index_evidence_and_assets(x->file, line);
+    index_evidence_and_assets_by_number(x->file, line);
     return mark_evidence_items_filed(x->file, json_object_get(line, "evidence"));
 }
 
@@ -203,10 +204,10 @@ static enum gz_err load_filed_suit_version(struct court_case_file_builder *x)
     struct loaded_suit                        *sent = x->m->loaded;
     DEFER(suit_fini) struct suit               former = {0};
     DEFER(loaded_suit_fini) struct loaded_suit earlier = loaded_suit_init(l->bank, l->db, &former);
-    DEFER(suit_edits_fini) struct suit_edits   edits = {0};
-    json_t                                    *text;
+    DEFER(suit_edits_fini) struct suit_manual_edits_and_court_replies edits = {0};
+    json_t                                                           *text;
     if (!hash_eq(sent->row->content_hash, x->approved) &&
-        suit_get_reviewed_version(l->db, sent->row, &former) == GZ_OK &&
+        suit_get_last_reviewed_draft(l->db, sent->row, &former) == GZ_OK &&
         hash_eq(former.content_hash, x->approved))
         sent = &earlier;
     TRY(loaded_suit_get_json(sent, &text));
@@ -219,7 +220,7 @@ static enum gz_err load_filed_suit_version(struct court_case_file_builder *x)
 /* Completes the bank's picture of the court's case file from the bank's own stored suit. This is
  * needed because a suit filed on a website or in person has only documents, and no structured
  * filing data. */
-static enum gz_err complete_court_file_from_suit(struct court_case_file_builder *x)
+static enum gz_err complete_case_file_from_stored_suit(struct court_case_file_builder *x)
 {
     struct court_case_file   *file = x->file;
     DEFER(json_unref) json_t *line = NULL, *items = json_object(), *assets = json_object();
@@ -235,7 +236,7 @@ static enum gz_err complete_court_file_from_suit(struct court_case_file_builder 
         json_object_update_missing(file->assets, assets) != 0)
         return GZ_MEMORY;
     if (json_object_get(file->claim, "subject") != NULL) return GZ_OK;
-    const enum gz_err e = suit_build_filing_data(file->sent, &line);
+    const enum gz_err e = suit_to_court_filing_json(file->sent, &line);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
     if (x->participants == NULL)
         x->participants = json_incref(json_object_get(line, "participants"));
@@ -258,7 +259,7 @@ static bool is_defendant_dropped_by_court(const struct motion_suit_context *m,
 
 /* Sets the court, case number, plaintiff and defendants in the file. After a transfer of the case,
  * the court differs from the one that the suit names. */
-static enum gz_err set_court_file_parties(struct court_case_file_builder *x)
+static enum gz_err set_parties_in_court_case_file(struct court_case_file_builder *x)
 {
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(x->m->history, x->m->suit->reference);
@@ -283,9 +284,9 @@ static enum gz_err build_court_file_from_filings(struct court_case_file_builder 
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->m->l->bank->gate);
     const struct suit_filings             *filings;
     TRY(loaded_suit_get_filings(x->m->loaded, &filings));
-    POOL_EACH(f, *filings) TRY(apply_filing_to_court_file(x, f));
+    POOL_EACH(f, *filings) TRY(add_filing_to_court_case_file(x, f));
     TRY(load_filed_suit_version(x));
-    return complete_court_file_from_suit(x);
+    return complete_case_file_from_stored_suit(x);
 }
 
 enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
@@ -299,7 +300,7 @@ enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
     DEFER(court_case_file_builder_fini) struct court_case_file_builder x = {.m = m, .file = &file};
     TRY(build_court_file_from_filings(&x));
     TRY(motions_of_suit(m->l, m->suit, apply_motion_filed_at_counter, &x));
-    TRY(set_court_file_parties(&x));
+    TRY(set_parties_in_court_case_file(&x));
     *out = file;
     file = (struct court_case_file){0};
     return GZ_OK;

@@ -41,4 +41,4 @@ bool    court_case_file_claims_loan_note(const struct court_case_file *f, struct
 json_t *defendants_of_participants(const json_t *participants);
 /* Builds the suit's filing data (court_filing_json.h) as a new reference. GZ_MALFORMED: the suit is
  * incomplete. */
-enum gz_err suit_build_filing_data(const json_t *suit, json_t **out);
+enum gz_err suit_to_court_filing_json(const json_t *suit, json_t **out);

@@ -9,7 +9,7 @@
 
 #define NOW_IS "变更为："
 
-static const char *complaint_remarks_of(const struct court_case_file *file)
+static const char *remarks_field_of_filed_complaint(const struct court_case_file *file)
 {
     return json_member_str(json_object_get(file->claim, "elements"), "other_facts");
 }
@@ -42,11 +42,12 @@ static void add_participant_changes(json_t *list, const json_t *before, const js
 
 /* Returns the last address for service that an amendment has added to the complaint's remarks;
  * empty if there is none. */
-static struct bytes reported_service_address(const struct court_case_file *file, const char *label)
+static struct bytes last_service_address_reported_to_court(const struct court_case_file *file,
+                                                           const char                   *label)
 {
     DEFER(json_unref) json_t *prefix = json_sprintf("%s" NOW_IS, label);
     const char               *last = NULL;
-    for (const char *at = complaint_remarks_of(file);
+    for (const char *at = remarks_field_of_filed_complaint(file);
          (at = strstr(at, json_string_value(prefix))) != NULL;)
         last = at += json_string_length(prefix);
     return last == NULL ? (struct bytes){0}
@@ -58,7 +59,7 @@ static void add_service_address_change(json_t *list, const struct court_case_fil
                                        struct party_namesake_suffix namesake_suffix)
 {
     json_t *label = json_sprintf("%s%s的送达地址", defendant_name(defendant), namesake_suffix.text);
-    struct bytes before = reported_service_address(file, json_string_value(label));
+    struct bytes before = last_service_address_reported_to_court(file, json_string_value(label));
     JSON_EACH(sent, json_object_get(file->sent, "defendants"))
         if (before.n == 0 &&
             strcmp(defendant_id_number_or_name(sent), defendant_id_number_or_name(defendant)) == 0)
@@ -66,8 +67,8 @@ static void add_service_address_change(json_t *list, const struct court_case_fil
     const struct bytes after = json_member_bytes(defendant, "service_address");
     /* A suit that was lost in a database restore and rebuilt from the court's data has no field for
      * the address for service. That address then appears only in the complaint's remarks. */
-    if (before.n == 0 &&
-        strstr(complaint_remarks_of(file), json_member_str(defendant, "service_address")))
+    if (before.n == 0 && strstr(remarks_field_of_filed_complaint(file),
+                                json_member_str(defendant, "service_address")))
         before = after;
     json_object_set_new(add_contact_change(list, label, before, after), "is_of_service",
                         json_true());
@@ -80,7 +81,7 @@ json_t *defendant_contact_changes_find(const struct court_case_file *file, const
     const json_t *participant_list = json_object_get(filing_json, "participants");
     const json_t *defendants = json_object_get(suit, "defendants");
     JSON_EACH(now, participant_list) {
-        DEFER(json_unref) json_t *label = docket_roster_label(participant_list, now);
+        DEFER(json_unref) json_t *label = case_participant_display_name(participant_list, now);
         JSON_EACH(before, json_object_get(file->claim, "participants"))
             if (label != NULL) add_participant_changes(list, before, now, label);
     }
@@ -94,7 +95,7 @@ enum gz_err add_address_changes_to_remarks(const struct court_case_file *file,
                                            const json_t *contact_changes, json_t *elements)
 {
     DEFER(wiped_buf_fini) struct buf remarks = {0};
-    TRY(buf_add_str(&remarks, complaint_remarks_of(file)));
+    TRY(buf_add_str(&remarks, remarks_field_of_filed_complaint(file)));
     JSON_EACH(change, contact_changes)
         if (json_object_get(change, "is_of_service") != NULL)
             TRY(buf_add_all(&remarks, remarks.n > 0 ? "\n被告" : "被告",

@@ -2,7 +2,7 @@
  * 民诉解释#517 */
 #include <string.h>
 
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/judged/enforcement_requests.h"
@@ -19,7 +19,8 @@
     "未设置收款账户，法院发还执行款前须另行确认：请复核人在“诉讼设置”中填写“收款账户”后，再起草申请。"
 
 /* Returns the event by which the court ended enforcement for lack of assets, or NULL. */
-static const struct loan_event *find_enforcement_end_for_no_assets(const struct motion_builder *d)
+static const struct loan_event *find_enforcement_ended_for_lack_of_assets(
+    const struct motion_builder *d)
 {
     const struct loan_event *last =
         motion_latest_suit_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
@@ -79,7 +80,8 @@ static enum gz_err check_respondents(struct motion_builder *d)
         else json_array_append_new(gone, json_string(one->name));
     }
     const bool has_gone = json_array_size(gone) > 0;
-    motion_depend_on_fact(d, "被申请人", has_gone ? motion_join_texts(gone, NULL, "、") : NULL);
+    motion_watch_fact_for_changes(d, "被申请人",
+                                  has_gone ? motion_join_texts(gone, NULL, "、") : NULL);
     if (has_living || !has_gone) return GZ_OK;
     return refuse(
         d->why, GZ_CONFLICT,
@@ -111,7 +113,7 @@ static json_t *format_asset_leads(const struct judgment_debt_summary *debt)
 
 static enum gz_err build_enforcement_form(struct motion_builder *d)
 {
-    const bool              is_resumed = find_enforcement_end_for_no_assets(d) != NULL;
+    const bool              is_resumed = find_enforcement_ended_for_lack_of_assets(d) != NULL;
     const struct form_field field = {"property",
                                      "财产线索",
                                      TYPED_LINES,
@@ -126,19 +128,20 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     TRY(e);
     TRY(check_enforceable(d, &d->debt));
     TRY(check_respondents(d));
-    TRY(motion_depend_on_repayments(d));
-    motion_depend_on_fact(d, "判项或者收回的钱", json_incref(d->debt.orders));
-    motion_depend_on_fact(d, "裁判生效的日期", json_of_date(d->debt.calculated.effective_on));
+    TRY(motion_watch_repayments_for_changes(d));
+    motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
+    motion_watch_fact_for_changes(d, "裁判生效的日期",
+                                  json_of_date(d->debt.calculated.effective_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
-    motion_depend_on_fact(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
+    motion_watch_fact_for_changes(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
     if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
-    d->kind_data = json_pack("{s:b}", "has_account", motion_depend_on_receiving_account(d));
+    d->kind_data = json_pack("{s:b}", "has_account", motion_watch_bank_account_for_changes(d));
     json_object_set_new(
         d->form, "says",
         json_sprintf("按%s申请执行，扣除已收回的款项后，到期未付%s。%s",
                      decided_by_labels[d->debt.decision_kind],
                      format_yuan_for_display(money_of_fen(d->debt.owed.overdue)).text,
-                     json_member_flag(d->kind_data, "has_account") ? "" : ACCOUNT_ADVICE));
+                     json_member_bool(d->kind_data, "has_account") ? "" : ACCOUNT_ADVICE));
     DEFER(json_unref) json_t *leads = format_asset_leads(&d->debt);
     return motion_add_form_field(d, &field, json_string_value(leads));
 }
@@ -169,22 +172,21 @@ static json_t *list_respondent_names(struct motion_builder *d)
     return debtors;
 }
 
-static void add_key_amount_for_review(struct motion_builder *d, const char *name,
-                                      int64_t amount_fen)
+static void show_amount_to_reviewer(struct motion_builder *d, const char *name, int64_t amount_fen)
 {
-    motion_add_key_figure_for_review(
+    motion_show_figure_to_reviewer(
         d, name, NULL, json_string(format_yuan_for_display(money_of_fen(amount_fen)).text));
 }
 
-static void add_debt_figures_for_review(struct motion_builder *d, int64_t requested_fen)
+static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requested_fen)
 {
     const struct judgment_debt_amounts *owed = &d->debt.owed;
-    add_key_amount_for_review(d, "申请执行的总额", requested_fen);
-    add_key_amount_for_review(d, "本金", owed->principal);
-    add_key_amount_for_review(d, "利息", owed->interest);
-    add_key_amount_for_review(d, "加倍部分的利息", owed->delay_interest);
-    add_key_amount_for_review(d, "费用", owed->costs);
-    if (owed->damages != 0) add_key_amount_for_review(d, "违约金", owed->damages);
+    show_amount_to_reviewer(d, "申请执行的总额", requested_fen);
+    show_amount_to_reviewer(d, "本金", owed->principal);
+    show_amount_to_reviewer(d, "利息", owed->interest);
+    show_amount_to_reviewer(d, "加倍部分的利息", owed->delay_interest);
+    show_amount_to_reviewer(d, "费用", owed->costs);
+    if (owed->damages != 0) show_amount_to_reviewer(d, "违约金", owed->damages);
     if (d->debt.calculated.sums.lacks_late_penalty_figures)
         motion_add_reviewer_warning(
             d, json_string("调解书的违约责任尚未登记，未计入申请金额：请先更正登记。"));
@@ -200,9 +202,9 @@ static void add_debt_figures_for_review(struct motion_builder *d, int64_t reques
         motion_add_reviewer_warning(
             d, json_sprintf("本行已减免的%s未从申请金额中扣除：请核对是否放弃该部分。",
                             format_yuan_for_display(money_of_fen(d->debt.suit->waived_fen)).text));
-    if (!json_member_flag(d->kind_data, "has_account"))
+    if (!json_member_bool(d->kind_data, "has_account"))
         motion_add_reviewer_warning(d, json_string(ACCOUNT_ADVICE));
-    if (d->debt.recovered > 0) add_key_amount_for_review(d, "起诉后已收回", d->debt.recovered);
+    if (d->debt.recovered > 0) show_amount_to_reviewer(d, "起诉后已收回", d->debt.recovered);
 }
 
 /* Calculates the amount to enforce, in fen: the overdue debt, or the sum that the respondents owe
@@ -283,13 +285,13 @@ static json_t *describe_payment(struct date arrived_on, const char *payer, struc
 
 /* Sets the template fields "payments" and "paid" to the list and the total of the payments that the
  * court's decision has not already deducted. */
-static void set_payment_template_fields(const struct motion_builder *d, json_t *facts)
+static void set_payments_made_in_template_fields(const struct motion_builder *d, json_t *facts)
 {
     const struct operative_part *part = d->debt.operative_part;
     json_t                      *lines = json_array();
     int64_t                      paid = 0;
     POOL_EACH(m, d->debt.suit->received_payments) {
-        const size_t i = payment_index_in_recoveries(
+        const size_t i = payment_index_by_debt_reduction_day(
             d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
         const struct dated_sum one = part->recoveries.all[i];
         const char            *key = loan_event_text_as_c_string(part->payers.all[i]);
@@ -313,8 +315,8 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     struct judgment_orders              terms = {0};
     terms.on_default = index_in_string_list(on_default_labels, part->missed_instalment_effect);
     TRY(describe_awarded_sums(part->sums, &awarded));
-    TRY(enforcement_describe_rates(d, &rates));
-    set_payment_template_fields(d, facts);
+    TRY(enforcement_describe_interest_rates(d, &rates));
+    set_payments_made_in_template_fields(d, facts);
     json_t *grounds = JSON_OBJECT_OF(
         PUT("decision", decided_by_labels[debt->decision_kind]),
         PUT("decided_on", debt->decided_on),
@@ -340,16 +342,16 @@ static json_t *list_attachment_titles(const json_t                         *shee
 }
 
 /* Adds the application for enforcement, its debt calculation and the attached copies to the motion.
- * The calculation is filed under the court's document category "other", because defendants could
- * open it under the category "interest_table". */
+ * The calculation is filed under the court's document category "other" to hide it from defendants,
+ * who may open documents of the category "interest_table". */
 static enum gz_err add_enforcement_documents(struct motion_builder *d, int64_t requested_fen,
                                              json_t *names)
 {
     DEFER(enforcement_attachments_fini) struct enforcement_attachments copies = {0};
     DEFER(json_unref) json_t *sheet = NULL, *arrears = NULL;
-    const struct loan_event  *end = find_enforcement_end_for_no_assets(d);
+    const struct loan_event  *end = find_enforcement_ended_for_lack_of_assets(d);
     if (d->debt.owed.overdue < d->debt.owed.total)
-        TRY(enforcement_requests_write_for_arrears(&d->debt, &arrears));
+        TRY(enforcement_requests_for_overdue_instalments(&d->debt, &arrears));
     TRY(enforcement_sheet_make(d, requested_fen, &sheet));
     TRY(enforcement_attachments_find(d, end != NULL, &copies));
     DEFER(json_unref)
@@ -381,14 +383,15 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
     DEFER(json_unref)
     json_t *debtors = list_respondent_names(d), *names = motion_join_texts(debtors, NULL, "、");
     const struct money amount = money_of_fen(asked);
-    json_object_set_new(d->text, "says",
-                        json_sprintf("申请%s执行%s",
-                                     find_enforcement_end_for_no_assets(d) != NULL ? "恢复" : "",
-                                     format_yuan_for_display(amount).text));
+    json_object_set_new(
+        d->text, "says",
+        json_sprintf("申请%s执行%s",
+                     find_enforcement_ended_for_lack_of_assets(d) != NULL ? "恢复" : "",
+                     format_yuan_for_display(amount).text));
     json_object_set_new(d->text, "amount", json_of_money(amount));
     motion_set_filing_field(d, "amount", json_of_money(amount));
-    add_debt_figures_for_review(d, asked);
-    motion_add_key_figure_for_review(d, "被申请人", NULL, json_incref(names));
+    show_debt_figures_to_reviewer(d, asked);
+    motion_show_figure_to_reviewer(d, "被申请人", NULL, json_incref(names));
     if (json_array_size(json_object_get(d->values, "property")) == 0)
         motion_add_reviewer_warning(
             d, json_string("未填写财产线索：法院未查到财产的，将终结本次执行程序。"));

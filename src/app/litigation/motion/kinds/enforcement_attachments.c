@@ -39,8 +39,9 @@ static void enforcement_attachment_search_fini(struct enforcement_attachment_sea
 /* Attaches the first usable file among `sources` to the application for enforcement. If none is
  * usable, adds `title` to the list of missing documents. The reviewer sees a placeholder text
  * instead of the file's content. Takes ownership of `sources`. */
-static enum gz_err attach_first_usable_copy(struct enforcement_attachment_search *x,
-                                            const char *slot, const char *title, json_t *sources)
+static enum gz_err attach_first_usable_file_or_list_missing(struct enforcement_attachment_search *x,
+                                                            const char *slot, const char *title,
+                                                            json_t *sources)
 {
     DEFER(json_unref) json_t *all = sources;
     JSON_EACH(source, all) {
@@ -74,10 +75,12 @@ static json_t *file_reference_of_scan(const char *record_id)
     return record_id[0] == 0 ? NULL : json_pack("{s:[{s:s}]}", "records", "id", record_id);
 }
 
-/* Returns a new array of the files from which the document of the suit's latest step of this kind
- * can be copied: the court's own file, and any scan that staff have entered for that day. */
-static json_t *find_files_of_docket_step(const struct enforcement_attachment_search *x,
-                                         enum docket_entry_code code, enum loan_event_kind kind)
+/* Finds the court's document for the suit's latest event of this kind. Returns a new array of the
+ * files that may hold it: the one that the court sent, and any scan that staff have uploaded for
+ * that day. */
+static json_t *find_files_of_latest_docket_entry(const struct enforcement_attachment_search *x,
+                                                 enum docket_entry_code                      code,
+                                                 enum loan_event_kind                        kind)
 {
     const struct loan_event   *step = motion_latest_suit_event(x->d, UINT64_C(1) << kind);
     const struct docket_entry *reported_entry =
@@ -100,9 +103,10 @@ static json_t *find_files_of_docket_step(const struct enforcement_attachment_sea
 static json_t *find_files_of_court_decision(const struct enforcement_attachment_search *x,
                                             enum deciding_court_instance                instance)
 {
-    const struct judgment_debt_summary  *debt = &x->d->debt;
-    const struct docket                 *docket = &x->on_file.status.progress.docket;
-    const struct docket_decision_entries holds = docket_find_current_decision(docket);
+    const struct judgment_debt_summary           *debt = &x->d->debt;
+    const struct docket                          *docket = &x->on_file.status.progress.docket;
+    const struct docket_entries_of_court_decision holds =
+        docket_find_standing_court_decision(docket);
     const bool is_last = debt->is_decided_on_appeal == (instance == DECIDED_IN_SECOND_INSTANCE);
     json_t    *sources = json_array();
     POOL_EACH(e, debt->suit->entries)
@@ -130,25 +134,27 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
     const char                         *paper = decided_by_labels[debt->decision_kind];
     DEFER(json_unref) json_t           *second = json_sprintf("二审%s", paper);
     if (second == NULL) return GZ_MEMORY;
-    TRY(attach_first_usable_copy(x, "other", debt->is_decided_on_appeal ? "一审民事判决书" : paper,
-                                 find_files_of_court_decision(x, DECIDED_IN_FIRST_INSTANCE)));
+    TRY(attach_first_usable_file_or_list_missing(
+        x, "other", debt->is_decided_on_appeal ? "一审民事判决书" : paper,
+        find_files_of_court_decision(x, DECIDED_IN_FIRST_INSTANCE)));
     if (debt->is_decided_on_appeal)
-        TRY(attach_first_usable_copy(x, "other", json_string_value(second),
-                                     find_files_of_court_decision(x, DECIDED_IN_SECOND_INSTANCE)));
+        TRY(attach_first_usable_file_or_list_missing(
+            x, "other", json_string_value(second),
+            find_files_of_court_decision(x, DECIDED_IN_SECOND_INSTANCE)));
     if (!is_resumed)
-        return attach_first_usable_copy(
+        return attach_first_usable_file_or_list_missing(
             x, "other", "生效证明材料",
-            find_files_of_docket_step(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE));
-    return attach_first_usable_copy(
+            find_files_of_latest_docket_entry(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE));
+    return attach_first_usable_file_or_list_missing(
         x, "other", "终结本次执行程序的裁定",
-        find_files_of_docket_step(x, DOCKET_ENFORCEMENT_ENDED, EVENT_ENFORCEMENT_ENDED));
+        find_files_of_latest_docket_entry(x, DOCKET_ENFORCEMENT_ENDED, EVENT_ENFORCEMENT_ENDED));
 }
 
 /* --- attaching the bank's and the debtors' documents ------------------------------------------ */
 
 /* Attaches copies of the bank's own documents that were filed with the suit. The bank's powers of
  * attorney and its address for service are valid for enforcement too. */
-static enum gz_err attach_bank_authority_documents(struct enforcement_attachment_search *x)
+static enum gz_err attach_bank_powers_of_attorney_and_ids(struct enforcement_attachment_search *x)
 {
     static const struct {
         const char *name_prefix, *slot;
@@ -158,7 +164,8 @@ static enum gz_err attach_bank_authority_documents(struct enforcement_attachment
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     const enum gz_err e = suit_seal_checklist_read(m->l, m->suit, &seals);
     if (e == GZ_MALFORMED)
-        return attach_first_usable_copy(x, "identity", "负责人身份证明书和授权委托书", NULL);
+        return attach_first_usable_file_or_list_missing(x, "identity",
+                                                        "负责人身份证明书和授权委托书", NULL);
     TRY(e);
     for (size_t i = 0; i < COUNT_OF(wanted); i++)
         for (const struct document_seal_status *p = seals.documents; p < seals.documents + seals.n;
@@ -166,7 +173,7 @@ static enum gz_err attach_bank_authority_documents(struct enforcement_attachment
             if (!bytes_starts(bytes_str(p->name), bytes_str(wanted[i].name_prefix))) continue;
             const bool is_usable =
                 !document_lacks_required_seal(p) || !official_seals_are_required(m->l);
-            TRY(attach_first_usable_copy(
+            TRY(attach_first_usable_file_or_list_missing(
                 x, wanted[i].slot, p->title,
                 is_usable ? json_pack("[{s:s, s:s}]", "suit", m->suit->reference, "filed", p->name)
                           : NULL));
@@ -184,8 +191,8 @@ static enum gz_err attach_debtor_identity_documents(struct enforcement_attachmen
             json_array_append_new(
                 records, JSON_OBJECT_OF(PUT("id", file.record_id), PUT("file", file.file_number)));
     }
-    return attach_first_usable_copy(x, "identity", "被申请人身份材料",
-                                    json_pack("[{s:o}]", "records", records));
+    return attach_first_usable_file_or_list_missing(x, "identity", "被申请人身份材料",
+                                                    json_pack("[{s:o}]", "records", records));
 }
 
 enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
@@ -202,7 +209,7 @@ enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is
     x.bytes_max = court_file_size_limit(&feed, "name", json_member_bytes(d->file.parties, "court"));
     if (x.bytes_max > COPY_BYTES_MAX) x.bytes_max = COPY_BYTES_MAX;
     TRY(attach_court_documents(&x, is_resumed));
-    TRY(attach_bank_authority_documents(&x));
+    TRY(attach_bank_powers_of_attorney_and_ids(&x));
     TRY(attach_debtor_identity_documents(&x));
-    return attach_first_usable_copy(&x, "identity", "申请人营业执照复印件", NULL);
+    return attach_first_usable_file_or_list_missing(&x, "identity", "申请人营业执照复印件", NULL);
 }

@@ -53,7 +53,7 @@ static enum gz_err describe_ordinary_interest(const struct motion_builder *d, st
 
 /* Describes the ordinary interest, any late interest, and the statutory interest for delay.
  * LAW 法释〔2014〕8号#1 */
-enum gz_err enforcement_describe_rates(const struct motion_builder *d, struct buf *out)
+enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, struct buf *out)
 {
     const struct operative_part *part = d->debt.operative_part;
     const size_t                 start = out->n;
@@ -207,7 +207,7 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
 static bool uses_weighted_average_rate(const struct operative_part *part)
 {
     POOL_EACH(a, part->accruals)
-        if (find_only_interest_on_full_awarded_sum(part->accruals, a->base_kind, part->sums) ==
+        if (find_sole_interest_accruing_on_whole_award(part->accruals, a->base_kind, part->sums) ==
             NULL)
             return true;
     return false;
@@ -215,7 +215,7 @@ static bool uses_weighted_average_rate(const struct operative_part *part)
 
 static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf *out)
 {
-    TRY(enforcement_describe_rates(d, out));
+    TRY(enforcement_describe_interest_rates(d, out));
     if (out->n > 0) TRY(buf_add_str(out, "。\n"));
     if (uses_weighted_average_rate(d->debt.operative_part))
         TRY(buf_add_str(out, "算式中的利率是各笔利率按其基数的加权平均。\n"));

@@ -5,7 +5,7 @@
 
 /* Appends a text on the interest rates that apply to the judgment debt, without a full stop.
  * Appends nothing if the debt bears no interest. */
-enum gz_err enforcement_describe_rates(const struct motion_builder *d, struct buf *out);
+enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, struct buf *out);
 /* Builds the sheet that calculates the debt, as a new JSON document (motion_document_json.h). Its
  * numbered rows add up to `requested_fen`, the amount to be enforced. */
 enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t requested_fen,

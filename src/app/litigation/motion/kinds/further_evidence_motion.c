@@ -16,7 +16,7 @@ static const char nothing_new[] = "全部证据均已提交法院：如有新证
 static json_t *describe_evidence_deadline(const struct motion_builder *d)
 {
     const struct loan_event *set = motion_latest_suit_event(d, ON(PROOF_DUE));
-    if (motion_suit_is_decided(d))
+    if (motion_has_court_decided_suit(d))
         return json_string("一审已裁判：这些证据只能在二审中提出，并须说明一审未提交的原因。");
     if (set == NULL) return NULL;
     if (!motion_is_date_before_today(d, set->until))
@@ -42,8 +42,8 @@ static enum gz_err build_further_evidence_form(struct motion_builder *d)
     TRY(suit_recalculate(d, &now));
     TRY(unsubmitted_evidence_find(d, &now, &items));
     if (json_array_size(items) == 0) return refuse(d->why, GZ_CONFLICT, nothing_new);
-    motion_depend_on_fact(d, "法院还没有的证据", json_incref(items));
-    motion_depend_on_fact(d, "法院的裁判", json_boolean(motion_suit_is_decided(d)));
+    motion_watch_fact_for_changes(d, "法院还没有的证据", json_incref(items));
+    motion_watch_fact_for_changes(d, "法院的裁判", json_boolean(motion_has_court_decided_suit(d)));
     DEFER(json_unref) json_t *names = motion_join_texts(items, "name", "、");
     json_object_set_new(d->form, "says",
                         json_sprintf("尚未提交法院：%s。%s", json_string_value(names),
@@ -63,7 +63,7 @@ static enum gz_err compose_further_evidence_motion(struct motion_builder *d)
     JSON_EACH(item, items) {
         DEFER(json_unref)
         json_t *name = json_sprintf("证据%lld", (long long)json_member_int(item, "number"));
-        motion_add_key_figure_for_review(
+        motion_show_figure_to_reviewer(
             d, json_string_value(name), NULL,
             json_sprintf("%s：%s", json_member_str(item, "name"), json_member_str(item, "proves")));
     }

@@ -34,7 +34,7 @@ const struct loan_event *motion_latest_suit_event(const struct motion_builder *d
     return suit_last_event_of_kinds(d->context->history, d->context->suit->reference, kind_mask);
 }
 
-bool motion_suit_is_decided(const struct motion_builder *d)
+bool motion_has_court_decided_suit(const struct motion_builder *d)
 {
     const char *state =
         loan_history_suit_by_reference(d->context->history, d->context->suit->reference)->state;
@@ -59,7 +59,7 @@ enum gz_err motion_check_suit_not_ended(struct motion_builder *d)
 
 /* The bank's seal is placed wherever the keyword SEAL_MARK appears in a document, so a form's
  * answers must not contain that keyword. */
-static enum gz_err check_answer_has_no_seal_keyword(struct form_value *v)
+static enum gz_err reject_form_text_with_seal_placeholder(struct form_value *v)
 {
     if (memmem(v->text.p, v->text.n, SEAL_MARK, strlen(SEAL_MARK)) == NULL) return GZ_OK;
     return form_reject_value(v, "中请勿填写落款（盖章）：落款由系统在文末生成");
@@ -69,7 +69,7 @@ enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_fi
                                   const char *default_value)
 {
     struct form_field field = *f;
-    field.check = check_answer_has_no_seal_keyword;
+    field.check = reject_form_text_with_seal_placeholder;
     field.initial_value = default_value != NULL && default_value[0] != 0 ? default_value : NULL;
     if (json_object_get(d->context->previous_answers, f->key) != NULL)
         field.initial_value = json_member_str(d->context->previous_answers, f->key);
@@ -90,7 +90,7 @@ enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_fi
 
 /* --- the facts that a draft motion depends on ------------------------------------------------- */
 
-void motion_depend_on_fact(struct motion_builder *d, const char *key, json_t *value)
+void motion_watch_fact_for_changes(struct motion_builder *d, const char *key, json_t *value)
 {
     json_object_set_new(d->dependencies, key, value != NULL ? value : json_null());
 }
@@ -100,7 +100,7 @@ enum gz_err motion_read_payments(struct motion_builder *d)
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     DEFER(json_unref) json_t                *list = json_array();
     if (d->payments != NULL) return GZ_OK;
-    const enum gz_err counted = loan_claim_classify_records(d->context->facts, &c);
+    const enum gz_err counted = loan_claim_classify_records_by_loan_note(d->context->facts, &c);
     if (counted != GZ_LIMIT) TRY(counted);
     for (const struct loan_entry *e = c.calculation.entries;
          e < c.calculation.entries + c.calculation.entries_n; e++)
@@ -112,31 +112,31 @@ enum gz_err motion_read_payments(struct motion_builder *d)
     return GZ_OK;
 }
 
-enum gz_err motion_depend_on_repayments(struct motion_builder *d)
+enum gz_err motion_watch_repayments_for_changes(struct motion_builder *d)
 {
     TRY(motion_read_payments(d));
-    motion_depend_on_fact(d, "还款记录", json_incref(d->payments));
+    motion_watch_fact_for_changes(d, "还款记录", json_incref(d->payments));
     return GZ_OK;
 }
 
-void motion_depend_on_repayment_plan(struct motion_builder *d)
+void motion_watch_repayment_plan_for_changes(struct motion_builder *d)
 {
-    const int64_t mark = agreed_plan_change_token(&d->context->history->plan);
-    if (mark != 0) motion_depend_on_fact(d, "和解方案的履行情况", json_integer(mark));
+    const int64_t mark = agreed_plan_version_number(&d->context->history->plan);
+    if (mark != 0) motion_watch_fact_for_changes(d, "和解方案的履行情况", json_integer(mark));
 }
 
-bool motion_depend_on_receiving_account(struct motion_builder *d)
+bool motion_watch_bank_account_for_changes(struct motion_builder *d)
 {
     const struct branch_account a =
         suit_settings_repayment_account(d->context->l->settings, d->context->facts);
     if (a.number.n == 0) return false;
-    motion_depend_on_fact(d, "收款账户",
-                          json_pack("[o, o, o]", json_of_bytes(a.name), json_of_bytes(a.number),
-                                    json_of_bytes(a.bank)));
+    motion_watch_fact_for_changes(d, "收款账户",
+                                  json_pack("[o, o, o]", json_of_bytes(a.name),
+                                            json_of_bytes(a.number), json_of_bytes(a.bank)));
     return true;
 }
 
-struct money motion_paid_since(const struct motion_builder *d, const char *day)
+struct money motion_sum_repayments_since(const struct motion_builder *d, const char *day)
 {
     int64_t sum = 0;
     JSON_EACH(payment, d->payments)
@@ -152,8 +152,8 @@ void motion_add_reviewer_warning(struct motion_builder *d, json_t *sentence)
     json_array_append_new(json_object_get(d->text, "notices"), sentence);
 }
 
-void motion_add_key_figure_for_review(struct motion_builder *d, const char *name, json_t *old_value,
-                                      json_t *new_value)
+void motion_show_figure_to_reviewer(struct motion_builder *d, const char *name, json_t *old_value,
+                                    json_t *new_value)
 {
     json_array_append_new(
         json_object_get(d->text, "figures"),
@@ -282,7 +282,8 @@ json_t *strip_final_punctuation(const json_t *lines)
     return clauses;
 }
 
-json_t *motion_form_answer_as_clause(const struct motion_builder *d, const char *field_name)
+json_t *motion_form_field_as_sentence_fragment(const struct motion_builder *d,
+                                               const char                  *field_name)
 {
     DEFER(json_unref)
     json_t *clauses = strip_final_punctuation(json_object_get(d->values, field_name));

@@ -11,7 +11,7 @@
 #include "app/litigation/motion/kinds/court_case_file.h"
 #include "app/form/input_form.h"
 #include "base/money.h"
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* The length limits of a multi-line form field whose text may fill several printed pages. */
 #define MOTION_PAGES .max = 10000, .lines_max = 100
@@ -21,16 +21,17 @@ struct motion_builder {
     /* The draft's date: today, or earlier when checking a stored draft. */
     struct date                       day;
     struct court_case_file            file;
-    const json_t                *answers; /* the submitted form; NULL if only the form is wanted */
-    json_t                      *form, *values, *dependencies, *text;
+    /* The submitted answers; NULL when only building the empty form */
+    const json_t                     *answers;
+    json_t                           *form, *values, *dependencies, *text;
     /* The loan's valid repayments, as pairs of date and fen: [["2026-03-02", 10000]]. */
-    json_t                      *payments;
-    /* Data that a kind of motion passes from building its form to writing its text. */
-    json_t                      *kind_data;
+    json_t                           *payments;
+    /* Data that one kind of motion gathers for its form, and uses again for its text. */
+    json_t                           *kind_data;
     /* The debt under the judgment, for an application for enforcement only. */
-    struct judgment_debt_summary debt;
-    struct buf                  *why;
-    bool                         has_invalid_answers;
+    struct judgment_debt_summary      debt;
+    struct buf                       *why;
+    bool                              has_invalid_answers;
 };
 void motion_builder_fini(struct motion_builder *d); /* Use with DEFER. */
 
@@ -43,44 +44,44 @@ extern const struct motion_kind_definition amendment_rules, evidence_rules, with
     preservation_rules, appeal_rules, enforcement_rules, settlement_rules, opinion_rules,
     reply_rules;
 
-/* --- helpers for building a motion's form; they take ownership of non-const JSON -------------- */
+/* --- helpers for a motion's form, which take ownership of any non-const JSON argument --------- */
 
 /* Returns the suit's latest event of one of the kinds in the bit mask `kind_mask`, or NULL. */
 const struct loan_event *motion_latest_suit_event(const struct motion_builder *d,
                                                   uint64_t                     kind_mask);
 /* Whether the court has judged, settled or otherwise concluded the suit. */
-bool                     motion_suit_is_decided(const struct motion_builder *d);
+bool                     motion_has_court_decided_suit(const struct motion_builder *d);
 /* Whether `day` is before today. An absent date gives false. */
-bool         motion_is_date_before_today(const struct motion_builder *d, struct date day);
+bool        motion_is_date_before_today(const struct motion_builder *d, struct date day);
 /* Returns GZ_CONFLICT if the suit was returned, refused, withdrawn or dismissed. */
-enum gz_err  motion_check_suit_not_ended(struct motion_builder *d);
+enum gz_err motion_check_suit_not_ended(struct motion_builder *d);
 /* Adds a field to the motion's form. If the form was submitted, puts the field's value into
  * d->values or its error into d->why. `default_value` may be NULL. */
-enum gz_err  motion_add_form_field(struct motion_builder *d, const struct form_field *f,
-                                   const char *default_value);
+enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_field *f,
+                                  const char *default_value);
 /* Records a fact that the draft depends on, so that the draft becomes outdated when `value`
  * changes. Stored drafts contain `key`, so it must never be reworded; motion_kind_dispatch.c maps
  * it to display text. */
-void         motion_depend_on_fact(struct motion_builder *d, const char *key, json_t *value);
-/* Reads the loan's repayments into d->payments, unless they are already there.
- * motion_depend_on_repayments also makes the draft outdated when they change. */
-enum gz_err  motion_read_payments(struct motion_builder *d);
-enum gz_err  motion_depend_on_repayments(struct motion_builder *d);
-/* Makes the draft outdated when the state of the loan's repayment plan, if any, changes. */
-void         motion_depend_on_repayment_plan(struct motion_builder *d);
-/* Makes the draft outdated when the branch's account for receiving money changes. Returns false if
- * no such account is set. */
-bool         motion_depend_on_receiving_account(struct motion_builder *d);
+void        motion_watch_fact_for_changes(struct motion_builder *d, const char *key, json_t *value);
+/* Reads the loan's repayments into d->payments, unless they are already there. The second function
+ * also notes them in the draft motion, which becomes outdated if they change. */
+enum gz_err motion_read_payments(struct motion_builder *d);
+enum gz_err motion_watch_repayments_for_changes(struct motion_builder *d);
+/* Notes the state of the loan's repayment plan, so that the draft is outdated if it changes. */
+void        motion_watch_repayment_plan_for_changes(struct motion_builder *d);
+/* Notes the branch's account for receiving money, so that the draft is outdated if it changes.
+ * Returns false if no such account is set. */
+bool        motion_watch_bank_account_for_changes(struct motion_builder *d);
 /* Returns the sum of d->payments on or after `day` (YYYY-MM-DD). */
-struct money motion_paid_since(const struct motion_builder *d, const char *day);
+struct money motion_sum_repayments_since(const struct motion_builder *d, const char *day);
 
 /* --- helpers for writing a motion's text ------------------------------------------------------ */
 
 void motion_add_reviewer_warning(struct motion_builder *d, json_t *sentence);
 /* Adds a key figure for the reviewer, with its old and new value. `old_value` may be NULL. */
-void motion_add_key_figure_for_review(struct motion_builder *d, const char *name, json_t *old_value,
-                                      json_t *new_value);
-/* Sets a field of the filing's structured data. */
+void motion_show_figure_to_reviewer(struct motion_builder *d, const char *name, json_t *old_value,
+                                    json_t *new_value);
+/* Sets a field of the structured data that is sent to the court with the motion. */
 void motion_set_filing_field(struct motion_builder *d, const char *member, json_t *value);
 /* Adds a document to the motion, under the court's document category `slot`. The file name comes
  * from the document's title. */
@@ -102,15 +103,16 @@ struct formatted_amount_or_date {
 };
 struct formatted_amount_or_date format_yuan_for_display(struct money m);
 struct formatted_amount_or_date format_date_for_display(struct date d);
-/* Returns a new JSON string that describes a deadline (calculate_deadline_rows.h) and begins with
+/* Returns a new JSON string that describes a deadline (calculate_loan_deadlines.h) and begins with
  * `prefix`. */
 json_t *motion_describe_deadline(const char *prefix, const struct deadline *row);
 /* Joins the field `member` of each object in the list into a new JSON string. If `member` is NULL,
  * joins the list's strings. */
 json_t *motion_join_texts(const json_t *list, const char *member, const char *separator);
-/* Returns the form's answer to the field `field_name` as one clause of a sentence, or "" if there
- * is no answer. The result is a new reference. */
-json_t *motion_form_answer_as_clause(const struct motion_builder *d, const char *field_name);
+/* Returns the lines entered in the form field `field_name`, joined by commas for use inside a
+ * sentence, or "". The result is a new reference. */
+json_t *motion_form_field_as_sentence_fragment(const struct motion_builder *d,
+                                               const char                  *field_name);
 /* Returns a new array of the lines without their final punctuation, for a template that adds its
  * own. */
 json_t *strip_final_punctuation(const json_t *lines);

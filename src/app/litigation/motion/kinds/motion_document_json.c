@@ -149,12 +149,12 @@ static enum gz_err read_template_parties(const json_t *list, struct arena *arena
 static enum gz_err read_template_list_items(const json_t *list, struct arena *arena,
                                             struct suit_struct_array *out)
 {
-    const size_t                      n = json_array_size(list);
-    struct motion_template_list_item *lines = arena_array(arena, n + 1, sizeof *lines);
+    const size_t                         n = json_array_size(list);
+    struct list_item_in_motion_template *lines = arena_array(arena, n + 1, sizeof *lines);
     if (lines == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         const json_t *line = json_array_get(list, i);
-        lines[i] = (struct motion_template_list_item){
+        lines[i] = (struct list_item_in_motion_template){
             .text =
                 json_is_string(line) ? json_string_bytes(line) : json_member_bytes(line, "text"),
             .before = json_member_bytes(line, "before"),

@@ -23,10 +23,10 @@ void        suit_parsed_for_printing_fini(
 /* Builds one of a suit's documents as a new reference. GZ_MALFORMED: the suit is incomplete. */
 enum gz_err motion_document_from_suit(const json_t *suit, enum court_document_kind kind,
                                       json_t **out);
-/* Fills in a motion template and returns the document as a new reference. `facts` has the fields of
- * struct motion_template_values, plus "court", "plaintiff" and "defendants". A list item is a
- * string or an object. Parties have the format of the courts' API; a shop may also have an
- * "operator". */
+/* Fills in a motion's template with `facts`, and returns the document as a new reference. `facts`
+ * has the fields of struct motion_template_values, plus "court", "plaintiff" and "defendants".
+ * Parties are in the JSON format of the courts' API; a sole trader may also have an "operator", who
+ * is its owner. Items of lists are strings or objects. */
 enum gz_err motion_document_from_template(const char *template_name, const json_t *facts,
                                           json_t **out);
 /* Appends the document as a PDF. */

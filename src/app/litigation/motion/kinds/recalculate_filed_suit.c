@@ -5,7 +5,7 @@
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/generated_exhibit.h"
-#include "app/litigation/draft/loan_screening_results.h"
+#include "app/litigation/draft/add_loan_problems_to_screening.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -28,7 +28,7 @@ void recalculated_suit_fini(struct recalculated_suit *r)
 
 /* Maps errors caused by the loan's data to GZ_CONFLICT, because they are not errors in the
  * request. */
-static enum gz_err map_data_error_to_conflict(enum gz_err e)
+static enum gz_err map_loan_data_error_to_conflict_code(enum gz_err e)
 {
     return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT ? GZ_CONFLICT : e;
 }
@@ -59,8 +59,8 @@ static json_t *filed_costs_with_later_edits(const struct court_case_file *file, 
 
 /* Returns whether a manual edit by staff adds the defendant at `index`, or sets whether he is
  * sued. */
-static bool did_staff_choose_defendant(const struct loan_facts *f, const json_t *edits,
-                                       const json_t *defendants, size_t index)
+static bool did_staff_decide_on_suing_defendant(const struct loan_facts *f, const json_t *edits,
+                                                const json_t *defendants, size_t index)
 {
     JSON_EACH(edit, edits)
         JSON_EACH(step, json_object_get(edit, "steps"))
@@ -73,8 +73,9 @@ static bool did_staff_choose_defendant(const struct loan_facts *f, const json_t 
 
 /* Removes from the recalculated suit the liable parties whom the filed suit did not sue, unless a
  * later manual edit adds them. */
-static enum gz_err drop_omitted_parties(const struct motion_builder *d, const json_t *edits,
-                                        struct recalculated_suit *r)
+static enum gz_err drop_parties_not_sued_in_filed_suit(const struct motion_builder *d,
+                                                       const json_t                *edits,
+                                                       struct recalculated_suit    *r)
 {
     const struct litigation_context         *l = d->context->l;
     DEFER(loan_facts_fini) struct loan_facts then = {0};
@@ -93,12 +94,12 @@ static enum gz_err drop_omitted_parties(const struct motion_builder *d, const js
     TRY(loan_facts_read_up_to_record(l->bank, l->db, bytes_str(r->facts.matter), d->file.seen_seq,
                                      &then));
     TRY(suit_compose_liable_parties(&then, l->settings, NULL, earlier, &liable));
-    suit_drop_defendants_with_successor(json_object_get(liable, "defendants"));
+    suit_drop_defendants_with_legal_successor(json_object_get(liable, "defendants"));
     JSON_EACH(one, json_object_get(liable, "defendants")) {
         const size_t place = defendant_find_index(&r->facts, now, defendant_id_number_or_name(one));
         if (defendant_find_index(&then, sent, defendant_id_number_or_name(one)) ==
                 json_array_size(sent) &&
-            !did_staff_choose_defendant(&r->facts, later, now, place))
+            !did_staff_decide_on_suing_defendant(&r->facts, later, now, place))
             json_array_remove(now, place);
     }
     return GZ_OK;
@@ -166,8 +167,8 @@ static void set_claim_result_to_costs_only(json_t *claim_result, const json_t *c
 
 /* A claim cannot be calculated when nothing is owed, so this copies the filed claim and zeroes its
  * amounts. */
-static void set_paid_off_claim(const json_t *filed, const json_t *costs, struct date cutoff,
-                               json_t *suit)
+static void set_suit_claim_to_fully_repaid(const json_t *filed, const json_t *costs,
+                                           struct date cutoff, json_t *suit)
 {
     static const char *const members[] = {"notes", "claim", "result", "overdue_since"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
@@ -198,7 +199,7 @@ static enum gz_err compose_recalculated_suit(struct motion_builder *d, const jso
     restore_filed_defendants(&r->facts, json_object_get(sent, "defendants"),
                              json_object_get(liable, "defendants"),
                              json_object_get(r->suit, "defendants"));
-    TRY(drop_omitted_parties(d, edits, r));
+    TRY(drop_parties_not_sued_in_filed_suit(d, edits, r));
     restore_fields_from_filed_suit(sent, r->suit);
     json_object_set(r->suit, "court", json_object_get(d->file.parties, "court"));
     return GZ_OK;
@@ -211,7 +212,7 @@ static enum gz_err recalculate_filed_claim(struct motion_builder *d, struct date
     DEFER(json_unref) json_t        *edits = NULL;
     const char                      *sentence = "";
 
-    enum gz_err e = loan_facts_read_with_unpublished(
+    enum gz_err e = loan_facts_read_with_unpublished_records(
         l->bank, l->db, false, bytes_str(d->context->history->id), &r->facts, &sentence);
     if (e == GZ_OK)
         e = loan_claim_calculate(&r->facts, suit_settings_interest_rules(l->settings, &r->facts),
@@ -224,7 +225,7 @@ static enum gz_err recalculate_filed_claim(struct motion_builder *d, struct date
                                      d->why));
     TRY(compose_recalculated_suit(d, edits, r));
     r->only_costs_remain = r->claim.notes_n == 0;
-    if (r->only_costs_remain) set_paid_off_claim(d->file.sent, costs, cutoff, r->suit);
+    if (r->only_costs_remain) set_suit_claim_to_fully_repaid(d->file.sent, costs, cutoff, r->suit);
     return GZ_OK;
 }
 
@@ -232,7 +233,7 @@ enum gz_err suit_recalculate_until(struct motion_builder *d, struct date cutoff,
                                    struct recalculated_suit *out)
 {
     DEFER(recalculated_suit_fini) struct recalculated_suit r = {0};
-    TRY(map_data_error_to_conflict(recalculate_filed_claim(d, cutoff, &r)));
+    TRY(map_loan_data_error_to_conflict_code(recalculate_filed_claim(d, cutoff, &r)));
     *out = r;
     r = (struct recalculated_suit){0};
     return GZ_OK;
@@ -242,7 +243,7 @@ enum gz_err suit_recalculate(struct motion_builder *d, struct recalculated_suit 
 {
     char day[DATE_TEXT_SIZE];
     TRY(motion_read_payments(d));
-    const bool is_paid = money_fen(motion_paid_since(d, date_encode(d->day, day))) > 0;
+    const bool is_paid = money_fen(motion_sum_repayments_since(d, date_encode(d->day, day))) > 0;
     return suit_recalculate_until(d, date_of_days(date_to_days(d->day) + is_paid), out);
 }
 
@@ -265,7 +266,7 @@ enum gz_err suit_recalculate_and_await_cosigning(struct motion_builder    *d,
                : refuse(d->why, GZ_BUSY, exhibits_cosigning_delay_reason(d->context->l));
 }
 
-/* --- screening the recalculated suit ---------------------------------------------------------- */
+/* --- running the pre-filing checks on the recalculated suit ----------------------------------- */
 
 /* The advice that is shown when the calculated claim differs from the bank's books. The usual cause
  * is that the books applied a payment to principal before interest.
@@ -275,15 +276,16 @@ static const char other_order[] =
     "《中华人民共和国民法典》第561条）。合同约定先本后息的，请更正合同记录的“还款顺序”；"
     "未约定的，请在贷款详情页的“补录记录”中按合同顺序重新拆分";
 
-static bool is_finding_on_unsued_loan_note(const struct motion_builder   *d,
-                                           const struct screening_result *finding)
+static bool is_check_result_about_unsued_loan_note(const struct motion_builder   *d,
+                                                   const struct screening_result *finding)
 {
     const struct bytes note = bytes_str(finding->note);
     return note.n > 0 && !court_case_file_claims_loan_note(&d->file, note);
 }
 
-enum gz_err recalculated_suit_run_screening(struct motion_builder          *d,
-                                            const struct recalculated_suit *r, json_t **warnings)
+enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,
+                                                    const struct recalculated_suit *r,
+                                                    json_t                        **warnings)
 {
     DEFER(screening_results_fini) struct screening_results found = {0};
     DEFER(json_unref) json_t                              *warning_texts = json_array();
@@ -291,7 +293,7 @@ enum gz_err recalculated_suit_run_screening(struct motion_builder          *d,
     if (!r->only_costs_remain) TRY(suit_validate_documents(r->suit, true, &found));
     POOL_EACH(one, found) {
         if (one->level == SCREENING_FIXED || one->id == SCREENING_SCREEN_NOT_OVERDUE ||
-            is_finding_on_unsued_loan_note(d, one))
+            is_check_result_about_unsued_loan_note(d, one))
             continue;
         const bool is_stop = one->level == SCREENING_STOP;
         if (is_stop && !one->can_override)

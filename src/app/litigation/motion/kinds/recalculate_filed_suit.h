@@ -26,8 +26,9 @@ enum gz_err suit_recalculate_until(struct motion_builder *d, struct date cutoff,
  * all of the loan's records. GZ_BUSY: the wait timed out. */
 enum gz_err suit_recalculate_and_await_cosigning(struct motion_builder    *d,
                                                  struct recalculated_suit *out);
-/* Runs the screening rules on the recalculated suit, as for a new draft. GZ_CONFLICT: a rule blocks
- * the suit, and nobody may override it. *warnings is a new array of warning texts for the other
+/* Runs the checks for a new draft suit on the recalculated suit. GZ_CONFLICT: a check blocks the
+ * suit, and nobody may override it. *warnings is a new array of warning texts for the other
  * results. */
-enum gz_err recalculated_suit_run_screening(struct motion_builder          *d,
-                                            const struct recalculated_suit *r, json_t **warnings);
+enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,
+                                                    const struct recalculated_suit *r,
+                                                    json_t                        **warnings);

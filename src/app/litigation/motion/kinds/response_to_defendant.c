@@ -11,12 +11,13 @@
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "app/litigation/motion/stored_motion.h"
 #include "app/litigation/suit/suit_as_filed.h"
-#include "app/plaintiff_responses.h"
+#include "app/plaintiff_response_to_defendant.h"
 #include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
-/* PAPERS_MAX responses fit into one filing, even if each has the longest reasons. */
+/* One filing answers at most PAPERS_MAX documents, so that it stays within the size limit even if
+ * every answer gives reasons of the maximum length. */
 enum { PAPERS_MAX = 20, REASONS_MAX = 3000, REASON_LINES_MAX = 40 };
 enum { FIELD_TEXT_SIZE = 64 };
 
@@ -42,9 +43,10 @@ static bool is_exhibit_name_printable(const struct motion_builder *d, const json
 
 /* Sets *out to a new string with the title of a defendant's document. The title includes the
  * court's file name, to tell exhibits of the same name apart. */
-static enum gz_err make_defendant_document_title(const struct motion_builder *d,
-                                                 const struct filing         *suit,
-                                                 struct forwarded_document f, json_t **out)
+static enum gz_err make_defendant_document_title(const struct motion_builder           *d,
+                                                 const struct filing                   *suit,
+                                                 struct defendant_document_docket_entry f,
+                                                 json_t                               **out)
 {
     DEFER(suit_as_filed_fini) struct suit_as_filed held = {0};
     DEFER(json_unref) json_t                      *content = NULL;
@@ -55,10 +57,10 @@ static enum gz_err make_defendant_document_title(const struct motion_builder *d,
     const struct party_as_filed *party = suit_as_filed_party_of_docket_entry(&held, f.entry);
     const json_t *participant_list = suit_as_filed_participants_at(&held, f.entry)->stored;
     DEFER(json_unref)
-    json_t *label = docket_roster_label(
+    json_t *label = case_participant_display_name(
         participant_list, json_array_get(participant_list, (size_t)f.entry->party - 1));
     const char *who = party == NULL || label == NULL ? "" : json_string_value(label);
-    if (forwarded_document_response_kind(f) == RESPONSE_REPLY) {
+    if (plaintiff_response_kind_for_document(f) == RESPONSE_REPLY) {
         *out = json_sprintf("被告%s提出的管辖权异议", who);
         return GZ_OK;
     }
@@ -84,17 +86,19 @@ static enum gz_err find_unanswered_documents(struct motion_builder       *d,
     TRY(loaded_suit_get_filings(d->context->loaded, &filings));
     const struct loaded_filing *suit = filings->first_instance;
     DOCKET_EACH(entry, &suit->status.progress.docket) {
-        const struct forwarded_document f = {suit->status.stored, &suit->status.progress.docket,
-                                             entry};
-        json_t                         *title = NULL;
+        const struct defendant_document_docket_entry f = {suit->status.stored,
+                                                          &suit->status.progress.docket, entry};
+        json_t                                      *title = NULL;
         if (json_array_size(d->kind_data) == PAPERS_MAX) break;
-        if (forwarded_document_response_kind(f) != kind || !forwarded_document_awaits_response(f))
+        if (plaintiff_response_kind_for_document(f) != kind ||
+            !forwarded_document_awaits_response(f))
             continue;
         if (given == NULL)
             TRY(motion_list_filed_responses(d->context->l, d->context->suit, &given));
-        if (defendant_document_ref_find(given, forwarded_document_ref(f)) != NULL) continue;
+        if (defendant_document_ref_find(given, defendant_document_ref_from_docket(f)) != NULL)
+            continue;
         TRY(make_defendant_document_title(d, &suit->row, f, &title));
-        json_t   *paper = defendant_document_ref_json(forwarded_document_ref(f));
+        json_t   *paper = defendant_document_ref_json(defendant_document_ref_from_docket(f));
         const int failed = json_object_set_new(paper, "title", title);
         if ((failed | json_array_append_new(d->kind_data, paper)) != 0) return GZ_MEMORY;
     }
@@ -184,13 +188,13 @@ static enum gz_err set_response_form_instructions(struct motion_builder       *d
 static enum gz_err build_response_form(struct motion_builder *d, enum plaintiff_response_kind kind)
 {
     TRY(motion_check_suit_not_ended(d));
-    if (motion_suit_is_decided(d))
+    if (motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不再接收此类意见");
     TRY(find_unanswered_documents(d, kind));
     if (json_array_size(d->kind_data) == 0)
         return refuse(d->why, GZ_CONFLICT, response_wording[kind].no_documents_message);
     json_t *keys = json_array();
-    motion_depend_on_fact(d, response_wording[kind].documents_label, keys);
+    motion_watch_fact_for_changes(d, response_wording[kind].documents_label, keys);
     for (size_t i = 0; i < json_array_size(d->kind_data); i++) {
         json_array_append_new(keys, defendant_document_ref_json(defendant_document_ref_decode(
                                         json_array_get(d->kind_data, i))));
@@ -203,7 +207,7 @@ static enum gz_err build_response_form(struct motion_builder *d, enum plaintiff_
 
 /* Returns the bank's response to one document as a new array of lines: whether the bank accepts the
  * exhibit, or what it requests on jurisdiction, and then the reasons. */
-static json_t *response_to_document_as_lines(const json_t *document)
+static json_t *format_response_to_defendant_document(const json_t *document)
 {
     DEFER(json_unref) json_t *stances = evidence_opinion_text(document);
     const char               *request = json_member_str(document, "request");
@@ -220,8 +224,8 @@ static json_t *response_to_document_as_lines(const json_t *document)
 
 /* Returns a new item for the list "responses" in the filing data. A reply on jurisdiction has no
  * structured answers, so its text includes the bank's request. */
-static json_t *response_to_filing_json(enum plaintiff_response_kind kind, const json_t *document,
-                                       const json_t *statement)
+static json_t *encode_response_for_court_filing(enum plaintiff_response_kind kind,
+                                                const json_t *document, const json_t *statement)
 {
     json_t       *response = defendant_document_ref_json(defendant_document_ref_decode(document));
     const json_t *text = kind == RESPONSE_REPLY ? statement : json_object_get(document, "reasons");
@@ -240,12 +244,12 @@ static enum gz_err write_response_motion(struct motion_builder       *d,
     const json_t *paper;
     size_t        i;
     json_array_foreach(d->kind_data, i, paper) {
-        DEFER(json_unref) json_t *statement = response_to_document_as_lines(paper);
+        DEFER(json_unref) json_t *statement = format_response_to_defendant_document(paper);
         const char               *title = json_member_str(paper, "title");
-        json_array_append_new(responses, response_to_filing_json(kind, paper, statement));
+        json_array_append_new(responses, encode_response_for_court_filing(kind, paper, statement));
         json_array_append_new(lines, json_sprintf("%zu. 对%s的意见：", i + 1, title));
         json_array_extend(lines, statement);
-        motion_add_key_figure_for_review(d, title, NULL, motion_join_texts(statement, NULL, " "));
+        motion_show_figure_to_reviewer(d, title, NULL, motion_join_texts(statement, NULL, " "));
     }
     motion_set_filing_field(d, "responses", responses);
     return motion_add_templated_document(d, plaintiff_response_kind_code(kind),

@@ -98,7 +98,7 @@ static enum gz_err read_settlement_motion_data(const struct motion_suit_context 
         (void)snprintf(one.key, sizeof one.key, "liable.%d", one.party_position);
         POOL_APPEND(&x->settlement.pool, x->defendants, &one);
     }
-    return pool_check_allocations(&x->settlement.pool);
+    return pool_check_for_failed_allocation(&x->settlement.pool);
 }
 
 /* --- building the motion's form --------------------------------------------------------------- */
@@ -113,8 +113,8 @@ static bool is_request_from_older_client(const struct motion_builder *d)
 
 /* Adds the form field for one defendant's liability. No option is preselected, so that nobody is
  * released or bound unnoticed. */
-static enum gz_err add_liability_field(struct motion_builder             *d,
-                                       const struct settlement_defendant *defendant)
+static enum gz_err add_form_field_for_defendant_liability(
+    struct motion_builder *d, const struct settlement_defendant *defendant)
 {
     const enum liability      sued_as = defendant->sued.liability;
     DEFER(json_unref) json_t *label = json_sprintf("%s的责任", defendant->sued.name);
@@ -146,7 +146,7 @@ static enum gz_err add_settlement_terms_fields(struct motion_builder            
         .max = FILING_PLAN_OTHER_MAX,
         .hint = "保留抵押权、质权的，请在此写明。还款金额和日期不能在此修改。"};
     POOL_EACH(one, x->defendants)
-        if (!one->is_borrower) TRY(add_liability_field(d, one));
+        if (!one->is_borrower) TRY(add_form_field_for_defendant_liability(d, one));
     TRY(motion_add_form_field(d, &on_default, on_default_labels[DEFAULT_ALL_DUE]));
     return motion_add_form_field(d, &other, x->collateral_claim);
 }
@@ -156,7 +156,7 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
     DEFER(settlement_motion_data_fini) struct settlement_motion_data x = {0};
     bool                                                             takes_plans;
     TRY(motion_check_suit_not_ended(d));
-    if (motion_suit_is_decided(d))
+    if (motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不能再申请调解");
     if (d->context->history->plan.standing.state != INSTALMENT_PLAN_RUNNING)
         return refuse(d->why, GZ_CONFLICT, "没有履行中的和解方案：请先在“和解”中达成方案");
@@ -168,12 +168,12 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
         return refuse(d->why, GZ_CONFLICT,
                       "调解申请已提交：请等待法院办理；方案有变的，请告知法院");
     TRY(read_settlement_motion_data(d->context, &x));
-    motion_depend_on_fact(d, "和解方案",
-                          money_cmp(x.adjusted_plan.sum, x.settlement.agreed.sum) == 0
-                              ? json_integer(x.settlement.agreed.number)
-                              : json_pack("[I, o]", (json_int_t)x.settlement.agreed.number,
-                                          json_of_money(x.adjusted_plan.sum)));
-    (void)motion_depend_on_receiving_account(d);
+    motion_watch_fact_for_changes(d, "和解方案",
+                                  money_cmp(x.adjusted_plan.sum, x.settlement.agreed.sum) == 0
+                                      ? json_integer(x.settlement.agreed.number)
+                                      : json_pack("[I, o]", (json_int_t)x.settlement.agreed.number,
+                                                  json_of_money(x.adjusted_plan.sum)));
+    (void)motion_watch_bank_account_for_changes(d);
     json_object_set_new(
         d->form, "says",
         json_sprintf("%s按已达成的还款方案，请求法院制作调解书。调解书可以申请强制执行；"
@@ -210,7 +210,7 @@ static enum gz_err attach_settlement_agreement(struct motion_builder *d, int64_t
     DEFER(buf_fini) struct buf                             cited = {0};
     if (r == NULL)
         return refuse(d->why, GZ_CONFLICT, "没有该和解方案的存证记录：请在“和解”中重新达成方案");
-    TRY(cited_records_write_citation(f, &r, 1, &cited, &e.records_n));
+    TRY(write_citation_of_records(f, &r, 1, &cited, &e.records_n));
     e.cited_records = buf_bytes(&cited);
     TRY(record_printout_pdf(f, AGREEMENT_TITLE, &r, 1, l->fonts, &e.pdf));
     TRY(exhibits_record_as_evidence(l->bank, l->db, f, d->context->suit->reference, &e, 1, d->why));
@@ -229,8 +229,8 @@ static enum gz_err attach_settlement_agreement(struct motion_builder *d, int64_t
 
 /* Reads one defendant's liability from the form. A guarantor who stays liable keeps the maximum
  * amount from the guarantee contract. */
-static struct liable_party read_liable_party(const struct motion_builder       *d,
-                                             const struct settlement_defendant *defendant)
+static struct liable_party read_defendant_liability_from_form(
+    const struct motion_builder *d, const struct settlement_defendant *defendant)
 {
     struct liable_party p = {"", LIABLE_DEBTOR, .party_number = defendant->party_position};
     struct money        max;
@@ -252,18 +252,18 @@ static enum gz_err write_liability_clauses(struct motion_builder         *d,
     bool has_payer = false;
     POOL_EACH(one, x->defendants) {
         DEFER(wiped_buf_fini) struct buf clause = {0};
-        const struct liable_party        p = read_liable_party(d, one);
+        const struct liable_party        p = read_defendant_liability_from_form(d, one);
         POOL_APPEND(&x->settlement.pool, terms->liable, &p);
         has_payer |= p.liability != LIABLE_NONE;
         TRY(buf_add_str(&clause, one->sued.name));
         TRY(liable_party_append_liability_text(p, &clause));
         TRY(json_append(clauses, json_of_bytes(buf_bytes(&clause))));
         if (one->is_borrower) continue;
-        motion_add_key_figure_for_review(d, one->sued.name,
-                                         p.liability == one->sued.liability
-                                             ? NULL
-                                             : json_string(liability_labels[one->sued.liability]),
-                                         json_string(liability_labels[p.liability]));
+        motion_show_figure_to_reviewer(d, one->sued.name,
+                                       p.liability == one->sued.liability
+                                           ? NULL
+                                           : json_string(liability_labels[one->sued.liability]),
+                                       json_string(liability_labels[p.liability]));
         motion_add_reviewer_warning(
             d, json_sprintf(p.liability == LIABLE_NONE
                                 ? "本行放弃对%s的请求：调解书生效后，不能再向其主张。"
@@ -271,7 +271,7 @@ static enum gz_err write_liability_clauses(struct motion_builder         *d,
                             one->sued.name));
     }
     if (!has_payer) return refuse(d->why, GZ_MALFORMED, "须至少有一名被告承担责任：请重新选择");
-    return pool_check_allocations(&x->settlement.pool);
+    return pool_check_for_failed_allocation(&x->settlement.pool);
 }
 
 static void add_waiver_and_fee_warnings(struct motion_builder               *d,
@@ -294,7 +294,7 @@ static enum gz_err write_settlement_terms(struct motion_builder         *d,
                                           struct settlement_motion_data *x, json_t *clauses)
 {
     struct dated_sum          days[OWED_INSTALMENTS_MAX];
-    DEFER(json_unref) json_t *other = motion_form_answer_as_clause(d, "other");
+    DEFER(json_unref) json_t *other = motion_form_field_as_sentence_fragment(d, "other");
     if (other == NULL) return GZ_MEMORY;
     const struct agreed_repayment_plan *agreed = &d->context->history->plan;
     struct requested_settlement_plan    plan = {
@@ -311,11 +311,11 @@ static enum gz_err write_settlement_terms(struct motion_builder         *d,
     plan.terms.other = json_string_value(other);
     TRY(write_liability_clauses(d, x, &plan.terms, clauses));
     TRY(json_append(clauses, json_string(settlement_missed_instalment_clause(&plan.terms))));
-    motion_add_key_figure_for_review(d, "任一期未付", NULL,
-                                     json_incref(json_object_get(d->values, "on_default")));
+    motion_show_figure_to_reviewer(d, "任一期未付", NULL,
+                                   json_incref(json_object_get(d->values, "on_default")));
     if (plan.terms.other[0] != 0) {
         TRY(json_append(clauses, json_incref(other)));
-        motion_add_key_figure_for_review(d, "其他条款", NULL, json_incref(other));
+        motion_show_figure_to_reviewer(d, "其他条款", NULL, json_incref(other));
     }
     add_waiver_and_fee_warnings(d, x);
     motion_set_filing_field(d, REQUESTED_PLAN_MEMBER, requested_settlement_plan_encode(&plan));
@@ -344,10 +344,10 @@ static enum gz_err write_settlement_motion(struct motion_builder *d)
         x.adjusted_plan.plan_n, format_yuan_for_display(x.adjusted_plan.sum).text);
     json_object_set_new(d->text, "says",
                         json_pack("s+", "请求制作调解书：", json_string_value(terms)));
-    motion_add_key_figure_for_review(
+    motion_show_figure_to_reviewer(
         d, "诉讼请求", NULL,
         json_string(format_yuan_for_display(json_member_money(d->file.claim, "amount")).text));
-    motion_add_key_figure_for_review(d, "和解方案", NULL, json_incref(terms));
+    motion_show_figure_to_reviewer(d, "和解方案", NULL, json_incref(terms));
     if (is_request_from_older_client(d))
         motion_add_reviewer_warning(
             d, json_string("方案未约定诉讼费、担保人的责任和违约后果：请在法院调解时一并提出。"));

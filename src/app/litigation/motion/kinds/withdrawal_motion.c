@@ -1,5 +1,5 @@
 /* The motion to withdraw the suit (撤诉). LAW 民事诉讼法#148 */
-#include "app/litigation/deadline/calculate_deadline_rows.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
@@ -113,14 +113,14 @@ static enum gz_err build_withdrawal_form(struct motion_builder *d)
     TRY(motion_check_suit_not_ended(d));
     if (suit_judgment_is_appealed(d->context->history, d->context->suit->reference))
         return refuse(d->why, GZ_CONFLICT, suit_progress_stop);
-    if (motion_suit_is_decided(d))
+    if (motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判：撤诉只能在宣判前申请");
-    TRY(motion_depend_on_repayments(d));
-    motion_depend_on_repayment_plan(d);
-    if (money_fen(net_court_fee_paid(d)) > 0) (void)motion_depend_on_receiving_account(d);
+    TRY(motion_watch_repayments_for_changes(d));
+    motion_watch_repayment_plan_for_changes(d);
+    if (money_fen(net_court_fee_paid(d)) > 0) (void)motion_watch_bank_account_for_changes(d);
     if (is_withdrawal_pending(d))
         return refuse(d->why, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
-    motion_depend_on_fact(d, "起诉状的送达", list_served_parties(d));
+    motion_watch_fact_for_changes(d, "起诉状的送达", list_served_parties(d));
     TRY(describe_withdrawal_consequences(d, &d->kind_data));
     json_object_set_new(d->form, "says", motion_join_texts(d->kind_data, NULL, ""));
     const bool is_kept = d->context->history->plan.standing.state == INSTALMENT_PLAN_FULFILLED;
@@ -132,7 +132,7 @@ static enum gz_err build_withdrawal_form(struct motion_builder *d)
 
 static enum gz_err write_withdrawal_motion(struct motion_builder *d)
 {
-    DEFER(json_unref) json_t *wording = motion_form_answer_as_clause(d, "words");
+    DEFER(json_unref) json_t *wording = motion_form_field_as_sentence_fragment(d, "words");
     const char               *reason = json_member_str(d->values, "reason");
     const bool                is_other = strcmp(reason, "other") == 0;
     if (is_other && json_string_length(wording) == 0)
@@ -140,11 +140,11 @@ static enum gz_err write_withdrawal_motion(struct motion_builder *d)
     const struct form_choice *chosen = reasons;
     while (strcmp(chosen->code, reason) != 0) chosen++;
     json_object_set_new(d->text, "says", json_sprintf("撤回起诉：%s", chosen->word));
-    motion_add_key_figure_for_review(
+    motion_show_figure_to_reviewer(
         d, "撤回的请求", NULL,
         json_string(format_yuan_for_display(json_member_money(d->file.claim, "amount")).text));
-    motion_add_key_figure_for_review(d, "理由", NULL,
-                                     is_other ? json_incref(wording) : json_string(chosen->word));
+    motion_show_figure_to_reviewer(d, "理由", NULL,
+                                   is_other ? json_incref(wording) : json_string(chosen->word));
     if (strcmp(reason, "paid") == 0 && !are_defaulted_notes_settled(d->context->history))
         motion_add_reviewer_warning(
             d, json_string("记录显示该笔贷款尚未还清，申请书却载明已还清：请先核对还款。"));

@@ -1,0 +1,33 @@
+/* The staff's actions that split a loan's repayments into principal and interest. One splits a
+ * newly entered total. The other re-splits recorded repayments by the contract's rules, if their
+ * wrong splits block a suit. */
+#pragma once
+#include "api/page_site.h"
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/form/form_field.h"
+#include "app/litigation/litigation_context.h"
+#include "app/loan/loan_facts_from_records.h"
+
+#define RESPLIT_KEY "resplit"
+
+/* Inserts two fields among the n fields of the repayment form: the total, and how to split it. The
+ * array needs space for both. The fields for principal, interest and so on then appear only if the
+ * user chooses to copy the split from the bank's books. */
+void        repayment_form_add_total_and_split_fields(struct form_field *fields, size_t n);
+/* Reads a repayment's total from the request. If the user chose the contract's split, sets
+ * principal, interest and the other parts in `body`, a copy of call->body. Describes the split in
+ * *preview. A body without `total` (older clients) stays unchanged. */
+enum gz_err repayment_split_into_principal_interest(const struct litigation_context *l,
+                                                    const struct loan_facts         *f,
+                                                    struct page_call *call, json_t *body,
+                                                    struct buf *preview);
+
+/* Returns a new action that splits the recorded repayments into principal and interest again, by
+ * the contract. Returns NULL if all splits already agree with the contract. */
+json_t     *correct_repayment_splits_button_json(const struct litigation_context *l,
+                                                 const struct loan_facts *f, struct date today);
+/* Corrects the repayments whose split into principal and interest differs from the contract's. It
+ * records all corrections or none. `id` receives the first correction's evidence number. */
+enum gz_err repayment_correct_recorded_splits(const struct litigation_context *l,
+                                              const struct loan_facts *f, struct page_call *call,
+                                              char id[ENTRY_ID_SIZE + 1]);

@@ -1,0 +1,82 @@
+#include "api/litigation/progress/discrepancy_question_to_staff.h"
+
+#include "api/ui_action_button.h"
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/case/case_status.h"
+
+static const struct form_field paper_fields[] = {
+    {"proof", "证明材料", .type = TYPED_FILE}, {"reason", "理由", .type = TYPED_LONG}, {0}};
+static const struct form_field reason_fields[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
+static const struct form_field remark_fields[] = {{"reason", "说明", .is_optional = true}, {0}};
+
+#define VERIFY_ACT                                                                                 \
+    {                                                                                              \
+        "verify", .name = "确认登记无误", .says = "已对照凭证或文书核实。",                        \
+                  .fields = remark_fields                                                          \
+    }
+
+static const struct discrepancy_question_wording {
+    const char             *title, *advice;
+    /* The action with which a reviewer resolves the question. Its key is NULL if there is none. */
+    struct ui_action_button resolving_action;
+} wordings[] = {
+    [CHECK_DATE_CONFLICT] =
+        {"本行登记的日期与法院不一致",
+         "现按法院的登记计算。本行登记有误的，请更正或撤销；法院登记有误的，请复核人凭文书确认。",
+         {"prefer", .name = "以本行登记为准",
+          .says = "欠款、期限和客户所见内容均改按本行的登记计算。请同时联系法院更正。",
+          .fields = paper_fields}},
+    [CHECK_DOMICILE] = {"请核对被告的住所",
+                        .advice = "期限已按法院的登记计算。请撤销本行的登记，或请法院更正。"},
+    [CHECK_MONEY_AWAITED] =
+        {DETAIL_AWAITING_MONEY_WORDS,
+         "请向法院领款，到账后登记执行款；确实不会到账的，由复核人确认差额。",
+         {"difference", .name = "确认差额",
+          .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“已登记事项”中撤销。",
+          .fields = reason_fields}},
+    [CHECK_ENFORCEMENT_ENDED] = {"执行完毕的登记待复核",
+                                 "请复核人对照文书确认；登记有误的，请撤销。", VERIFY_ACT},
+    [CHECK_SETTLED] = {"结清欠款的登记待复核", "请复核人对照凭证确认；登记有误的，请更正或撤销。",
+                       VERIFY_ACT},
+    [CHECK_OPERATIVE_PART] =
+        {"登记的判项与法院的判项数据不一致",
+         "现按本行的登记计算。请复核人对照文书确认，以文书为准；登记有误的，请更正。", VERIFY_ACT},
+};
+
+struct unresolved_suit_question question_to_staff_about_discrepancy(
+    const struct discrepancy_to_verify *check, struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf           message = {0};
+    const struct discrepancy_question_wording *wording = &wordings[check->kind];
+    pool->has_failed |= buf_add_all(&message, check->says, wording->advice) != GZ_OK;
+    return (struct unresolved_suit_question){check->suit, wording->title,
+                                             pool_copy_string(pool, buf_bytes(&message)),
+                                             .fact_to_verify = check};
+}
+
+json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context *o,
+                                            const struct discrepancy_to_verify   *check)
+{
+    const bool                 is_awaited = check->kind == CHECK_MONEY_AWAITED;
+    const struct manual_entry *entry =
+        is_awaited ? NULL : loan_deadlines_find_manual_entry(o->loan, check->record);
+    json_t *acts = entry != NULL ? actions_on_manually_entered_event_json(o, entry) : json_array();
+    struct ui_action_button answer = wordings[check->kind].resolving_action;
+    if (entry == NULL &&
+        loan_history_suit_by_reference(o->loan->history, check->suit)->judgment_json != NULL) {
+        DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?view=course", check->suit);
+        const struct ui_action_button link = {"course", .name = "查看判项和回款",
+                                              .link_path = json_string_value(to)};
+        json_array_append_new(acts, ui_action_button_json(&link));
+    }
+    if (answer.key == NULL || !account_role_allows(o->who, ACT_SUIT_CONFIRM)) return acts;
+    answer.disabled_reason = why_user_cannot_review_entry(o->loan, check, o->who);
+    answer.extra_body_fields = JSON_OBJECT_OF(
+        PUT_IF(!is_awaited, "record", check->record), PUT_IF(is_awaited, "suit", check->suit),
+        PUT_IF(is_awaited && check->amount.is_known, "difference", check->amount.sum));
+    json_array_insert_new(acts, 0, ui_action_button_json(&answer));
+    return acts;
+}

@@ -1,0 +1,385 @@
+/* Builds the stage 判决 (judgment): the claimed and awarded amounts side by side, and the actions
+ * that enter the judgment's operative part. */
+#include <string.h>
+
+#include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/history/agreed_repayment_plan.h"
+#include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/judged/enforcement_requests.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "store/litigation/court_document.h"
+
+/* Returns the table that compares the claimed amounts with the awarded ones. `part` is what the
+ * judgment orders, or NULL if that is not yet known. */
+static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
+                                       const struct operative_part        *part)
+{
+    const bool                is_entered = part != NULL;
+    const struct awarded_sums a = debt->claim.sums,
+                              g = is_entered ? part->sums : (struct awarded_sums){0};
+    const struct {
+        const char *label;
+        int64_t     asked, given;
+        /* True for the row of the court fee. If the judgment awards less of the fee than claimed,
+         * the bank loses nothing, because the court usually refunds the part that the defendants
+         * need not pay. */
+        bool        is_fee;
+    } lines[] = {{"本金", a.principal, g.principal, false},
+                 {"利息、罚息、复利", a.interest + a.penalty + a.compound,
+                  g.interest + g.penalty + g.compound, false},
+                 {"违约金", a.damages, g.damages, false},
+                 {"律师费等费用", a.costs, g.costs, false},
+                 {"合计", debt->claim.total, awarded_sums_total(g), false},
+                 {"诉讼费", a.fee, g.fee, true}};
+    json_t *rows = json_array();
+    for (size_t i = 0; i < COUNT_OF(lines); i++) {
+        const bool is_below = is_entered && lines[i].given < lines[i].asked;
+        const bool is_less = is_below && !lines[i].is_fee;
+        if (lines[i].asked + lines[i].given <= 0) continue;
+        json_array_append_new(
+            rows,
+            JSON_OBJECT_OF(PUT("what", lines[i].label), PUT("asked", money_of_fen(lines[i].asked)),
+                           PUT_IF(is_entered, "given", money_of_fen(lines[i].given)),
+                           PUT_IF(is_below && lines[i].is_fee, "note",
+                                  "仅计被告直接付给本行的部分，不含法院退费"),
+                           PUT("is_less", is_less)));
+    }
+    return rows;
+}
+
+static void add_liability_facts(const struct decided_suit_context *s,
+                                const struct operative_part       *part,
+                                struct post_judgment_stage        *stage)
+{
+    POOL_EACH(as, part->liable) {
+        DEFER(json_unref)
+        json_t *max = sentence_with_yuan_json(as->is_principal_limit ? "，本金最高 " : "，最高 ",
+                                              as->limit, "");
+        json_t *fact = json_pack(
+            "{s:s, s:s+, s:b}", "name", loan_history_party_by_key(s->history, as->key)->label,
+            "says", liability_labels[as->liability], as->limit > 0 ? json_string_value(max) : "",
+            "is_less", court_reduced_party_liability(&s->debt->claim, as));
+        json_array_append_new(stage->facts, fact);
+    }
+}
+
+static enum gz_err describe_continuing_interest(const struct operative_part *part, struct buf *out)
+{
+    const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(
+        part->accruals, ACCRUES_ON_PRINCIPAL, part->sums);
+    TRY(append_prefixed_date("计至", part->terms.counted_until, "，此后", out));
+    if (part->accruals.n == 0) TRY(buf_add_str(out, later_interest_labels[part->interest_rule]));
+    else if (part->accruals.n == 1 && single != NULL)
+        TRY(buf_add_all(out, "按", single->rate_text));
+    else TRY(describe_awarded_rates(part, part->terms.awarded, out));
+    if (part->interest_end == UNTIL_PAID) return GZ_OK;
+    TRY(buf_add_str(out, "，计至"));
+    return describe_interest_end_date(part, out);
+}
+
+static void add_interest_facts(const struct filed_claim *asked, const struct operative_part *part,
+                               struct post_judgment_stage *stage)
+{
+    DEFER(buf_fini) struct buf description = {0};
+    if (describe_continuing_interest(part, &description) == GZ_OK)
+        json_array_append_new(
+            stage->facts, JSON_OBJECT_OF(PUT("name", "利息"), PUT("says", buf_bytes(&description)),
+                                         PUT_IF(court_awarded_less_future_interest(asked, part),
+                                                "is_less", json_true())));
+    for (size_t i = 0; i < part->terms.bases_n; i++) {
+        const struct dated_sum base = part->terms.bases[i];
+        DEFER(json_unref) json_t *sum = sentence_with_yuan_json("，按本金 ", base.amount, "计息");
+        post_judgment_stage_add_fact(
+            stage, "分段计息",
+            sentence_with_date_json("至", date_of_days(base.day), json_string_value(sum)));
+    }
+}
+
+/* Adds a line for each instalment that the judgment orders. The lines show what has been paid only
+ * if staff have entered the judgment's terms, not while terms sent by the court await
+ * acceptance. */
+static void add_instalment_facts(const struct decided_suit_context *s,
+                                 const struct operative_part       *part,
+                                 struct post_judgment_stage        *stage)
+{
+    static const char *const states[] = {[INSTALMENT_OPEN] = "",
+                                         [INSTALMENT_PAID] = "，已付",
+                                         [INSTALMENT_PAID_LATE] = "，逾期后已付",
+                                         [INSTALMENT_OVERDUE] = "，逾期未付清"};
+    struct instalment_status each[OWED_INSTALMENTS_MAX] = {0};
+    if (part == s->debt->operative_part && part->instalments.n > 0)
+        (void)judgment_instalment_status(s->history, part, each);
+    for (size_t i = 0; i < part->instalments.n && i < COUNT_OF(each); i++) {
+        const struct dated_sum    due = part->instalments.all[i];
+        DEFER(json_unref) json_t *name = json_sprintf("第 %zu 期", i + 1);
+        DEFER(json_unref)
+        json_t *sum = sentence_with_yuan_json("前支付 ", due.amount, states[each[i].state]);
+        post_judgment_stage_add_fact(
+            stage, json_string_value(name),
+            sentence_with_date_json("", date_of_days(due.day), json_string_value(sum)));
+    }
+}
+
+static void add_operative_part_facts(const struct decided_suit_context *s,
+                                     const struct operative_part       *part,
+                                     struct post_judgment_stage        *stage)
+{
+    const struct late_payment_penalty *late = &part->terms.late;
+    const char *const texts[][2] = {{"任一期未付", part->missed_instalment_effect},
+                                    {"加倍利息", part->delay_liability},
+                                    {"逾期利率", part->late_rate},
+                                    {"其他判项", part->other_orders},
+                                    {"裁判理由", part->grounds}};
+    add_interest_facts(&s->debt->claim, part, stage);
+    add_liability_facts(s, part, stage);
+    add_instalment_facts(s, part, stage);
+    if (part->has_late_penalty)
+        post_judgment_stage_add_fact(stage, "逾期违约金",
+                                     sentence_with_yuan_json("", late->fixed_amount, ""));
+    if (late->from != 0)
+        post_judgment_stage_add_fact(stage, "逾期利息起算日",
+                                     sentence_with_date_json("", date_of_days(late->from), ""));
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        post_judgment_stage_add_fact(stage, texts[i][0],
+                                     json_of_bytes_unless_empty(bytes_str(texts[i][1])));
+}
+
+static json_t *judgment_history_row_json(const struct post_judgment_context     *o,
+                                         const struct operative_part            *part,
+                                         const struct judgment_entry_authorship *s)
+{
+    char    text[TIME_TEXT_SIZE];
+    json_t *minute =
+        json_stringn(time_encode(s->at, BEIJING_MINUTES, text), strlen("2026-03-01T09:00"));
+    return JSON_OBJECT_OF(
+        PUT("at", minute),
+        PUT("what", json_sprintf("%s%s", court_instance_labels[part->instance], s->title)),
+        PUT("by", post_judgment_account_holder_name(o, s->account)),
+        PUT_IF(s->reason[0] != 0, "says", s->reason));
+}
+
+/* Adds the history of who entered, corrected or revoked the operative part, newest first. */
+static void add_edit_history_of_judgment_orders(const struct post_judgment_context *o,
+                                                struct post_judgment_stage         *stage)
+{
+    json_t *story = json_array();
+    POOL_EACH(e, o->suit.debt->suit->entries) {
+        if (e->kind != ENTRY_IS_OPERATIVE_PART) continue;
+        json_array_insert_new(story, 0, judgment_history_row_json(o, e->part, &e->entered));
+        if (e->is_revoked)
+            json_array_insert_new(story, 0, judgment_history_row_json(o, e->part, &e->revoked));
+    }
+    json_object_set_new(stage->json, "story", story);
+}
+
+static void offer_operative_part_form(const struct post_judgment_context *o,
+                                      enum decision_document_kind document_kind, bool is_main,
+                                      struct post_judgment_stage *stage)
+{
+    const struct judgment_entry *old =
+        judgment_current_operative_part(o->suit.history, o->suit.reference);
+    const struct suit_in_history *suit = o->suit.debt->suit;
+    const bool                    is_agreed = document_kind == DECIDED_BY_SETTLEMENT;
+    struct ui_action_button       act = {.key = is_agreed ? "settlement" : "judgment",
+                                         .name = is_agreed ? "登记调解书" : "登记判项",
+                                         .says = "请对照文书主文逐项核对，不一致的请修改。欠款、"
+                                                       "执行申请书和对方所见金额均据此计算。",
+                                         .is_primary = is_main};
+    if (old != NULL) act.name = "更正登记";
+    if (court_operative_part_to_prefill(suit) != NULL) {
+        act.name = "采用法院判项";
+        act.says = "以下内容来自法院确认的判项。请对照文书核对，不一致的以文书为准并修改。";
+    }
+    act.extra_body_fields = JSON_OBJECT_OF(PUT_IF(old != NULL, "replaces", old->record),
+                                           PUT("operative", court_operative_part_digest(suit)));
+    judgment_form_builder *ask =
+        is_agreed ? judgment_form_define_settlement : judgment_form_define_judgment;
+    post_judgment_add_action_button(o, stage->actions, act,
+                                    judgment_form_fields_json(ask, &o->suit));
+}
+
+static void offer_judgment_entry_actions(const struct post_judgment_context *o,
+                                         struct post_judgment_stage         *stage)
+{
+    static const struct ui_action_button in_full = {
+        .key = "in_full",
+        .name = "全部支持",
+        .says = "判决书主文与上述请求完全一致：包括各项金额、后续利息、各被告的责任，"
+                "且诉讼费由被告向本行支付。"};
+    static const struct ui_action_button upheld = {
+        .key = "upheld", .name = "维持原判", .says = "二审未改判：按一审登记的判项计算。"};
+    const struct suit_decision_summary j =
+        suit_summarise_decision(o->suit.history, o->suit.reference);
+    const bool is_agreed = j.document_kind == DECIDED_BY_SETTLEMENT;
+    if (!is_agreed) offer_operative_part_form(o, DECIDED_BY_JUDGMENT, true, stage);
+    if (may_enter_judgment_granting_full_claim(&o->suit))
+        post_judgment_add_action_button(o, stage->actions, in_full, NULL);
+    if (may_enter_judgment_upheld_on_appeal(&o->suit))
+        post_judgment_add_action_button(o, stage->actions, upheld, NULL);
+    if (is_agreed || j.document_kind == DECIDED_BY_UNKNOWN || j.is_decided_on_appeal)
+        offer_operative_part_form(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
+}
+
+static const char *judgment_outcome_label(const struct judgment_debt_summary *debt)
+{
+    if (debt->decision_kind == DECIDED_BY_SETTLEMENT) return "调解结案";
+    if (awarded_sums_total(debt->operative_part->sums) == 0) return "未获支持";
+    return debt->is_less_than_claimed ? "部分支持" : "全部支持";
+}
+
+/* Returns whether the court has refunded a fee that the entered judgment still charges to the
+ * defendants. Refunds are recorded without an amount, so staff must deduct the fee by hand. Refunds
+ * of an overpayment, and refunds before the judgment, do not count. */
+static bool is_fee_claimed_twice(const struct post_judgment_context *o)
+{
+    const struct loan_history *h = o->suit.history;
+    const int64_t              given = o->suit.debt->operative_part->sums.fee;
+    const struct loan_event *refund = suit_last_event_of_kinds(h, o->suit.reference, ON(REFUNDED));
+    return given > 0 && given >= o->suit.debt->claim.sums.fee && refund != NULL &&
+           loan_event_days_since_1970(refund) >=
+               days_since_1970_or_zero(o->suit.debt->decided_on) &&
+           paid_court_fee_of_suit(h, loan_history_suit_by_reference(h, o->suit.reference))
+                   .overpaid == 0;
+}
+
+/* --- the judgment's terms as sent by the court ------------------------------------------------ */
+
+struct document_hash_search {
+    struct hash wanted_hash;
+    /* `seen` counts the filing's court documents visited so far. `number` is the 1-based position
+     * of the wanted document, or 0 if the bank has not downloaded it yet. */
+    size_t      seen, number;
+};
+
+static enum gz_err match_document_hash(void *ctx, const struct court_document *p)
+{
+    struct document_hash_search *s = ctx;
+    s->seen++;
+    if (hash_eq(p->sm3, s->wanted_hash)) s->number = s->seen;
+    return GZ_OK;
+}
+
+static void add_judgment_document_link(const struct post_judgment_context *o,
+                                       const struct court_operative_part  *court_terms,
+                                       struct post_judgment_stage         *stage)
+{
+    struct document_hash_search s = {0};
+    if (text_from_hex(bytes_str(court_terms->decision_digest), s.wanted_hash.b,
+                      sizeof s.wanted_hash.b) == GZ_OK &&
+        court_document_list_metadata(o->db, court_terms->filing_id, match_document_hash, &s) ==
+            GZ_OK &&
+        s.number > 0)
+        json_object_set_new(
+            stage->json, "paper",
+            json_sprintf("/api/filings/papers/%s/%zu", o->suit.reference, s.number));
+}
+
+static void offer_to_adopt_orders_sent_by_court(const struct post_judgment_context *o,
+                                                const struct court_operative_part  *court_terms,
+                                                struct post_judgment_stage         *stage)
+{
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    const bool                          is_new = debt->operative_part == NULL;
+    post_judgment_stage_set_status(stage, "warn", is_new ? "法院判项待采用" : "法院判项有变更",
+                                   iso_date_text_of(debt->decided_on).text);
+    post_judgment_stage_add_text(
+        stage, json_string(is_new ? "以下为法院确认的判项。采用前，系统不据此计算欠款。"
+                                  : "以下为法院最新确认的判项。采用前，欠款仍按原登记计算。"));
+    if (court_terms->differences[0] != 0)
+        post_judgment_stage_add_text(stage, json_string(court_terms->differences));
+    if (court_terms->remark[0] != 0)
+        post_judgment_stage_add_text(stage, json_sprintf("法院的说明：%s", court_terms->remark));
+    if (!court_terms->figures_match_pdf)
+        post_judgment_stage_add_text(
+            stage, json_sprintf("法院未能将该判项与文书核对一致，请逐项核对。法院的理由：%s",
+                                court_terms->confirmation_reason[0] == 0
+                                    ? "未说明"
+                                    : court_terms->confirmation_reason));
+    json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, &court_terms->part));
+    add_operative_part_facts(&o->suit, &court_terms->part, stage);
+    if (court_terms->fee_payable_to_court > 0)
+        post_judgment_stage_add_fact(
+            stage, "诉讼费",
+            sentence_with_yuan_json("被告负担的 ", court_terms->fee_payable_to_court,
+                                    "向法院交纳，不计入欠款；本行预交的部分由法院退还"));
+    offer_operative_part_form(o, court_terms->part.document_kind, true, stage);
+}
+
+/* Returns the text that tells staff why the form for the judgment's operative part is not prefilled
+ * with data from the court. */
+static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summary *debt)
+{
+    const struct court_operative_part *court_terms = debt->suit->court_part;
+    if (court_terms != NULL && court_terms->state == COURT_PART_UNUSABLE)
+        return json_sprintf("%s：未据此预填，请对照文书登记。", court_terms->unusable_reason);
+    if (court_terms != NULL && court_terms->state == COURT_PART_NOT_DOWNLOADED)
+        return json_string("法院已确认判项，系统正在接收。请稍后刷新页面，或对照文书登记。");
+    if (debt->operative_part != NULL)
+        return json_string("法院已撤销此前发来的判项：请对照文书核对，并通过“更正登记”重新确认。");
+    return json_sprintf("法院尚未发来判项。请对照文书登记，以计算对方当前欠款。%s",
+                        debt->plan_terms != NULL ? "调解书的分期已按和解方案预填。" : "");
+}
+
+static void fill_stage_with_entered_judgment_orders(const struct post_judgment_context *o,
+                                                    const struct judgment_entry        *entry,
+                                                    struct post_judgment_stage         *stage)
+{
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    const struct court_operative_part  *court_terms = debt->suit->court_part;
+    const bool is_less = debt->decision_kind != DECIDED_BY_SETTLEMENT && debt->is_less_than_claimed;
+    const bool is_twice = is_fee_claimed_twice(o);
+    const bool is_due = debt->suit->part_due_on.year != 0;
+    const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
+    post_judgment_stage_set_status(stage, is_less || is_twice || is_due || differs ? "warn" : "ok",
+                                   is_due ? "法院判项有变更" : judgment_outcome_label(debt),
+                                   iso_date_text_of(debt->decided_on).text);
+    if (is_due) post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
+    if (differs) post_judgment_stage_add_text(stage, json_string(court_terms->differences));
+    if (is_twice)
+        post_judgment_stage_add_text(
+            stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
+                               "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
+    add_operative_part_facts(&o->suit, debt->operative_part, stage);
+    if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
+    offer_operative_part_form(o, debt->decision_kind, is_due, stage);
+    post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);
+}
+
+void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
+                                       struct post_judgment_stage         *stage)
+{
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    const struct judgment_entry        *entry =
+        judgment_current_operative_part(o->suit.history, o->suit.reference);
+    const struct court_operative_part *court_terms = court_operative_part_to_prefill(debt->suit);
+    const enum decision_document_kind  paper =
+        court_terms != NULL ? court_terms->part.document_kind : debt->decision_kind;
+    json_object_set_new(stage->json, "name",
+                        json_sprintf("%s%s", debt->is_decided_on_appeal ? "二审" : "",
+                                     paper == DECIDED_BY_SETTLEMENT ? "调解书" : "判决"));
+    json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, debt->operative_part));
+    json_object_set_new(stage->json, "is_due", json_boolean(debt->suit->part_due_on.year != 0));
+    add_edit_history_of_judgment_orders(o, stage);
+    if (court_operative_part_digest(debt->suit)[0] != 0)
+        add_judgment_document_link(o, debt->suit->court_part, stage);
+    if (debt->claim.has_unread_amendment)
+        post_judgment_stage_add_text(
+            stage,
+            json_string(
+                "此后曾提交变更诉讼请求申请，系统未记录其金额：所列请求金额为变更前的金额。"));
+    if (court_terms != NULL) {
+        offer_to_adopt_orders_sent_by_court(o, court_terms, stage);
+    } else if (entry != NULL) {
+        fill_stage_with_entered_judgment_orders(o, entry, stage);
+    } else {
+        post_judgment_stage_set_status(stage, "warn", "判项待登记",
+                                       iso_date_text_of(debt->decided_on).text);
+        post_judgment_stage_add_text(stage, why_judgment_form_not_prefilled(debt));
+        offer_judgment_entry_actions(o, stage);
+    }
+}

@@ -1,0 +1,197 @@
+#include "api/litigation/progress/next_decision_on_suit_prompt.h"
+
+#include <string.h>
+
+#include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/ui_action_button.h"
+#include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/judged/judgment_debt_summary.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+#define PENDING_EVENTS                                                                             \
+    "joined dropped answered jurisdiction_objection jurisdiction_ruled proof_due hearing "         \
+    "withdrawn deemed_withdrawn dismissed decided decision_served settlement_served effective"
+#define IN_FORCE_EVENTS "refunded retrial_asked"
+#define MEASURE_EVENTS  "measure measure_lifted"
+
+/* For each stage of a suit: the events that can happen next, and the title and message that the
+ * suit's page shows at the top when no decision is due. A stage without a title shows no such
+ * prompt. */
+static const struct suit_stage_guidance {
+    const char *possible_events, *title, *message;
+} outlooks[SUIT_STAGES_N] = {
+    [STAGE_RECEIVED] = {"supplement_due accepted returned refused withdrawn", "待法院审查立案",
+                        "法院已收件，尚未立案。"},
+    [STAGE_SUPPLEMENT] = {.possible_events = "supplemented accepted returned refused withdrawn"},
+    [STAGE_FEE] = {"fee_paid served " PENDING_EVENTS, "待缴纳诉讼费", "逾期未缴纳的，按撤诉处理。"},
+    [STAGE_SERVICE] = {"fee_due served " PENDING_EVENTS, "待法院送达起诉状",
+                       "各被告的送达情况见“案件进展”。"},
+    [STAGE_HEARING] = {PENDING_EVENTS, "待开庭", "开庭安排和出庭人员见“案件进展”。"},
+    [STAGE_HEARD] = {PENDING_EVENTS, "待法院判决", "收到纸质裁判文书的，请在“期限”中登记。"},
+    [STAGE_JUDGED] = {"decision_served appealed appeal_served appeal_accepted effective",
+                      "待判决生效", "各方上诉期届满且无人上诉的，判决生效。"},
+    [STAGE_APPEAL] = {"appealed appeal_served appeal_accepted answered hearing final_served "
+                      "settlement_served effective",
+                      "待二审法院裁判", "二审期间，一审判决不生效。"},
+    [STAGE_PAYING] = {IN_FORCE_EVENTS, "待对方履行判决", "履行期届满仍未付清的，可申请执行。"},
+    [STAGE_SETTLEMENT] = {"settlement_served effective " IN_FORCE_EVENTS, "待对方履行调解书",
+                          "任何一期逾期未付的，可申请执行。"},
+    [STAGE_ENFORCEABLE] = {"enforcement " IN_FORCE_EVENTS, "履行期已届满，对方未付清",
+                           "申请执行的情况见“案件进展”。"},
+    [STAGE_ENFORCING] = {"enforcement_numbered " MEASURE_EVENTS
+                         " enforcement_ended " IN_FORCE_EVENTS,
+                         "待法院执行", "收到执行款或发现财产线索的，请在“案件进展”中登记。"},
+    [STAGE_SUSPENDED] = {"enforcement " MEASURE_EVENTS " enforcement_ended", "法院已终结本次执行",
+                         "发现财产后可随时申请恢复执行。"},
+    [STAGE_PAID] = {"enforcement_ended refunded", "本案已结清", "回款明细见“案件进展”。"},
+    [STAGE_WITHDRAWN] = {.possible_events = "refunded"},
+    [STAGE_REJECTED] = {.possible_events = "appealed appeal_accepted accepted refunded"},
+    [STAGE_LOST] = {"decision_served appealed effective retrial_asked", "判决未支持本行的请求",
+                    "上诉和申请再审的期限见“期限”。"},
+    [STAGE_SOLD] = {"decision_served appealed effective enforcement_ended refunded", "债权已转让",
+                    "催收和申请执行由受让人办理。"},
+    [STAGE_UNRECORDED] =
+        {"decided decision_served settlement_served effective withdrawn dismissed enforcement",
+         "结果待登记", "请对照裁判文书登记。"},
+};
+
+struct next_decision_context {
+    const struct litigation_context        *litigation;
+    struct loaded_suit                     *suit;
+    const struct deadline_action_context   *action_context;
+    const struct unresolved_suit_questions *questions;
+};
+
+/* The first urgent deadline, the first approaching deadline and the enforcement deadline that the
+ * bank must still meet in a suit. Each is NULL if there is none. */
+struct pending_bank_deadlines {
+    const struct deadline *urgent, *approaching, *enforcement;
+};
+
+static struct pending_bank_deadlines find_pending_bank_deadlines(
+    const struct next_decision_context *x)
+{
+    struct pending_bank_deadlines open = {0};
+    POOL_EACH(row, x->action_context->loan->rows) {
+        if (strcmp(deadline_suit_reference(row), x->suit->row->reference) != 0 ||
+            row->who != DEADLINE_OF_BANK || row->state != DEADLINE_RUNNING || row->waits_for_review)
+            continue;
+        if (open.urgent == NULL && row->level >= DEADLINE_ORANGE) open.urgent = row;
+        if (open.approaching == NULL && row->level == DEADLINE_YELLOW) open.approaching = row;
+        if (open.enforcement == NULL && row->code == LAST_DAY_ENFORCE) open.enforcement = row;
+    }
+    return open;
+}
+
+static json_t *appeal_prompt_title(const struct next_decision_context *x)
+{
+    const struct loan_deadlines                                   *loan = x->action_context->loan;
+    DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
+    if (judgment_debt_summary_read(x->litigation, x->suit, loan->history, loan->today, &debt) !=
+            GZ_OK ||
+        !debt.is_less_than_claimed)
+        return json_string("是否上诉");
+    const int64_t less = claimed_minus_awarded_fen(&debt);
+    return less > 0 ? sentence_with_yuan_json("判决金额比请求少 ", less, "，是否上诉")
+                    : json_string("判决未支持全部请求，是否上诉");
+}
+
+/* Builds the prompt at the top of a suit's page for an approaching deadline. The page shows the
+ * deadline's date and buttons in the prompt, and omits the deadline from the list below. */
+static json_t *prompt_for_approaching_deadline_json(const struct next_decision_context *x,
+                                                    const struct deadline              *row)
+{
+    const int place = (int)(row - x->action_context->loan->rows.all);
+    if (row->code == LAST_DAY_APPEAL)
+        return json_pack("{s:o, s:s, s:i}", "title", appeal_prompt_title(x), "says",
+                         "决定不上诉的也请登记，以停止每日提醒。", "row", place);
+    if (row->fee_sent[0] != 0)
+        return json_pack("{s:s, s:s++, s:i}", "title", row->wording->label, "says", row->fee_sent,
+                         "。", row->is_paid ? FEE_SENT_ADVICE : "请缴纳其余部分", "row", place);
+    return json_pack("{s:s, s:s, s:i}", "title", row->wording->label, "says",
+                     row->wording->required_action, "row", place);
+}
+
+static json_t *enter_judgment_prompt_json(const struct next_decision_context *x,
+                                          const struct suit_in_history       *suit)
+{
+    DEFER(json_unref)
+    json_t *to = json_sprintf("/suits/%s?view=course&enter=judgment", x->suit->row->reference);
+    const struct ui_action_button link = {
+        .key = "part", .name = "前往登记", .link_path = json_string_value(to)};
+    json_t *acts = json_array();
+    if (account_role_allows(x->action_context->who, ACT_SUIT_ENTER))
+        json_array_append_new(acts, ui_action_button_json(&link));
+    if (suit->part != NULL)
+        return json_pack("{s:s, s:s, s:o}", "title", "法院的判项有变更，请重新核对", "says",
+                         "重新登记前，欠款仍按原登记计算，且不能申请执行。", "acts", acts);
+    return json_pack("{s:s, s:s, s:o}", "title", "法院已裁判，请登记判项", "says",
+                     "登记前无法计算对方当前欠款，也不能申请执行。", "acts", acts);
+}
+
+/* Chooses the prompt at the top of a suit's page. In order of priority, it is about: a deadline
+ * within a week; an obstacle to calculating or enforcing the debt; a deadline within a month; an
+ * unresolved question. */
+static json_t *choose_next_decision_prompt(const struct next_decision_context *x,
+                                           enum suit_stage                     stage)
+{
+    const struct suit_in_history *suit =
+        loan_history_suit_by_reference(x->action_context->loan->history, x->suit->row->reference);
+    const struct pending_bank_deadlines open = find_pending_bank_deadlines(x);
+    if (open.urgent != NULL) return prompt_for_approaching_deadline_json(x, open.urgent);
+    if (suit->part_due_on.year != 0) return enter_judgment_prompt_json(x, suit);
+    if (stage == STAGE_ENFORCEABLE && suit->enforce_from.year != 0 && open.enforcement != NULL)
+        return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
+                         "对方未付清。申请越晚，查找财产越困难。", "row",
+                         (int)(open.enforcement - x->action_context->loan->rows.all));
+    if (open.approaching != NULL) return prompt_for_approaching_deadline_json(x, open.approaching);
+    POOL_EACH(q, *x->questions)
+        if (strcmp(q->suit, x->suit->row->reference) == 0 &&
+            (q->fact_to_verify == NULL || !discrepancy_needs_reviewer(q->fact_to_verify) ||
+             account_role_allows(x->action_context->who, ACT_SUIT_CONFIRM)))
+            return json_pack("{s:s, s:s, s:i}", "title", q->title, "says", q->message, "ask",
+                             (int)(q - x->questions->all));
+    return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
+                     outlooks[stage].message, "is_waiting", true);
+}
+
+enum gz_err prompt_for_next_decision_on_suit_json(const struct litigation_context        *l,
+                                                  struct loaded_suit                     *s,
+                                                  const struct deadline_action_context   *o,
+                                                  const struct unresolved_suit_questions *questions,
+                                                  json_t                                **out)
+{
+    struct case_status status;
+    TRY(suit_stage_read(s, s->row->reference, o->loan->history, o->loan->today, &status));
+    if (outlooks[status.stage].title == NULL) return GZ_OK;
+    return json_assign_or_fail_if_null(
+        out, choose_next_decision_prompt(&(struct next_decision_context){l, s, o, questions},
+                                         status.stage));
+}
+
+/* Events that concern the loan itself, such as a bankruptcy, are always listed first, because they
+ * can happen at any stage of a suit. */
+enum gz_err append_possible_event_names(const struct deadline_action_context *o, struct buf *names)
+{
+    const struct loan_deadlines *loan = o->loan;
+    bool                         is_sued = false;
+    TRY(buf_add_str(names, "promised applied obstacle bankruptcy preserved"));
+    POOL_EACH(row, loan->rows)
+        TRY(buf_add_all(names, " ", event_names_that_satisfy_deadline(o, row)));
+    POOL_EACH(suit, loan->history->suits) {
+        struct case_status_known_to_bank facts;
+        TRY(suit_stage_inputs_from_history(loan->history, suit->reference, loan->today, &facts));
+        const enum suit_stage stage =
+            suit_stage_from_facts(facts, SUIT_APPROVED, (struct filing_progress_flags){0},
+                                  loan->today)
+                .stage;
+        if (outlooks[stage].possible_events != NULL)
+            TRY(buf_add_all(names, " ", outlooks[stage].possible_events));
+        is_sued |=
+            facts.milestones.is_received && stage != STAGE_WITHDRAWN && stage != STAGE_REJECTED;
+    }
+    return is_sued ? GZ_OK : buf_add_str(names, " filed");
+}

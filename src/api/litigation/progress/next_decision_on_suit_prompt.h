@@ -1,0 +1,18 @@
+/* Computes the prompt at the top of a suit's page, which says what staff must decide next, and the
+ * events that can happen next. They are the fields "next" and "possible" in
+ * data/api/pages/bank/days.json. */
+#pragma once
+#include "api/litigation/progress/open_questions_about_suits.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
+
+/* Builds the prompt that says what staff should now decide about this suit, or what the suit is
+ * waiting for. *out is left unchanged before the suit's documents are ready, and after it has ended
+ * without a judgment. Call this outside a transaction. */
+enum gz_err prompt_for_next_decision_on_suit_json(const struct litigation_context        *l,
+                                                  struct loaded_suit                     *s,
+                                                  const struct deadline_action_context   *o,
+                                                  const struct unresolved_suit_questions *questions,
+                                                  json_t                                **out);
+/* Appends the space-separated names of the events that fit the loan's deadlines and the stages of
+ * its suits. The server accepts other events too, because courts do not report every step. */
+enum gz_err append_possible_event_names(const struct deadline_action_context *o, struct buf *names);

@@ -1,0 +1,59 @@
+/* Builds the stages of a decided suit for the web UI (JudgedStage in
+ * data/api/pages/bank/judged.json): money recovered, enforcement, appeal and judgment. */
+#pragma once
+#include "api/ui_action_button.h"
+#include "app/litigation/judged/judgment_forms.h"
+#include "app/litigation/deadline/loan_deadlines.h"
+#include "store/people/user_account.h"
+
+struct post_judgment_context {
+    struct decided_suit_context  suit;
+    const struct loan_deadlines *loan;
+    const struct account        *who;
+    struct db                   *db;
+};
+/* Appends the stages that follow a suit's judgment to `stages`, latest first. */
+enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, json_t *stages);
+
+struct post_judgment_stage {
+    json_t *json, *texts, *facts, *items, *actions; /* `json` owns the four arrays. */
+    bool    has_state;
+};
+/* Each function fills the section of a decided suit's page for one stage, such as appeal. `stage`
+ * arrives with its key, its name and empty arrays. A stage is shown only if its status gets set. */
+void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
+                                       struct post_judgment_stage         *stage);
+void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
+                                          struct post_judgment_stage         *stage);
+void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
+                                     struct post_judgment_stage         *stage);
+void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
+                                       struct post_judgment_stage         *stage);
+
+/* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The
+ * page then hides the stages about money, so that the judgment stays in view. */
+bool    judgment_is_neither_final_nor_recorded(const struct post_judgment_context *o);
+/* Sets the status label and colour shown for one stage of a decided suit, such as enforcement.
+ * `date_text` is the date of that status; NULL or "" if none. */
+void    post_judgment_stage_set_status(struct post_judgment_stage *stage, const char *colour,
+                                       const char *status_label, const char *date_text);
+/* These add a sentence, or a line with a label and value, to one stage on a decided suit's page.
+ * Both take ownership of `text`, and add nothing if it is NULL. */
+void    post_judgment_stage_add_text(struct post_judgment_stage *stage, json_t *text);
+void    post_judgment_stage_add_fact(struct post_judgment_stage *stage, const char *label,
+                                     json_t *text);
+/* These two functions append an action to `actions` if the user may enter events by hand. The first
+ * takes ownership of `form`, which is NULL for an action without a form. */
+void    post_judgment_add_action_button(const struct post_judgment_context *o, json_t *actions,
+                                        struct ui_action_button act, json_t *form);
+void    post_judgment_add_button_to_revoke_entry(const struct post_judgment_context *o,
+                                                 json_t *actions, const char *button_label,
+                                                 const char *record_id);
+/* sentence_with_yuan_json returns a new string with an amount such as "12,000.00 元" between
+ * `before` and `after`. sentence_with_date_json does the same with a date such as "2026年3月1日",
+ * and returns NULL for an unset date. */
+json_t *sentence_with_yuan_json(const char *before, int64_t amount_fen, const char *after);
+json_t *sentence_with_date_json(const char *before, struct date day, const char *after);
+/* Returns the name of an account's holder, as a new string. */
+json_t *post_judgment_account_holder_name(const struct post_judgment_context *o,
+                                          const char                         *account);

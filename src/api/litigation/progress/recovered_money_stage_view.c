@@ -1,0 +1,172 @@
+/* Builds the stage 收回的钱 (money recovered): the payments received and the amount still owed. */
+#include "api/litigation/progress/post_judgment_stage_views.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/case/case_status.h"
+
+/* Returns the list item of one payment. Takes ownership of `description` and `actions`. */
+static json_t *payment_item_json(const struct received_payment *m, json_t *description,
+                                 json_t *actions)
+{
+    return JSON_OBJECT_OF(PUT("key", m->record), PUT("on", m->on),
+                          PUT("amount", money_of_fen(m->amount)), PUT("says", description),
+                          PUT("acts", actions), PUT_IF(m->has_scan, "scan", m->record));
+}
+
+static void list_repayments_matching_court_transfer(const struct post_judgment_context *o,
+                                                    const struct received_payment      *transfer,
+                                                    json_t                             *items)
+{
+    POOL_EACH(share, transfer->matching_repayments) {
+        json_t                       *actions = json_array();
+        const struct ui_action_button apart = {.key = "apart",
+                                               .extra_body_fields =
+                                                   json_pack("{s:s}", "record", share->record),
+                                               .name = "标记为不同款项",
+                                               .says = "该笔还款为另行支付：两笔均从欠款中扣除。"};
+        post_judgment_add_action_button(o, actions, apart, NULL);
+        json_t *item =
+            payment_item_json(share, json_string("核心系统报送的还款，视为同一笔款项"), actions);
+        json_object_set_new(item, "is_counted_above", json_true());
+        json_array_append_new(items, item);
+    }
+}
+
+/* Appends an item for each payment received, newest first. */
+static void add_received_payment_items(const struct post_judgment_context *o, json_t *items)
+{
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    for (size_t i = debt->received.n; i-- > 0;) {
+        const struct received_payment *m = &debt->received.all[i];
+        const bool                     is_deducted =
+            debt->operative_part != NULL &&
+            days_since_1970_or_zero(m->on) <= debt->operative_part->terms.deducted_until;
+        DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
+        json_t                   *actions = json_array();
+        json_t                   *description = json_sprintf(
+                              "%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
+            seized == NULL ? "" : json_string_value(seized), is_deducted ? "（文书已扣除）" : "");
+        if (m->is_staff_entered_transfer)
+            post_judgment_add_button_to_revoke_entry(o, actions, "撤销", m->record);
+        if (m->not_duplicate_record[0] != 0)
+            post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
+                                                     m->not_duplicate_record);
+        json_array_append_new(items, payment_item_json(m, description, actions));
+        list_repayments_matching_court_transfer(o, m, items);
+    }
+}
+
+static void add_outstanding_amount_rows(const struct judgment_debt_amounts *owed,
+                                        struct post_judgment_stage         *stage)
+{
+    const struct {
+        const char *code, *label;
+        int64_t     fen;
+    } lines[] = {{"principal", "本金", owed->principal},
+                 {"interest", "利息、罚息、复利", owed->interest},
+                 {"damages", "违约金", owed->damages},
+                 {"costs", "费用和诉讼费", owed->costs},
+                 {"delay", "迟延履行加倍利息", owed->delay_interest},
+                 {"total", "合计", owed->total},
+                 {"daily", "每日增加", owed->daily_increase}};
+    json_t *rows = json_array();
+    for (size_t i = 0; i < COUNT_OF(lines); i++)
+        if (lines[i].fen > 0)
+            json_array_append_new(rows, JSON_OBJECT_OF(PUT("code", lines[i].code),
+                                                       PUT("what", lines[i].label),
+                                                       PUT("owed", money_of_fen(lines[i].fen))));
+    json_object_set_new(stage->json, "owed", rows);
+}
+
+static void add_yuan_sentence_to_stage(struct post_judgment_stage *stage, const char *before,
+                                       int64_t amount_fen, const char *after)
+{
+    if (amount_fen > 0)
+        post_judgment_stage_add_text(stage, sentence_with_yuan_json(before, amount_fen, after));
+}
+
+static void add_notes_on_bankrupt_or_defunct_debtors(const struct judgment_debt_summary *debt,
+                                                     struct post_judgment_stage         *stage)
+{
+    post_judgment_stage_add_text(
+        stage,
+        sentence_with_date_json("借款人破产，利息自", debt->interest_stopped_on, "起停止计算。"));
+    POOL_EACH(one, debt->liable) {
+        if (one->bankrupt_on.year != 0)
+            post_judgment_stage_add_text(
+                stage,
+                json_sprintf(
+                    "%s已进入破产程序：不能对其申请执行，请向管理人申报债权，利息计至受理前一日。",
+                    one->name));
+        if (one->ceased_on.year != 0 && one->judged.liability != LIABLE_NONE)
+            post_judgment_stage_add_text(
+                stage,
+                json_sprintf("%s已死亡或注销：须向其遗产管理人、继承人或权利义务承受人主张。",
+                             one->name));
+        if (party_has_paid_liability_cap(one))
+            post_judgment_stage_add_text(stage, json_sprintf("%s已付足最高额。", one->name));
+    }
+}
+
+static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_summary *debt,
+                                                  struct post_judgment_stage         *stage)
+{
+    if (debt->calculated.sums.lacks_late_penalty_figures) {
+        post_judgment_stage_set_status(stage, "warn", "违约责任待登记", NULL);
+        post_judgment_stage_add_text(
+            stage,
+            json_string("对方曾逾期付款，调解书约定的违约责任尚未计入欠款。"
+                        "请更正登记，填写逾期违约金或逾期利率；不再主张的，逾期违约金填 0。"));
+    } else if (debt->is_estimate) {
+        post_judgment_stage_add_text(
+            stage,
+            json_string(
+                "利息按系统所载最近一期 LPR 估算：请运维人员在诉讼设置中补充此后公布的 LPR。"));
+    }
+}
+
+void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
+                                       struct post_judgment_stage         *stage)
+{
+    static const struct ui_action_button transfer = {
+        .key = "transfer",
+        .name = "登记执行款",
+        .says = "法院划转的款项到账后在此登记。核心系统再报送为还款的，不会重复计算。"};
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    const int64_t                       recovered = debt->recovered;
+    DEFER(json_unref) json_t           *sum = sentence_with_yuan_json("已收回 ", recovered, "");
+    if (recovered == 0 && judgment_is_neither_final_nor_recorded(o)) return;
+    if (debt->is_paid) {
+        post_judgment_stage_set_status(
+            stage, "ok",
+            debt->calculated.is_enforced_with_shortfall ? "已结清，差额已确认" : "已清偿",
+            iso_date_text_of(date_of_days(debt->calculated.sums.paid_on)).text);
+        post_judgment_stage_add_text(stage,
+                                     sentence_with_yuan_json("起诉后累计收回 ", recovered, "。"));
+    } else if (debt->calculated.is_enforced_with_shortfall) {
+        post_judgment_stage_set_status(stage, "warn", DETAIL_AWAITING_MONEY_WORDS, NULL);
+        add_outstanding_amount_rows(&debt->owed, stage);
+        add_warnings_on_uncertain_debt_amount(debt, stage);
+    } else {
+        post_judgment_stage_set_status(stage, recovered > 0 ? "info" : "wait",
+                                       recovered > 0 ? json_string_value(sum) : "暂无回款", NULL);
+        post_judgment_stage_add_text(
+            stage,
+            json_string("还款自动取自存证记录，依次抵充费用、利息、本金，最后抵充加倍利息。"));
+        add_outstanding_amount_rows(&debt->owed, stage);
+        add_notes_on_bankrupt_or_defunct_debtors(debt, stage);
+        add_warnings_on_uncertain_debt_amount(debt, stage);
+    }
+    add_yuan_sentence_to_stage(stage, "回款超出判决金额 ", debt->owed.overpaid,
+                               "：请核对，多收部分应予退还。");
+    add_yuan_sentence_to_stage(stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
+                               debt->is_paid
+                                   ? "未到账，已经复核确认。此后到账的，仍请登记。"
+                                   : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
+    add_yuan_sentence_to_stage(stage, "另有减免 ", debt->suit->waived_fen,
+                               "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
+    add_received_payment_items(o, stage->items);
+    post_judgment_add_action_button(
+        o, stage->actions, transfer,
+        judgment_form_fields_json(judgment_form_define_money_received, &o->suit));
+}

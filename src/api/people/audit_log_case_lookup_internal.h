@@ -1,0 +1,27 @@
+/* Internal to audit_log_case_lookup.c: the lookups that differ between the bank and a court, and
+ * the helpers that they share. */
+#pragma once
+#include "api/people/audit_log_case_lookup.h"
+
+/* These two add to search->subjects the loans or filings that the auditor's search term names. They
+ * add nothing if the term names no case. */
+enum gz_err audit_resolve_search_term_at_bank(struct audit_log_case_number_lookup *o,
+                                              struct audit_search                 *search);
+enum gz_err audit_resolve_search_term_at_court(struct audit_log_case_number_lookup *o,
+                                               struct audit_search                 *search);
+/* These two functions look up the case that an audit log line is about, cache it in o->cases, and
+ * return its key in `cache_key`. The bank's version also caches the loan's contract number in
+ * o->contracts (JSON null if the loan's data were destroyed). */
+enum gz_err audit_cache_case_of_log_line_at_bank(struct audit_log_case_number_lookup *o,
+                                                 const json_t                        *audit_line,
+                                                 char cache_key[AUDIT_NAME_SIZE]);
+enum gz_err audit_cache_case_of_log_line_at_court(struct audit_log_case_number_lookup *o,
+                                                  const json_t                        *audit_line,
+                                                  char cache_key[AUDIT_NAME_SIZE]);
+
+/* Stores `value` under `key` in the JSON object *cache, which is created if needed. Takes ownership
+ * of `value`. */
+enum gz_err audit_lookup_cache_put(json_t **cache, const char *key, json_t *value);
+enum gz_err audit_cache_case_number_from_status(struct audit_log_case_number_lookup *o,
+                                                const char *cache_key, const char *reference,
+                                                const struct buf *stored_status);

@@ -1,0 +1,11 @@
+/* Checks that a file uploaded by a customer or defendant can be opened, because the upload receipt
+ * assures them that it can. For files that the mobile app encrypts, web/src/phone/file-check.ts
+ * makes the same checks. */
+#pragma once
+#include "base/buf.h"
+
+/* Checks that a PDF or image opens. The file's type must be known to content_type_of. A PDF is read
+ * by a child process with limited time and memory, so call this outside a transaction.
+ * GZ_MALFORMED: the file does not open. GZ_BUSY: the machine was too busy to check. Both add advice
+ * to *why. */
+enum gz_err uploaded_file_check_can_be_opened(struct bytes file, struct buf *why);

@@ -1,0 +1,14 @@
+/* Converts a user's account to the actor that the state machines for defendants
+ * (defendant_handle_event) and for sign-in (party_sign_in_handle_event) expect. Their tables say
+ * which role may do what. */
+#pragma once
+#include "app/court/party/defendant_sign_in.h"
+
+struct event_actor event_actor_from_current_user(const struct court_staff_context *d);
+/* Whether the user's role may cause this kind of event at all, regardless of the state. */
+bool               user_role_may_trigger_defendant_event(const struct court_staff_context *d,
+                                                         enum defendant_event_kind         kind);
+/* Returns a temporary account for a signed-in defendant or agent, who has no stored one. It has the
+ * role `party`, the session's ID, and a name for the audit trail that no real account can have. */
+struct account     temporary_account_for_signed_in_party(const struct party_session *v,
+                                                         int64_t                     visit_id);

@@ -1,0 +1,265 @@
+#include "app/judgment_orders_json.h"
+
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/daily_penalty_interest.h"
+#include "litigation/json_value_parsers.h"
+#include "litigation/loan_event.h"
+
+enum { LIABLE_MAX = 200 };
+
+static const char *const kind_codes[] = {"", "judgment", "settlement", NULL};
+static const char *const accrual_codes[] = {"principal", "interest", NULL};
+static const char *const end_codes[] = {"paid", "effective", "pay_by", NULL};
+
+#define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))
+#define PUT_DAY_IF_ANY(name, day) PUT_IF((day) != 0, name, date_of_days(day))
+
+json_t *dated_amounts_encode(struct dated_sums list)
+{
+    json_t *rows = json_array();
+    POOL_EACH(one, list)
+        json_array_append_new(rows, JSON_OBJECT_OF(PUT("on", date_of_days(one->day)),
+                                                   PUT_FEN("amount", one->amount)));
+    return rows;
+}
+
+json_t *continuing_interest_encode(struct continuing_interest_list list)
+{
+    json_t *rows = json_array();
+    char    text[RATE_TEXT_SIZE];
+    POOL_EACH(a, list) {
+        const bool is_fixed = a->rate.term == LPR_NONE;
+        const bool is_yearly =
+            is_fixed && bytes_starts(bytes_str(a->rate_text), BYTES_LIT("年利率"));
+        json_array_append_new(
+            rows, JSON_OBJECT_OF(
+                      PUT("on", accrual_codes[a->base_kind]), PUT_FEN("base", a->base),
+                      PUT_IF(is_fixed, "rate", rate_format_as_percent(a->rate.fixed_rate, text)),
+                      PUT_IF(!is_yearly, "rate_text", a->rate_text)));
+    }
+    return rows;
+}
+
+json_t *liable_party_encode(const struct liable_party *party, json_t *party_json)
+{
+    const char *limit = party->is_principal_limit ? "max_principal" : "max";
+    json_object_update_new(
+        party_json, JSON_OBJECT_OF(PUT("part", liability_codes[party->liability]),
+                                   PUT_IF(party->limit > 0, limit, money_of_fen(party->limit))));
+    return party_json;
+}
+
+json_t *liable_parties_encode(struct liable_parties list)
+{
+    json_t *rows = json_array();
+    POOL_EACH(one, list)
+        json_array_append_new(
+            rows, liable_party_encode(one, json_pack("{s:i}", "party", one->party_number)));
+    return rows;
+}
+
+json_t *judgment_orders_to_json(const struct judgment_orders *p)
+{
+    const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
+    return JSON_OBJECT_OF(
+        PUT("type", OPERATIVE_TYPE), PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
+        PUT("case_number", p->case_number), PUT_IF(p->pdf_hash[0] != 0, "judgment", p->pdf_hash),
+        PUT_FEN("principal", p->sums.principal), PUT_FEN("interest", p->sums.interest),
+        PUT_FEN("penalty", p->sums.penalty), PUT_FEN("compound", p->sums.compound),
+        PUT_IF(p->sums.damages > 0, "damages", money_of_fen(p->sums.damages)),
+        PUT_FEN("costs", p->sums.costs), PUT("counted_until", date_of_days(p->counted_until)),
+        PUT_DAY_IF_ANY("deducted_until", p->deducted_until),
+        PUT("day_base", json_integer(p->day_base)),
+        PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
+        PUT("accrues", continuing_interest_encode(p->continuing_interest)),
+        PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
+               p->interest_end == UNTIL_NAMED_DAY ? json_of_date(date_of_days(p->interest_until))
+                                                  : json_string(end_codes[p->interest_end])),
+        PUT_IF(p->bases.n > 0, "bases", dated_amounts_encode(p->bases)),
+        PUT_IF(is_agreed, "instalments", dated_amounts_encode(p->instalments)),
+        PUT_IF(p->on_default != DEFAULT_UNSTATED, "on_default", on_default_codes[p->on_default]),
+        PUT_IF(is_agreed, "delay", (bool)(p->delay != DELAY_INTEREST_REPLACED)),
+        PUT_IF(p->late_sum >= 0, "late_sum", money_of_fen(p->late_sum)),
+        PUT_IF(p->late_rate[0] != 0, "late_rate", p->late_rate),
+        PUT_DAY_IF_ANY("late_from", p->late_from),
+        PUT("fee",
+            JSON_OBJECT_OF(PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),
+                           PUT("direct", p->is_fee_paid_to_plaintiff))),
+        PUT("liable", liable_parties_encode(p->liable)), PUT("other", p->other),
+        PUT("compared", p->is_compared), PUT_IF(p->reason[0] != 0, "reason", p->reason));
+}
+
+/* Each of the following read functions sets *is_valid to false if the JSON member is invalid. */
+
+static bool json_has_member(const json_t *object, const char *name)
+{
+    return json_object_get(object, name) != NULL;
+}
+
+static int64_t read_amount_in_fen(const json_t *object, const char *name, bool *is_valid)
+{
+    struct money sum = {0};
+    *is_valid &= input_money_decode(json_member_bytes(object, name), &sum);
+    return money_fen(sum);
+}
+
+/* Reads a date as a day number, which is 0 if the JSON member is absent. */
+static int32_t read_date_member_as_days(const json_t *object, const char *name, bool *is_valid)
+{
+    struct date day = {0};
+    if (json_has_member(object, name))
+        *is_valid &= input_date_decode(json_member_bytes(object, name), &day);
+    return days_since_1970_or_zero(day);
+}
+
+static int read_enum_code(const json_t *object, const char *name, const char *const *codes,
+                          bool *is_valid)
+{
+    const int place = index_in_string_list(codes, json_member_str(object, name));
+    *is_valid &= json_member_is(object, name, codes[place]);
+    return place;
+}
+
+static int read_bounded_int_member(const json_t *object, const char *name, int max, bool *is_valid)
+{
+    const json_int_t n = json_member_int(object, name);
+    *is_valid &= json_is_integer(json_object_get(object, name)) && n >= 0 && n <= max;
+    return *is_valid ? (int)n : 0;
+}
+
+static bool is_list_or_absent(const json_t *rows, size_t max)
+{
+    return rows == NULL || (json_is_array(rows) && json_array_size(rows) <= max);
+}
+
+bool dated_amounts_decode(const json_t *rows, struct memory_pool *pool, struct dated_sums *out)
+{
+    bool fits = is_list_or_absent(rows, OWED_INSTALMENTS_MAX);
+    JSON_EACH(row, rows) {
+        const struct dated_sum one = {read_date_member_as_days(row, "on", &fits),
+                                      read_amount_in_fen(row, "amount", &fits)};
+        fits &= one.day != 0;
+        POOL_APPEND(pool, *out, &one);
+    }
+    return fits;
+}
+
+bool continuing_interest_decode(const json_t *rows, int days_per_year, struct memory_pool *pool,
+                                struct continuing_interest_list *out)
+{
+    bool fits = is_list_or_absent(rows, OPERATIVE_ACCRUALS_MAX + 2);
+    JSON_EACH(row, rows) {
+        const enum interest_base_kind on = read_enum_code(row, "on", accrual_codes, &fits);
+        int64_t                       yearly = 0;
+        const bool                    has_yearly =
+            rate_parse_percent(json_member_bytes(row, "rate"), &yearly) == GZ_OK;
+        struct continuing_interest a = continuing_interest_make_fixed_rate(
+            on, read_amount_in_fen(row, "base", &fits), yearly, pool);
+        fits &= json_has_member(row, "rate_text")
+                    ? continuing_interest_parse_rate(&a, json_member_str(row, "rate_text"),
+                                                     days_per_year, pool)
+                    : has_yearly;
+        fits &= !has_yearly || a.rate.fixed_rate == yearly;
+        POOL_APPEND(pool, *out, &a);
+    }
+    return fits;
+}
+
+struct liable_party liable_party_decode(const json_t *row)
+{
+    const int64_t principal = money_fen(json_member_money(row, "max_principal"));
+    return (struct liable_party){
+        "", liability_of_code(json_member_str(row, "part")),
+        principal > 0 ? principal : money_fen(json_member_money(row, "max")), principal > 0, 0};
+}
+
+static bool decode_liable_parties(const json_t *rows, struct memory_pool *pool,
+                                  struct judgment_orders *p)
+{
+    bool fits = rows != NULL && is_list_or_absent(rows, LIABLE_MAX);
+    JSON_EACH(row, rows) {
+        struct liable_party one = liable_party_decode(row);
+        one.party_number = read_bounded_int_member(row, "party", INT16_MAX, &fits);
+        fits &=
+            one.liability != LIABLE_UNNAMED &&
+            judgment_orders_find_liable_party(p, one.party_number) == NULL &&
+            json_has_member(row, "max") + json_has_member(row, "max_principal") == (one.limit > 0);
+        if (!fits) return false;
+        POOL_APPEND(pool, p->liable, &one);
+    }
+    return fits;
+}
+
+static bool decode_awarded_sums(const json_t *json, struct judgment_orders *p)
+{
+    const json_t *fee = json_object_get(json, "fee");
+    bool          fits = json_is_boolean(json_object_get(fee, "direct"));
+    p->sums.principal = read_amount_in_fen(json, "principal", &fits);
+    p->sums.interest = read_amount_in_fen(json, "interest", &fits);
+    p->sums.penalty = read_amount_in_fen(json, "penalty", &fits);
+    p->sums.compound = read_amount_in_fen(json, "compound", &fits);
+    if (json_has_member(json, "damages"))
+        p->sums.damages = read_amount_in_fen(json, "damages", &fits);
+    p->sums.costs = read_amount_in_fen(json, "costs", &fits);
+    p->sums.fee = read_amount_in_fen(fee, "defendants", &fits);
+    p->fee_total = read_amount_in_fen(fee, "total", &fits);
+    p->is_fee_paid_to_plaintiff = json_member_bool(fee, "direct");
+    return fits && p->sums.fee <= p->fee_total;
+}
+
+static bool decode_interest(const json_t *json, struct memory_pool *pool, struct judgment_orders *p)
+{
+    bool fits = json_has_member(json, "accrues");
+    p->counted_until = read_date_member_as_days(json, "counted_until", &fits);
+    p->deducted_until = read_date_member_as_days(json, "deducted_until", &fits);
+    p->day_base = read_bounded_int_member(json, "day_base", 365, &fits);
+    p->interest_end = index_in_string_list(end_codes, json_member_str(json, "accrues_until"));
+    if (!json_member_is(json, "accrues_until", end_codes[p->interest_end]))
+        p->interest_until = read_date_member_as_days(json, "accrues_until", &fits);
+    if (p->interest_until != 0) p->interest_end = UNTIL_NAMED_DAY;
+    return fits && p->counted_until != 0 && (p->day_base == 360 || p->day_base == 365) &&
+           continuing_interest_decode(json_object_get(json, "accrues"), p->day_base, pool,
+                                      &p->continuing_interest) &&
+           dated_amounts_decode(json_object_get(json, "bases"), pool, &p->bases);
+}
+
+static bool decode_settlement(const json_t *json, struct memory_pool *pool,
+                              struct judgment_orders *p)
+{
+    struct judgment_rate rate;
+    bool fits = dated_amounts_decode(json_object_get(json, "instalments"), pool, &p->instalments);
+    p->on_default = read_enum_code(json, "on_default", on_default_codes, &fits);
+    p->delay = json_is_false(json_object_get(json, "delay")) ? DELAY_INTEREST_REPLACED
+                                                             : DELAY_INTEREST_APPLIES;
+    if (json_has_member(json, "late_sum"))
+        p->late_sum = read_amount_in_fen(json, "late_sum", &fits);
+    p->late_rate = json_member_str(json, "late_rate");
+    p->late_from = read_date_member_as_days(json, "late_from", &fits);
+    return fits && (p->late_rate[0] == 0 ||
+                    judgment_rate_decode(bytes_str(p->late_rate), p->day_base, &rate));
+}
+
+enum gz_err judgment_orders_from_json(const json_t *json, struct memory_pool *pool,
+                                      struct judgment_orders *out)
+{
+    bool fits = true;
+    if (!json_is_object(json)) return GZ_MALFORMED;
+    if (!json_member_is(json, "type", OPERATIVE_TYPE)) return GZ_MISMATCH;
+    const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
+    struct judgment_orders p =
+        judgment_orders_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
+    p.case_number = json_member_str(json, "case_number");
+    p.pdf_hash = json_member_str(json, "judgment");
+    p.other = json_member_str(json, "other");
+    p.is_compared = json_member_bool(json, "compared");
+    p.reason = json_member_str(json, "reason");
+    if (json_has_member(json, "days"))
+        p.days_to_pay = read_bounded_int_member(json, "days", OPERATIVE_DAYS_MAX, &fits);
+    fits = fits && decode_awarded_sums(json, &p) && decode_interest(json, pool, &p) &&
+           decode_liable_parties(json_object_get(json, "liable"), pool, &p) &&
+           (!is_agreed || decode_settlement(json, pool, &p));
+    TRY(pool_check_for_failed_allocation(pool));
+    if (fits) *out = p;
+    return fits ? GZ_OK : GZ_MALFORMED;
+}

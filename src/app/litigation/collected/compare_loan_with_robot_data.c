@@ -1,0 +1,442 @@
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/collected/data_conflict_report.h"
+#include "app/litigation/collected/fill_suit_from_robot_data.h"
+#include "app/loan/loan_claim_calculation.h"
+#include "base/money.h"
+#include "host/json_type_conversions.h"
+#include "litigation/json_value_parsers.h"
+#include "litigation/repayment_method_wording.h"
+#include "litigation/lenient_text_compare.h"
+
+struct loan_comparison {
+    const struct loan_facts       *f;
+    const struct loan_calc_result *calculation;
+    const struct voucher_record   *contract;
+    const json_t                  *suit, *collected, *collected_value_sets;
+    /* The values that a robot read about the loan in the bank's loan ledger; NULL if no ledger was
+     * read. */
+    const json_t                  *ledger_loan;
+    struct screening_results      *out;
+};
+
+/* --- comparing the loan's terms --------------------------------------------------------------- */
+
+static bool is_same_text(struct bytes recorded, struct bytes external)
+{
+    return texts_compare_leniently(recorded, external) != TEXTS_DIFFER;
+}
+
+static bool is_same_amount(struct bytes recorded, struct bytes external)
+{
+    struct money a, b;
+    return money_decode(recorded, &a) == GZ_OK && money_decode(external, &b) == GZ_OK &&
+           money_cmp(a, b) == 0;
+}
+
+/* Compares two annual rates with a tolerance, because a ledger that stores monthly rates has
+ * rounded them. */
+static bool is_same_rate(struct bytes recorded, struct bytes external)
+{
+    enum { ROUNDED_PPM = 50 };
+    int32_t a = 0, b = 0;
+    return input_rate_decode(recorded, &a) && input_rate_decode(external, &b) &&
+           abs(a - b) <= ROUNDED_PPM;
+}
+
+static bool is_same_repayment_method(struct bytes recorded, struct bytes external)
+{
+    return bytes_eq(repayment_method_from_bank_text(recorded).court_form_label,
+                    repayment_method_from_bank_text(external).court_form_label);
+}
+
+static const struct loan_term_comparison_rule {
+    enum screening_finding_code id;
+    /* The value's display label, its field in the contract's record, and its name in the data read
+     * from the loan ledger. */
+    const char                 *label, *record_field, *ledger_key;
+    bool (*is_same)(struct bytes recorded, struct bytes external);
+    const char
+        *default_value; /* the value that the claim assumes if the record has none, or NULL */
+} terms[] = {
+    {SCREENING_CONFLICT_AMOUNT, "合同金额", "amount", "合同金额", is_same_amount, NULL},
+    {SCREENING_CONFLICT_TERMS, "年利率", "rate", "年利率", is_same_rate, NULL},
+    {SCREENING_CONFLICT_TERMS, "罚息年利率", "penalty_rate", "罚息年利率", is_same_rate, NULL},
+    {SCREENING_CONFLICT_TERMS, "起始日", "term.start", "起始日", is_same_text, NULL},
+    {SCREENING_CONFLICT_TERMS, "到期日", "term.end", "到期日", is_same_text, NULL},
+    {SCREENING_CONFLICT_TERMS, "还款方式", "repayment_method", "约定还款方式",
+     is_same_repayment_method, NULL},
+    {SCREENING_CONFLICT_TERMS, "计息年天数", "day_base", "计息年天数", is_same_text, "360"},
+    {SCREENING_CONFLICT_TERMS, "复利", "compound_rule", "复利", is_same_text, "计收"},
+    {SCREENING_CONFLICT_ID_TYPE, "借款人的证件类型", "borrower.id_type", "身份证件", is_same_text,
+     NULL},
+};
+
+static enum gz_err compare_loan_term(const struct loan_comparison           *x,
+                                     const struct loan_term_comparison_rule *term)
+{
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = term->id, .mask = MASK_NONE};
+    const struct bytes in_record = loan_field_value(x->f, x->contract, term->record_field);
+    const struct bytes recorded = in_record.n == 0 && term->default_value != NULL
+                                      ? bytes_str(term->default_value)
+                                      : in_record;
+    const struct bytes external = collected_value_by_name(x->ledger_loan, term->ledger_key);
+    if (recorded.n == 0 || external.n == 0 || term->is_same(recorded, external)) return GZ_OK;
+    TRY(buf_add_all(&c.message, term->label, "不一致"));
+    TRY(data_conflict_add_source_value(&c, recorded,
+                                       record_as_conflict_source_json(x->f, x->contract)));
+    TRY(data_conflict_add_source_value(&c, external,
+                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
+    if (external_value_is_outdated(x->f, x->contract, term->record_field, external,
+                                   term->is_same)) {
+        c.is_warning_only = true;
+        return data_conflict_add_to_screening(x->out, &c, conflict_outdated_remedy);
+    }
+    return data_conflict_add_to_screening(x->out, &c, NULL);
+}
+
+/* --- comparing the loan's litigation status --------------------------------------------------- */
+
+static enum gz_err report_if_ledger_shows_sued_or_settled(const struct loan_comparison *x)
+{
+    static const struct {
+        const char                 *state;
+        enum screening_finding_code id;
+        const char                 *message;
+    } states[] = {
+        {"已起诉", SCREENING_CONFLICT_SUED, "台账显示该笔贷款曾起诉"},
+        {"已结清", SCREENING_CONFLICT_SETTLED, "台账显示该笔贷款已结清"},
+    };
+    const struct bytes state = collected_value_by_name(x->ledger_loan, "诉讼状态");
+    for (size_t i = 0; i < COUNT_OF(states); i++) {
+        DEFER(data_conflict_fini)
+        struct data_conflict c = {.id = states[i].id, .mask = MASK_NONE};
+        if (!bytes_eq(state, bytes_str(states[i].state))) continue;
+        TRY(buf_add_str(&c.message, states[i].message));
+        TRY(data_conflict_add_source_value(&c, collected_value_by_name(x->ledger_loan, "贷款状态"),
+                                           origin_of_robot_or_scan_values_json(x->ledger_loan)));
+        TRY(data_conflict_add_to_screening(x->out, &c, NULL));
+    }
+    return GZ_OK;
+}
+
+/* --- comparing guarantors --------------------------------------------------------------------- */
+
+/* Reads the next name from a list of names separated by commas or similar marks, and advances
+ * *offset. Returns false at the end. */
+static bool next_name_in_list(struct bytes list, size_t *offset, struct bytes *name)
+{
+    static const char *const marks[] = {"、", "，", ",", "；", ";", " ", "/"};
+    for (size_t from = *offset; from < list.n; from = *offset) {
+        size_t to = from, mark = 0;
+        for (; to < list.n && mark == 0; to += mark == 0)
+            for (size_t i = 0; i < COUNT_OF(marks) && mark == 0; i++)
+                if (bytes_starts(bytes_slice(list, to, list.n), bytes_str(marks[i])))
+                    mark = strlen(marks[i]);
+        *offset = to + mark;
+        *name = bytes_slice(list, from, to);
+        if (name->n > 0) return true;
+    }
+    return false;
+}
+
+static bool name_list_contains(struct bytes list, struct bytes name)
+{
+    struct bytes one;
+    for (size_t at = 0; next_name_in_list(list, &at, &one);)
+        if (is_same_text(name, one)) return true;
+    return false;
+}
+
+static bool is_name_in_list(struct bytes name, struct bytes list)
+{
+    return name_list_contains(list, name);
+}
+
+/* Returns true for a placeholder that means "no guarantor", such as 无, 无保证人 or -. */
+static bool means_no_guarantor(struct bytes name)
+{
+    return name.n < 2 || bytes_eq(name, BYTES_LIT("无")) || bytes_starts(name, BYTES_LIT("无保证"));
+}
+
+static bool is_recorded_guarantor(const struct loan_comparison *x, struct bytes name)
+{
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        if (record_is_current_and_of_kind(x->f, r, "loan.party") &&
+            bytes_eq(loan_field_value(x->f, r, "role"), BYTES_LIT("保证人")) &&
+            (is_same_text(loan_field_value(x->f, r, "name"), name) ||
+             external_value_is_outdated(x->f, r, "name", name, is_same_text)))
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if the records name this guarantor, or staff have added the guarantor to the suit by
+ * hand. */
+static bool is_guarantor_in_records_or_suit(const struct loan_comparison *x, struct bytes name)
+{
+    JSON_EACH(d, json_object_get(x->suit, "defendants"))
+        if (strcmp(json_member_str(d, "role"), "guarantor") == 0 &&
+            texts_compare_leniently(json_member_bytes(d, "name"), name) == TEXTS_SAME)
+            return true;
+    return is_recorded_guarantor(x, name);
+}
+
+static enum gz_err report_guarantor_conflict(const struct loan_comparison *x,
+                                             const json_t *collected_guarantor, struct bytes name)
+{
+    DEFER(data_conflict_fini)
+    struct data_conflict c = {.id = SCREENING_CONFLICT_GUARANTOR, .mask = MASK_NAME};
+    const struct bytes   recorded = is_recorded_guarantor(x, name) ? name : (struct bytes){0};
+    TRY(buf_add_str(&c.message, "保证人不一致"));
+    TRY(data_conflict_add_source_value(&c, recorded,
+                                       record_as_conflict_source_json(x->f, x->contract)));
+    TRY(data_conflict_add_source_value(&c, collected_value_by_name(x->ledger_loan, "保证人"),
+                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
+    if (collected_guarantor != NULL)
+        TRY(data_conflict_add_source_value(
+            &c, name, origin_of_robot_or_scan_values_json(collected_guarantor)));
+    return data_conflict_add_to_screening(x->out, &c, NULL);
+}
+
+/* Checks that the ledger's guarantor page, the guarantor field of its loan page, and the records
+ * all name the same people. */
+static enum gz_err compare_guarantors(const struct loan_comparison *x)
+{
+    const struct bytes line = collected_value_by_name(x->ledger_loan, "保证人");
+    JSON_EACH(card, x->collected_value_sets) {
+        const struct bytes name = collected_value_by_name(card, "担保人姓名");
+        if (!collected_item_has_type(card, CARD_GUARANTOR) || name.n == 0) continue;
+        if (!name_list_contains(line, name) || !is_guarantor_in_records_or_suit(x, name))
+            return report_guarantor_conflict(x, card, name);
+    }
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        const struct bytes           name = loan_field_value(x->f, r, "name");
+        if (!record_is_current_and_of_kind(x->f, r, "loan.party") ||
+            !bytes_eq(loan_field_value(x->f, r, "role"), BYTES_LIT("保证人")))
+            continue;
+        if (!name_list_contains(line, name) &&
+            !external_value_is_outdated(x->f, r, "name", line, is_name_in_list))
+            return report_guarantor_conflict(x, NULL, name);
+    }
+    struct bytes name;
+    for (size_t at = 0; next_name_in_list(line, &at, &name);)
+        if (!means_no_guarantor(name) && !is_guarantor_in_records_or_suit(x, name))
+            return report_guarantor_conflict(x, NULL, name);
+    return GZ_OK;
+}
+
+/* --- comparing repayments --------------------------------------------------------------------- */
+
+struct repayment_total_and_last_date {
+    int64_t      amount_fen;
+    struct bytes last_date; /* date of the last repayment; empty: none */
+};
+
+static int64_t parse_signed_amount_fen(struct bytes text)
+{
+    struct money m;
+    const bool   is_negative = text.n > 0 && text.p[0] == '-';
+    if (is_negative) text = bytes_slice(text, 1, text.n);
+    return money_decode(text, &m) != GZ_OK ? 0 : is_negative ? -money_fen(m) : money_fen(m);
+}
+
+static bool is_on_or_before(struct bytes timestamp, struct bytes day)
+{
+    return day.n < 10 || (timestamp.n >= 10 && memcmp(timestamp.p, day.p, 10) <= 0);
+}
+
+static void update_last_repayment_date(struct repayment_total_and_last_date *p,
+                                       struct bytes                          timestamp)
+{
+    if (timestamp.n >= 10 && (p->last_date.n == 0 || memcmp(timestamp.p, p->last_date.p, 10) > 0))
+        p->last_date = bytes_slice(timestamp, 0, 10);
+}
+
+/* Sums the ledger's repayments on a loan note up to the date `until` (empty: all). Reversals (冲正)
+ * are subtracted, whichever sign the ledger gives them. */
+static struct repayment_total_and_last_date sum_ledger_repayments(const struct loan_comparison *x,
+                                                                  struct bytes note,
+                                                                  struct bytes until)
+{
+    static const char *const             parts[] = {"还本", "还息", "还罚息", "还复利"};
+    struct repayment_total_and_last_date p = {0};
+    JSON_EACH(card, x->collected_value_sets) {
+        const struct bytes at = collected_value_by_name(card, "还款日期");
+        const bool is_back = bytes_eq(collected_value_by_name(card, "交易类型"), BYTES_LIT("冲正"));
+        if (!collected_item_has_type(card, CARD_REPAYMENT) ||
+            !bytes_eq(collected_value_by_name(card, "借据编号"), note) ||
+            !is_on_or_before(at, until))
+            continue;
+        for (size_t k = 0; k < COUNT_OF(parts); k++) {
+            const int64_t fen = parse_signed_amount_fen(collected_value_by_name(card, parts[k]));
+            p.amount_fen += is_back ? -llabs(fen) : fen;
+        }
+        update_last_repayment_date(&p, at);
+    }
+    return p;
+}
+
+static struct repayment_total_and_last_date sum_recorded_repayments(const struct loan_comparison *x,
+                                                                    struct bytes note,
+                                                                    struct bytes until)
+{
+    struct repayment_total_and_last_date p = {0};
+    for (size_t i = 0; i < x->calculation->entries_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        const struct bytes           at = loan_field_value(x->f, r, "occurred_at");
+        const struct loan_entry     *e = &x->calculation->entries[i];
+        if (e->kind != LOAN_KIND_REPAYMENT || e->use == LOAN_USE_DUPLICATE ||
+            !bytes_eq(e->note != NULL ? e->note->no : loan_entry_text(e, LOAN_NOTE_NO), note) ||
+            !is_on_or_before(at, until))
+            continue;
+        p.amount_fen += (loan_entry_has_field(e, LOAN_REVERSES) ? -1 : 1) *
+                        loan_sums_total(loan_sums_of_repayment(e));
+        update_last_repayment_date(&p, at);
+    }
+    return p;
+}
+
+static struct bytes money_text(int64_t fen, char out[32])
+{
+    (void)snprintf(out, 32, "%s%lld.%02lld元", fen < 0 ? "-" : "", llabs(fen) / 100,
+                   llabs(fen) % 100);
+    return bytes_str(out);
+}
+
+/* Reports repayments or reversals that the ledger has after the last recorded repayment, and sets
+ * *is_newer if there are any. Without them the suit would claim too much or too little. */
+static enum gz_err report_repayments_only_in_ledger(const struct loan_comparison *x,
+                                                    struct bytes                  note_number,
+                                                    struct repayment_total_and_last_date external,
+                                                    struct repayment_total_and_last_date recorded,
+                                                    bool                                *is_newer)
+{
+    DEFER(data_conflict_fini)
+    struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
+    const int64_t        known =
+        recorded.last_date.n == 0
+                   ? 0
+                   : sum_ledger_repayments(x, note_number, recorded.last_date).amount_fen;
+    char a[32];
+    *is_newer = external.amount_fen != known;
+    if (!*is_newer) return GZ_OK;
+    TRY(buf_addf(&c.message, "借据%.*s有新的还款或冲正尚未存证", (int)note_number.n,
+                 (const char *)note_number.p));
+    TRY(data_conflict_add_source_value(&c, (struct bytes){0},
+                                       record_as_conflict_source_json(x->f, x->contract)));
+    TRY(data_conflict_add_source_value(&c, money_text(external.amount_fen - known, a),
+                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
+    return data_conflict_add_to_screening(
+        x->out, &c, "请先将核心系统的还款文件导入存证，再重新起草；台账有误的，说明理由后继续");
+}
+
+/* Compares a loan note's repayments in the ledger and in the records, up to the last date that both
+ * cover. Later repayments that only the records have are harmless. */
+static enum gz_err compare_loan_note_repayments(const struct loan_comparison *x, const json_t *note)
+{
+    DEFER(data_conflict_fini)
+    struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
+    const struct bytes   note_number = collected_value_by_name(note, "借据编号");
+    const struct repayment_total_and_last_date external = sum_ledger_repayments(x, note_number,
+                                                                                (struct bytes){0}),
+                                               recorded = sum_recorded_repayments(
+                                                   x, note_number, (struct bytes){0});
+    char a[32], b[32];
+    bool is_newer;
+    TRY(report_repayments_only_in_ledger(x, note_number, external, recorded, &is_newer));
+    if (is_newer || external.last_date.n == 0 || recorded.last_date.n == 0) return GZ_OK;
+    const struct bytes until = memcmp(external.last_date.p, recorded.last_date.p, 10) < 0
+                                   ? external.last_date
+                                   : recorded.last_date;
+    const int64_t      own = sum_recorded_repayments(x, note_number, until).amount_fen,
+                  other = sum_ledger_repayments(x, note_number, until).amount_fen;
+    if (own == other) return GZ_OK;
+    TRY(buf_addf(&c.message, "借据%.*s到%.*s为止的还款不一致", (int)note_number.n,
+                 (const char *)note_number.p, (int)until.n, (const char *)until.p));
+    TRY(data_conflict_add_source_value(&c, money_text(own, a),
+                                       record_as_conflict_source_json(x->f, x->contract)));
+    TRY(data_conflict_add_source_value(&c, money_text(other, b),
+                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
+    return data_conflict_add_to_screening(x->out, &c, NULL);
+}
+
+/* --- checking that collected documents belong to this loan ------------------------------------ */
+
+static bool is_number_of_loan_party(const struct loan_comparison *x, struct bytes number)
+{
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        if (record_is_current_and_of_kind(x->f, r, "loan.party") &&
+            (texts_compare_leniently(loan_field_value(x->f, r, "id_number"), number) ==
+                 TEXTS_SAME ||
+             texts_compare_leniently(loan_field_value(x->f, r, "credit_code"), number) ==
+                 TEXTS_SAME))
+            return true;
+    }
+    return false;
+}
+
+/* Reports a collected identity card or licence of someone who is not a party to the loan, or a file
+ * that is recorded for another loan and not for this one. */
+static enum gz_err report_scans_belonging_to_other_loans(const struct loan_comparison *x)
+{
+    const json_t *files = json_object_get(x->collected, "files");
+    for (size_t i = 0; i < json_array_size(x->collected_value_sets); i++) {
+        DEFER(data_conflict_fini)
+        struct data_conflict c = {.id = SCREENING_CONFLICT_IMAGE, .mask = MASK_ID};
+        const json_t        *card = json_array_get(x->collected_value_sets, i);
+        const char          *of = json_string_value(json_object_get(card, "of"));
+        if ((!collected_item_has_type(card, CARD_IDENTITY) &&
+             !collected_item_has_type(card, CARD_LICENCE)) ||
+            of[0] == 0 || is_number_of_loan_party(x, bytes_str(of)))
+            continue;
+        TRY(buf_add_str(&c.message, "影像中的证件不属于本案当事人"));
+        TRY(data_conflict_add_source_value(&c, bytes_str(of),
+                                           origin_of_robot_or_scan_values_json(card)));
+        return data_conflict_add_to_screening(x->out, &c, NULL);
+    }
+    for (size_t i = 0; i < json_array_size(files); i++) {
+        DEFER(data_conflict_fini)
+        struct data_conflict c = {.id = SCREENING_CONFLICT_IMAGE, .mask = MASK_NONE};
+        const json_t        *file = json_array_get(files, i);
+        if (!json_member_bool(file, "elsewhere")) continue;
+        TRY(buf_add_str(&c.message, "影像中有一份文件属于另一笔贷款"));
+        TRY(data_conflict_add_source_value(
+            &c, bytes_str(json_string_value(json_object_get(file, "name"))),
+            origin_of_robot_or_scan_values_json(file)));
+        return data_conflict_add_to_screening(x->out, &c, NULL);
+    }
+    return GZ_OK;
+}
+
+/* --- running all comparisons of the loan ------------------------------------------------------ */
+
+enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_t *suit,
+                                         const json_t *collected, struct screening_results *out)
+{
+    const json_t                            *cards = json_object_get(collected, "cards");
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+
+    const struct loan_comparison x = {.f = f,
+                                      .contract = loan_newest_record_of_kind(f, "loan.contract", 0),
+                                      .calculation = &claim.calculation,
+                                      .suit = suit,
+                                      .collected = collected,
+                                      .collected_value_sets = cards,
+                                      .ledger_loan = collected_first_item_of_type(cards, CARD_LOAN),
+                                      .out = out};
+    TRY(report_scans_belonging_to_other_loans(&x));
+    if (x.ledger_loan == NULL) return GZ_OK;
+    TRY(loan_claim_classify_records_by_loan_note(f, &claim));
+    for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_loan_term(&x, &terms[i]));
+    TRY(report_if_ledger_shows_sued_or_settled(&x));
+    TRY(compare_guarantors(&x));
+    JSON_EACH(card, cards)
+        if (collected_item_has_type(card, CARD_NOTE)) TRY(compare_loan_note_repayments(&x, card));
+    return GZ_OK;
+}

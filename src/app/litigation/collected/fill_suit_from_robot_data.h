@@ -1,0 +1,25 @@
+/* Fills gaps in a suit from the data that RPA robots have collected
+ * (app/record/robot_collected_data.h): employers, job titles, addresses, a firm's type and
+ * guarantee terms. Records and staff's own answers take precedence. */
+#pragma once
+#include <jansson.h>
+
+#include "base/err.h"
+
+/* Fills the suit's missing fields with the data that robots have collected; `collected` may be
+ * NULL. Unless `listed_values` is NULL, every available value is appended to that array, whether it
+ * was needed or not, as {"at": "/defendants/0/employer", "who", "label", "value", "source":
+ * {"system","page","at","picture"}}. */
+enum gz_err fill_suit_from_robot_data(const json_t *collected, json_t *suit, json_t *listed_values);
+/* Lists in `listed_values` every value that the robots have collected for the suit, without
+ * changing the suit. The format is that of fill_suit_from_robot_data, plus "is_used": whether
+ * the suit has that value. */
+enum gz_err list_robot_and_scan_values_for_suit(const json_t *collected, const json_t *suit,
+                                                json_t *listed_values);
+/* `sources` maps each field of a suit to where its value came from. This function adds the fields
+ * whose values came from a robot or a scan. */
+enum gz_err add_provenance_of_robot_and_scan_values(const json_t *collected, const json_t *suit,
+                                                    json_t *sources);
+/* Returns the source of one set of collected values, as a new reference:
+ * {"system","page","at","picture"}, plus "record" if the values come from a scan. */
+json_t     *origin_of_robot_or_scan_values_json(const json_t *value_set);

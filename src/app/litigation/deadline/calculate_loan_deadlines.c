@@ -1,0 +1,305 @@
+#include "app/litigation/deadline/calculate_loan_deadlines.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/deadline/fee_refund_deadlines.h"
+#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/loan_debt.h"
+#include "base/chinese_date.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "litigation/json_value_parsers.h"
+
+const struct deadline deadline_blank = {.code = LAST_DAY_CODES,
+                                        .wording = &(const struct deadline_wording){0},
+                                        .note = "",
+                                        .party = "",
+                                        .suit = "",
+                                        .asset = "",
+                                        .time = "",
+                                        .party_name = "",
+                                        .party_label = "",
+                                        .asset_name = "",
+                                        .asset_suit = "",
+                                        .fee_sent = ""};
+
+/* --- describing a deadline for display -------------------------------------------------------- */
+
+static enum gz_err append_date_between_texts(const char *prefix, struct date d, const char *suffix,
+                                             struct buf *out)
+{
+    return buf_addf(out, "%s%s%s", prefix, date_in_chinese(d).text, suffix);
+}
+
+static enum gz_err describe_deadline_dates(const struct deadline *row, struct buf *out)
+{
+    if (row->last.year == 0) return buf_add_str(out, "不再受期限限制");
+    if (row->code == LAST_DAY_HEARING) {
+        TRY(append_date_between_texts("", row->last, row->time[0] == 0 ? "" : " ", out));
+        return buf_add_str(out, row->time);
+    }
+    if (row->state == DEADLINE_SUSPENDED_BY_SUIT)
+        return append_date_between_texts("现由诉讼或执行程序维持；如撤诉或被驳回，按", row->last,
+                                         "办理", out);
+    const bool is_bank_deadline = row->who == DEADLINE_OF_BANK && row->code != LAST_DAY_KEEP;
+    TRY(append_date_between_texts(is_bank_deadline ? "按" : "至", row->last,
+                                  is_bank_deadline ? "办理" : "为止", out));
+    if (row->latest.year == 0)
+        return buf_add_str(out, is_bank_deadline ? "（另有观点认为此后仍未届满）" : "（可能延长）");
+    if (date_to_days(row->latest) == date_to_days(row->last)) return GZ_OK;
+    if (row->code == LAST_DAY_RENEW)
+        return append_date_between_texts("（保全至", row->latest, "止）", out);
+    return append_date_between_texts("（另有观点认为至", row->latest, "）", out);
+}
+
+enum gz_err deadline_describe(const struct deadline *row, struct buf *out)
+{
+    const bool has_party = row->party[0] != 0, has_asset = row->asset[0] != 0;
+    if (row->note[0] != 0) {
+        if (has_party) TRY(buf_add_all(out, "保证人", row->party_label, "对"));
+        TRY(buf_add_all(out, "借据", row->note, has_asset ? "项下" : "的"));
+    } else if (has_party) {
+        TRY(buf_add_all(out, row->party_label, "的"));
+    }
+    TRY(buf_add_all(out, row->asset_name, has_asset ? "的" : "", row->wording->label, "："));
+    TRY(describe_deadline_dates(row, out));
+    return row->fee_sent[0] == 0 ? GZ_OK : buf_add_all(out, "。", row->fee_sent);
+}
+
+const char *deadline_todo_text(const struct loan_history *history, const struct deadline *row)
+{
+    if (history->plan.standing.state != INSTALMENT_PLAN_RUNNING ||
+        row->code != LAST_DAY_GUARANTEE || row->state == DEADLINE_SUSPENDED_BY_SUIT ||
+        row->last.year == 0)
+        return row->wording->required_action;
+    return loan_history_party_by_key(history, row->party)->mode == GUARANTEE_MODE_GENERAL
+               ? PLAN_SUIT_ADVICE
+               : PLAN_LETTER_ADVICE;
+}
+
+/* --- identifying a deadline ------------------------------------------------------------------- */
+
+const char *deadline_suit_reference(const struct deadline *row)
+{
+    return row->suit[0] != 0 ? row->suit : row->asset_suit;
+}
+
+json_t *deadline_identifying_fields_json(const struct deadline *row)
+{
+    return JSON_OBJECT_OF(PUT("code", row->wording->api_name),
+                          PUT_IF(row->note[0] != 0, "note", row->note),
+                          PUT_IF(row->party[0] != 0, "party", row->party),
+                          PUT_IF(row->suit[0] != 0, "suit", row->suit),
+                          PUT_IF(row->asset[0] != 0, "thing", row->asset));
+}
+
+bool deadline_matches_event(const struct deadline *row, const struct loan_event *e)
+{
+    const struct bytes named[] = {e->code, e->note, e->party, e->suit, e->asset};
+    const char *const  own[] = {row->wording->api_name, row->note, row->party, row->suit,
+                                row->asset};
+    for (size_t i = 0; i < COUNT_OF(own); i++)
+        if (named[i].n > 0 && !bytes_equal_c_string(named[i], own[i])) return false;
+    return true;
+}
+
+bool deadline_matches_event_in_period(const struct deadline *row, const struct loan_event *e)
+{
+    return deadline_matches_event(row, e) &&
+           loan_event_days_since_1970(e) >= days_since_1970_or_zero(row->from);
+}
+
+/* --- copying and searching lists of deadlines ------------------------------------------------- */
+
+void deadline_rows_fini(struct deadline_rows *rows)
+{
+    if (rows->all != NULL) explicit_bzero(rows->all, rows->size);
+    free(rows->all);
+    *rows = (struct deadline_rows){0};
+}
+
+/* Returns how many bytes the deadline's texts need. Unless `to` is NULL, also copies the texts
+ * there and points the deadline at the copies. */
+static size_t copy_or_measure_deadline_strings(struct deadline *row, char *to)
+{
+    const char **const texts[] = {
+        &row->note,       &row->party,       &row->suit,       &row->asset,      &row->time,
+        &row->party_name, &row->party_label, &row->asset_name, &row->asset_suit, &row->fee_sent};
+    size_t size = 0;
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
+        const size_t n = strlen(*texts[i]) + 1;
+        if (to != NULL) *texts[i] = memcpy(to + size, *texts[i], n);
+        size += n;
+    }
+    return size;
+}
+
+enum gz_err deadline_rows_copy(const struct deadline *all, size_t n, struct deadline_rows *out)
+{
+    size_t size = n * sizeof *all;
+    for (size_t i = 0; i < n; i++) {
+        struct deadline row = all[i];
+        size += copy_or_measure_deadline_strings(&row, NULL);
+    }
+    struct deadline *copy = n == 0 ? NULL : malloc(size);
+    if (n > 0 && copy == NULL) return GZ_MEMORY;
+    for (size_t i = 0, at = n * sizeof *all; i < n; i++) {
+        copy[i] = all[i];
+        at += copy_or_measure_deadline_strings(&copy[i], (char *)copy + at);
+    }
+    *out = (struct deadline_rows){copy, n, size};
+    return GZ_OK;
+}
+
+const struct deadline *deadline_rows_find(const struct deadline_rows *rows, enum deadline_code code,
+                                          const char *suit)
+{
+    POOL_EACH(row, *rows)
+        if (row->code == code && (suit == NULL || strcmp(row->suit, suit) == 0)) return row;
+    return NULL;
+}
+
+/* --- calculating the deadlines ---------------------------------------------------------------- */
+
+/* LAW 民事诉讼法#250
+ * The two years to apply for enforcement run from a settlement's last instalment, or from the first
+ * missed instalment if missing it made all of them due. */
+static enum gz_err start_enforcement_period_at_instalment_due(
+    const struct loan_history *history, const struct judgment_debt_terms *terms, struct date day,
+    struct loan_event *effective)
+{
+    struct loan_debt  debt;
+    const enum gz_err e = loan_debt_on_day(
+        history,
+        (struct debt_suit_and_party_filter){.suit = loan_event_text_as_c_string(effective->suit)},
+        day, &debt);
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    const bool is_missed = terms->is_accelerated && debt.is_in_force &&
+                           days_since_1970_or_zero(debt.pay_by) < days_since_1970_or_zero(day);
+    const struct date due =
+        is_missed ? debt.pay_by : date_of_days(terms->instalments[terms->instalments_n - 1].day);
+    if (input_date_is_in_accepted_years(due) &&
+        days_since_1970_or_zero(due) >= loan_event_days_since_1970(effective))
+        effective->until = due;
+    return GZ_OK;
+}
+
+/* Copies the history's events and adds the payment period that each judgment or settlement
+ * grants. */
+static enum gz_err copy_events_with_payment_periods(const struct loan_history *history,
+                                                    struct date day, struct loan_event_list *out)
+{
+    POOL_EACH(recorded, history->events) {
+        struct loan_event             e = *recorded;
+        const struct suit_in_history *suit =
+            loan_history_suit_by_reference(history, loan_event_text_as_c_string(e.suit));
+        const struct operative_part *part = suit->part;
+        if (loan_event_kind_is_in(&e, ON(FILED) | ON(DECIDED)) &&
+            staff_entered_days_to_pay(suit) >= 0) {
+            e.number = staff_entered_days_to_pay(suit);
+            e.has_number = true;
+        }
+        if (part != NULL && e.kind == EVENT_EFFECTIVE && part->terms.instalments_n > 0)
+            TRY(start_enforcement_period_at_instalment_due(history, &part->terms, day, &e));
+        POOL_APPEND(&out->pool, *out, &e);
+    }
+    return pool_check_for_failed_allocation(&out->pool);
+}
+
+/* Sets the display names of a deadline's party and asset, using the key if there is no name. A
+ * deadline for renewing a freeze belongs to no suit, because a freeze outlasts its suit. For it,
+ * `asset_suit` is set to the suit whose court renews the freeze. */
+static void set_deadline_display_names(const struct loan_history *history, struct deadline *row)
+{
+    const struct party_in_history *party = loan_history_party_by_key(history, row->party);
+    const char                    *asset = loan_history_asset_name(history, row->asset);
+    row->party_name = party->name[0] != 0 ? party->name : row->party;
+    row->asset_name = row->asset[0] != 0 && asset[0] != 0 ? asset : row->asset;
+    if (strcmp(row->party, EVENT_BANK) == 0) row->party_name = "本行";
+    row->party_label = party->label[0] != 0 ? party->label : row->party_name;
+    if (row->code != LAST_DAY_RENEW) return;
+    POOL_EACH(e, history->events)
+        if (e->kind == EVENT_PRESERVED && bytes_equal_c_string(e->asset, row->asset) &&
+            e->suit.n > 0)
+            row->asset_suit = loan_event_text_as_c_string(e->suit);
+}
+
+static void set_fee_payment_status(const struct loan_history *history, struct memory_pool *pool,
+                                   struct deadline *row)
+{
+    static const struct deadline_wording wording = {
+        "fee", "诉讼费已付待到账", .required_action = FEE_SENT_ADVICE,
+        .consequence = "法院未收到的，可能按撤诉或撤回上诉处理",
+        .legal_source = "交纳办法22; 民诉解释199, 213, 318"};
+    if (row->code != LAST_DAY_FEE) return;
+    const struct unconfirmed_fee_payment *sent =
+        &loan_history_suit_by_reference(history, row->suit)->fee_sent;
+    row->fee_sent = pool_copy_string(pool, bytes_str(unconfirmed_fee_describe(sent).text));
+    row->is_paid = sent->is_whole;
+    if (row->is_paid) row->wording = &wording;
+}
+
+static void mark_pending_waiver_or_court_inquiry(const struct loan_history *history,
+                                                 struct date day, struct deadline *row)
+{
+    POOL_EACH(remark, history->remarks) {
+        if (!deadline_matches_event_in_period(row, remark)) continue;
+        if (remark->kind == EVENT_WAIVED) row->waits_for_review = true;
+        else if (days_since_1970_or_zero(day) < days_since_1970_or_zero(remark->until))
+            row->rests_until = remark->until;
+    }
+}
+
+/* Whether this is the court's deadline for the trial of a case that was remanded on appeal. That
+ * period begins again on a day that no docket gives, so it cannot be calculated. */
+static bool is_trial_deadline_of_remanded_case(const struct loan_history *history,
+                                               const struct deadline     *row)
+{
+    return row->code == LAST_DAY_TRIAL && !suit_has_known_decision(history, row->suit) &&
+           loan_history_suit_by_reference(history, row->suit)->course.appeal_decided_on.year != 0;
+}
+
+enum gz_err deadline_rows_calculate(const struct loan_history *history, struct date day,
+                                    const struct loan_event *extra_event, struct deadline_rows *out)
+{
+    DEFER(wiped_buf_fini) struct buf                   memory = {0};
+    DEFER(loan_event_list_fini) struct loan_event_list events = {0};
+    struct memory_pool                                *pool = &events.pool;
+    struct deadline_list                               list;
+    TRY(copy_events_with_payment_periods(history, day, &events));
+    TRY(deadline_list_calculate(&(struct deadline_query){day, &events, extra_event, NULL}, &memory,
+                                &list));
+    struct deadline *rows = pool_alloc(pool, (list.n + history->suits.n) * sizeof *rows);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < list.n; i++) {
+        const struct deadline_row *r = &list.rows[i];
+        rows[i] = (struct deadline){r->code,
+                                    r->owner,
+                                    r->state,
+                                    r->level,
+                                    deadline_wording(r->code),
+                                    .note = pool_copy_string(pool, r->note),
+                                    .party = pool_copy_string(pool, r->party),
+                                    .suit = pool_copy_string(pool, r->suit),
+                                    .asset = pool_copy_string(pool, r->asset),
+                                    .time = pool_copy_string(pool, r->hearing_time),
+                                    .asset_suit = "",
+                                    .fee_sent = "",
+                                    .rights_at_stake = r->rights_lost_if_missed,
+                                    .from = r->from,
+                                    .last = r->safe_end,
+                                    .latest = r->latest_end,
+                                    .is_provisional = r->is_provisional};
+        set_deadline_display_names(history, &rows[i]);
+        set_fee_payment_status(history, pool, &rows[i]);
+    }
+    TRY(pool_check_for_failed_allocation(pool));
+    struct deadline_rows all = {.all = rows};
+    for (size_t i = 0; i < list.n; i++)
+        if (!is_trial_deadline_of_remanded_case(history, &rows[i])) rows[all.n++] = rows[i];
+    TRY(fee_refund_deadlines_add(history, day, &all));
+    POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);
+    return deadline_rows_copy(all.all, all.n, out);
+}

@@ -1,0 +1,28 @@
+/* Resubmits filings that a court has lost, wholly or in part, in a restore from backup. The bank
+ * keeps the court's last status with its signed receipt. On a person's command it resends the same
+ * bytes, together with that status. */
+#pragma once
+#include "app/litigation/filing/upload_filing_files.h"
+#include "app/litigation/litigation_context.h"
+#include "store/people/user_account.h"
+
+/* Returns true if the stored court status has a docket entry that the new status lacks. */
+bool        docket_has_lost_entries(const json_t *stored_status, const json_t *new_status);
+/* Marks filing f as lost by the court: saves the court's last status of f, and raises the staff
+ * task `vanished` and an alarm. Call this in a transaction. */
+enum gz_err filing_mark_lost_by_court(struct db *db, const struct filing *f);
+
+/* Queues again, in order, all filings of this suit that the court has lost. *has_resubmitted says
+ * whether there were any. */
+enum gz_err suit_resubmit_lost_filings(const struct litigation_context *l, const struct account *by,
+                                       int64_t suit_id, bool *has_resubmitted);
+/* Ends the staff task `vanished` (the court has lost the filing), if the filing has that task. Call
+ * this when the court has confirmed the filing. */
+enum gz_err filing_close_task_about_lost_filing(struct db *db, int64_t id);
+/* If the court has lost filing f, uploads the saved status and the documents that the court had
+ * issued. Call this before resending f. *is_all_uploaded says whether every upload succeeded; if
+ * not, *answer is the court's response. */
+enum gz_err lost_filing_restore_status_to_court(struct court_client *c, const struct bank *bank,
+                                                struct db *db, const struct filing *f,
+                                                size_t chunk_max, struct court_answer *answer,
+                                                bool *is_all_uploaded);

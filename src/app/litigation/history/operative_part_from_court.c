@@ -1,0 +1,177 @@
+#include "app/litigation/history/operative_part_from_court.h"
+
+#include "app/form/judgment_orders_form.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/operative_part_diff.h"
+#include "app/judgment_orders_json.h"
+#include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+
+/* --- parsing the operative part that the court has sent --------------------------------------- */
+
+/* Sets the key of each party that the judgment's data names as liable. Returns false if one of them
+ * is not a defendant whom the bank knows. */
+static bool assign_liable_party_keys(const struct participant_list_as_filed *participant_list,
+                                     struct judgment_orders                 *p)
+{
+    POOL_EACH(one, p->liable) {
+        if (one->party_number < 1 || (size_t)one->party_number > participant_list->n) return false;
+        const struct party_as_filed *party = &participant_list->all[one->party_number - 1];
+        if (party->role != ON_FILE_DEFENDANT || party->key[0] == 0) return false;
+        one->key = party->key;
+    }
+    return true;
+}
+
+/* Returns a message if the operative part that the court has sent does not belong to this suit and
+ * this decision, or NULL if it does. */
+static const char *find_operative_part_mismatch(const struct suit_as_filed             *on_file,
+                                                struct docket_entries_of_court_decision decision,
+                                                const struct court_operative_part      *court_part,
+                                                struct judgment_orders                 *p)
+{
+    const bool is_agreed = decision.newest_entry->result == RESULT_MEDIATION;
+    if (texts_compare_leniently(bytes_str(p->case_number),
+                                bytes_str(on_file->status.case_number)) != TEXTS_SAME)
+        return "法院判项数据的案号与本案不符";
+    if (p->pdf_hash[0] != 0 && strcmp(p->pdf_hash, court_part->decision_digest) != 0)
+        return "法院判项数据所对应的文书不是本案现有的裁判文书";
+    if (decision.newest_entry->code == DOCKET_DECISION &&
+        is_agreed != (p->document_kind == DECIDED_BY_SETTLEMENT))
+        return "法院判项数据的文书类型与本案的裁判不符";
+    if (!assign_liable_party_keys(suit_as_filed_participants_at(on_file, NULL), p))
+        return "法院判项数据中有无法对应到本案被告的当事人";
+    return NULL;
+}
+
+/* Converts the operative part that the court has sent to the form in which staff's entries are
+ * stored. The defendants' share of the court fee counts as debt only if they pay it to the bank. */
+static enum gz_err convert_court_orders_to_staff_entry_format(
+    const struct judgment_orders *p, struct date decided_on, struct memory_pool *pool,
+    struct court_operative_part *court_part)
+{
+    json_t *stored = court_part->entry_json = judgment_orders_to_form_answers(p);
+    if (stored == NULL) return GZ_MEMORY;
+    court_part->fee_payable_to_court = p->is_fee_paid_to_plaintiff ? 0 : p->sums.fee;
+    TRY(operative_part_encode_form_answers(p, stored));
+    TRY(json_put(stored, "fee",
+                 json_of_money(money_of_fen(p->sums.fee - court_part->fee_payable_to_court))));
+    TRY(json_put(stored, "own_fee", json_of_money(money_of_fen(p->fee_total - p->sums.fee))));
+    TRY(json_put(stored, "day", json_of_date(decided_on)));
+    court_part->part = operative_part_decode(stored, pool);
+    court_part->figures_match_pdf = p->is_compared;
+    court_part->confirmation_reason = pool_copy_string(pool, bytes_str(p->reason));
+    court_part->state = COURT_PART_READY;
+    return GZ_OK;
+}
+
+static enum gz_err parse_operative_part_file(const struct suit_as_filed             *on_file,
+                                             struct docket_entries_of_court_decision decision,
+                                             struct memory_pool                     *pool,
+                                             struct court_operative_part            *court_part)
+{
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    DEFER(json_unref)
+    json_t                *json = on_file->judgment_orders.n > OPERATIVE_FILE_MAX
+                                      ? NULL
+                                      : json_parse(buf_bytes(&on_file->judgment_orders));
+    struct judgment_orders p;
+    const enum gz_err      e = judgment_orders_from_json(json, &scratch, &p);
+    if (e == GZ_MEMORY) return e;
+    const char *misfit = e == GZ_MISMATCH ? "法院判项数据的格式版本无法识别，可请运维人员升级系统"
+                         : e != GZ_OK
+                             ? "法院判项数据的内容无法读取"
+                             : find_operative_part_mismatch(on_file, decision, court_part, &p);
+    if (misfit == NULL)
+        return convert_court_orders_to_staff_entry_format(
+            &p, docket_entry_event_date(decision.newest_entry), pool, court_part);
+    court_part->state = COURT_PART_UNUSABLE;
+    court_part->unusable_reason = misfit;
+    return GZ_OK;
+}
+
+enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file,
+                                             struct loan_history *h, struct suit_in_history *suit)
+{
+    const json_t                                 *status = on_file->status.stored;
+    const struct docket                          *docket = &on_file->status.progress.docket;
+    const struct docket_entries_of_court_decision decision =
+        docket_find_standing_court_decision(docket);
+    const struct docket_entry *entry = decision.judgment_orders_entry;
+    if (entry == NULL) return GZ_OK;
+    struct court_operative_part *court_part = suit->court_part =
+        pool_alloc(&h->pool, sizeof *court_part);
+    if (court_part == NULL) return GZ_MEMORY;
+    const char *paper = docket_entry_file_hash(docket_find_entry_with_decision_pdf(status, docket));
+    *court_part = (struct court_operative_part){
+        COURT_PART_NOT_DOWNLOADED,
+        .digest = pool_copy_string(&h->pool, bytes_str(entry->file_hash)),
+        .confirmed_on = docket_entry_event_date(entry),
+        .remark = pool_copy_string(&h->pool, bytes_str(entry->text)),
+        .is_of_first_judgment = decision.newest_entry->code == DOCKET_DECISION &&
+                                decision.newest_entry->result != RESULT_MEDIATION,
+        .filing_id = on_file->filing_id,
+        .decision_digest = pool_copy_string(&h->pool, bytes_str(paper)),
+        .unusable_reason = "",
+        .confirmation_reason = "",
+        .differences = ""};
+    return on_file->judgment_orders.n == 0
+               ? GZ_OK
+               : parse_operative_part_file(on_file, decision, &h->pool, court_part);
+}
+
+/* --- comparing the court's operative part with the one that staff have entered ---------------- */
+
+static bool is_operative_part_in_state(const struct suit_in_history   *suit,
+                                       enum court_operative_part_state state)
+{
+    return suit->court_part != NULL && suit->court_part->state == state;
+}
+
+const char *court_operative_part_digest(const struct suit_in_history *suit)
+{
+    const bool is_seen = is_operative_part_in_state(suit, COURT_PART_READY) ||
+                         is_operative_part_in_state(suit, COURT_PART_UNUSABLE);
+    return is_seen ? suit->court_part->digest : "";
+}
+
+const struct court_operative_part *court_operative_part_to_prefill(
+    const struct suit_in_history *suit)
+{
+    return is_operative_part_in_state(suit, COURT_PART_READY) && suit->part_due_on.year != 0
+               ? suit->court_part
+               : NULL;
+}
+
+/* If staff typed in a judgment's operative part before the court's version arrived, they need not
+ * look at it again if the two agree. */
+enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
+                                                    struct suit_in_history *suit)
+{
+    DEFER(wiped_buf_fini) struct buf   differences = {0};
+    const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
+    const struct judgment_entry       *entry = judgment_current_operative_part(h, suit->reference);
+    struct court_operative_part       *court_part = suit->court_part;
+    if (court_part != NULL && court_part->is_of_first_judgment &&
+        (j.is_decided_on_appeal || j.document_kind == DECIDED_BY_SETTLEMENT))
+        court_part->state = COURT_PART_SUPERSEDED;
+    if (entry == NULL) suit->part_due_on = j.on;
+    if (entry == NULL || is_operative_part_in_state(suit, COURT_PART_NOT_DOWNLOADED)) return GZ_OK;
+    if (court_part != NULL && court_part->state == COURT_PART_READY) {
+        TRY(operative_part_describe_differences(h, suit, &court_part->part, &differences));
+        court_part->differences = pool_copy_string(&h->pool, buf_bytes(&differences));
+    }
+    const struct date since = court_part != NULL ? court_part->confirmed_on : entry->on;
+    const bool is_seen = strcmp(entry->court_file_digest, court_operative_part_digest(suit)) == 0;
+    if (!is_seen && (entry->court_file_digest[0] != 0 || differences.n > 0))
+        suit->part_due_on = since;
+    if (is_seen && differences.n > 0)
+        discrepancy_add_to_history(h,
+                                   (struct discrepancy_to_verify){CHECK_OPERATIVE_PART,
+                                                                  suit->reference, entry->record,
+                                                                  .since = since},
+                                   buf_bytes(&differences));
+    return GZ_OK;
+}

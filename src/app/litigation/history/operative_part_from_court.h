@@ -1,0 +1,62 @@
+/* A judgment's operative part, as a court has sent it in machine-readable form
+ * (app/judgment_orders_json.h). It only prefills the officer's form: no debt is calculated from it
+ * until the officer has accepted it. An absent text is "". */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/judgment_operative_part.h"
+#include "app/litigation/suit/suit_as_filed.h"
+
+enum court_operative_part_state {
+    /* The operative part belongs to a judgment that a later decision has replaced. */
+    COURT_PART_SUPERSEDED,
+    COURT_PART_NOT_DOWNLOADED, /* the bank has not downloaded the operative part's file yet */
+    COURT_PART_UNUSABLE,
+    COURT_PART_READY,
+};
+struct court_operative_part {
+    enum court_operative_part_state state;
+    const char                     *digest; /* the SM3 digest of the operative part's file */
+    struct date confirmed_on; /* the day on which the judge confirmed the operative part */
+    /* The docket entry's text, such as why this operative part replaces another. */
+    const char *remark;
+    bool        is_of_first_judgment;
+    int64_t     filing_id;
+    const char *decision_digest; /* The SM3 digest of the PDF that contains the court's decision. */
+    /* A sentence on why this operative part cannot be used to prefill the form. */
+    const char *unusable_reason;
+
+    /* The remaining fields are set only if the court's file was parsed and matches the suit
+     * (COURT_PART_READY). */
+    /* The court's operative part, converted to the JSON format in which staff's entries are stored
+     * (staff_judgment_entries.h). This struct owns the JSON. */
+    json_t               *entry_json;
+    struct operative_part part;
+    /* The court fee, in fen, that the defendants pay to the court instead of the bank. */
+    int64_t               fee_payable_to_court;
+    bool                  figures_match_pdf;
+    /* Why the judge confirmed the operative part although the PDF lacks some of its figures. */
+    const char           *confirmation_reason;
+    /* Sentences on how the operative part that staff entered differs from the court's. */
+    const char           *differences;
+};
+
+/* Sets suit->court_part if the court has sent the decision's operative part in machine-readable
+ * form. Each defendant in `on_file` must already have the key that identifies that party in the
+ * loan's history. */
+enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file,
+                                             struct loan_history *h, struct suit_in_history *suit);
+/* Compares the operative part that staff have entered with the one that the court has sent. Sets
+ * suit->part_due_on if staff must enter or recheck it. If the officer saw the court's version and
+ * still entered something else, a reviewer is asked to verify that instead (CHECK_OPERATIVE_PART).
+ * Call this after staff's entries are added to the suit. */
+enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
+                                                    struct suit_in_history *suit);
+
+/* Returns the digest of the file in which the court has sent the operative part, or "" if no such
+ * file is available. A new entry by staff stores this digest, to show which version the officer has
+ * seen. */
+const char                        *court_operative_part_digest(const struct suit_in_history *suit);
+/* Returns the court's operative part that should prefill the officer's form now, or NULL if there
+ * is none or the officer has dealt with it. */
+const struct court_operative_part *court_operative_part_to_prefill(
+    const struct suit_in_history *suit);

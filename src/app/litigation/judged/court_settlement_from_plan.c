@@ -1,0 +1,40 @@
+#include "app/litigation/judged/court_settlement_from_plan.h"
+
+enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_context *l,
+                                                    int64_t                          loan_id,
+                                                    const struct loan_history       *history,
+                                                    struct judgment_debt_summary    *d)
+{
+    DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
+    struct settlement_instalment                                 room[OWED_INSTALMENTS_MAX];
+    struct dated_sum                                             days[OWED_INSTALMENTS_MAX];
+    /* If the repayment plan was breached before the court settlement (调解书), the settlement has
+     * other terms, so the plan is not used to prefill its form. */
+    if (history->plan.offer_number == 0 ||
+        (history->plan.standing.state == INSTALMENT_PLAN_BREACHED &&
+         history->plan.standing.since <= days_since_1970_or_zero(d->decided_on)))
+        return GZ_OK;
+    TRY(repayment_settlement_read(l->bank, l->db, loan_id, &s));
+    if (s.agreed.number == 0 ||
+        days_since_1970_or_zero(s.agreed_on) > days_since_1970_or_zero(d->decided_on))
+        return GZ_OK;
+    const struct settlement_offer due = add_reversed_payments_to_agreed_plan(&s, room);
+    const struct settlement_offer plan =
+        settlement_offer_deduct_paid(&due, history->plan.paid_before_cut_off, room);
+    struct awarded_sums     claimed = d->claim.sums;
+    struct judgment_orders *p = pool_alloc(&d->pool, sizeof *p);
+    if (p == NULL) return GZ_MEMORY;
+    *p = judgment_orders_make_empty(DECIDED_BY_SETTLEMENT);
+    p->day_base = d->claim.days_per_year;
+    p->counted_until = history->plan.cut_off_day;
+    claimed.principal = history->plan.overdue_principal;
+    claimed.fee = 0;
+    p->sums = split_total_into_awarded_sums(money_fen(plan.sum), claimed);
+    const struct dated_sums dues = settlement_offer_instalments(&plan, days);
+    POOL_EACH(one, dues) POOL_APPEND(&d->pool, p->instalments, one);
+    const struct liable_party borrower = {loan_history_borrower_key(history),
+                                          .liability = LIABLE_DEBTOR};
+    if (borrower.key != NULL) POOL_APPEND(&d->pool, p->liable, &borrower);
+    d->plan_terms = p;
+    return pool_check_for_failed_allocation(&d->pool);
+}

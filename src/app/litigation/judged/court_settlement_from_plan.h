@@ -1,0 +1,12 @@
+/* Converts an agreed repayment plan to the terms of the court settlement (调解书) that confirms the
+ * plan. These terms prefill the form for the settlement if the court has sent no data. */
+#pragma once
+#include "app/litigation/judged/judgment_debt_summary.h"
+
+/* Sets d->plan_terms to the terms of the repayment plan that was in force on the day of the court's
+ * decision, if any. The claim and the received money in `d` must be set. The terms have no further
+ * interest, and only the borrower is liable. */
+enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_context *l,
+                                                    int64_t                          loan_id,
+                                                    const struct loan_history       *history,
+                                                    struct judgment_debt_summary    *d);

@@ -1,0 +1,135 @@
+#include "app/litigation/report/events_for_debt_recovery_report.h"
+
+#include <stdio.h>
+
+const struct recovery_report_column_definition recovery_figure_definitions[RECOVERY_FIGURES_N] = {
+#define RECOVERY_SHAPE(constant, name, unit, span) {name, FIGURE_IN_##unit, SPAN_##span},
+    RECOVERY_FIGURES(RECOVERY_SHAPE)
+#undef RECOVERY_SHAPE
+};
+
+static int64_t zero_if_absent(int64_t value)
+{
+    return value == FIGURE_ABSENT ? 0 : value;
+}
+
+static struct debt_recovery_report_figures report_figures_of_recovered_payment(
+    struct payment_breakdown p, const struct suit_figures *suit)
+{
+    const bool is_priced =
+        suit->values[SUIT_FIGURE_CLAIMED] != FIGURE_ABSENT || suit->is_covered_by_earlier_suit;
+    return (struct debt_recovery_report_figures){
+        {[RECOVERY_RECEIPTS] = 1,
+         [RECOVERY_CASH] = payment_breakdown_total(p),
+         [RECOVERY_PRINCIPAL] = p.principal,
+         [RECOVERY_INTEREST] = p.interest,
+         [RECOVERY_COSTS] = p.costs,
+         [RECOVERY_EXCESS] = p.excess,
+         [RECOVERY_UNSPLIT] = p.unsplit,
+         [RECOVERY_RATE_CASH] = is_priced ? payment_breakdown_total(p) : 0}};
+}
+
+struct debt_recovery_report_figures report_figures_of_recovery_event(
+    const struct debt_recovery_event *e)
+{
+    const struct suit_figures          *suit = &e->suit->figures;
+    const int64_t                       claimed = zero_if_absent(suit->values[SUIT_FIGURE_CLAIMED]);
+    const int64_t                       base = suit->is_covered_by_earlier_suit ? 0 : claimed;
+    struct debt_recovery_report_figures f = {0};
+    switch (e->kind) {
+    case RECOVERY_OF_RECEIPT: return report_figures_of_recovered_payment(e->receipt->parts, suit);
+    case RECOVERY_OF_FILING:
+        f.values[RECOVERY_FILED] = 1;
+        f.values[RECOVERY_CLAIMED] = claimed;
+        f.values[RECOVERY_RATE_BASE] = base;
+        break;
+    case RECOVERY_OF_NEW_SUIT:
+        f.values[RECOVERY_RATE_BASE] = zero_if_absent(suit->values[SUIT_FIGURE_RATE_BASE]) - base;
+        break;
+    case RECOVERY_OF_DECISION:
+        f.values[RECOVERY_DECIDED] = 1;
+        f.values[RECOVERY_UNENTERED] = suit->values[SUIT_FIGURE_AWARDED] == FIGURE_ABSENT;
+        f.values[RECOVERY_AWARDED] = zero_if_absent(suit->values[SUIT_FIGURE_AWARDED]);
+        break;
+    case RECOVERY_OF_FEE:
+        f.values[e->on.year == 0 ? RECOVERY_UNDATED_FEES : RECOVERY_FEES] = e->fee;
+        break;
+    case RECOVERY_OF_OPEN_SUIT:
+        f.values[RECOVERY_OPEN] = 1;
+        f.values[RECOVERY_UNCOUNTED] = suit->open_debt == FIGURE_ABSENT;
+        f.values[RECOVERY_OWED] = zero_if_absent(suit->open_debt);
+        f.values[RECOVERY_OWED_PRINCIPAL] = zero_if_absent(suit->open_principal);
+        break;
+    }
+    return f;
+}
+
+struct recovery_event_visit_context {
+    struct recovery_report_input    from;
+    recovery_visitor                visit;
+    void                           *ctx;
+    const struct suit_report_entry *suit;
+};
+
+static struct report_group_key_and_name report_group_of_suit_officer_on_day(
+    const struct recovery_event_visit_context *x, struct date day)
+{
+    const struct report_group_key_and_name now = x->suit->groups[REPORT_OFFICER];
+    if (day.year == 0) return now;
+    const struct suit_officer then =
+        suit_officer_on_day(x->from.former_officers, x->suit->id,
+                            (struct suit_officer){x->suit->officer_id, now.name}, day);
+    if (then.account_id == x->suit->officer_id) return now;
+    char key[24];
+    (void)snprintf(key, sizeof key, "%lld", (long long)then.account_id);
+    return (struct report_group_key_and_name){
+        pool_copy_string(&x->from.suits->pool, bytes_str(key)), then.name};
+}
+
+static enum gz_err visit_recovery_event(const struct recovery_event_visit_context *x,
+                                        struct debt_recovery_event                 e)
+{
+    e.suit = x->suit;
+    e.officer = report_group_of_suit_officer_on_day(x, e.on);
+    return x->visit(x->ctx, &e);
+}
+
+static enum gz_err visit_court_fee_events(const struct recovery_event_visit_context *x)
+{
+    int64_t rest = x->suit->figures.fee.paid;
+    POOL_EACH(paid, x->suit->fee_payments) {
+        rest -= paid->amount;
+        TRY(visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_FEE,
+                                                                 .on = date_of_days(paid->day),
+                                                                 .fee = paid->amount}));
+    }
+    if (rest <= 0) return GZ_OK;
+    return visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_FEE,
+                                                                .on = x->suit->figures.fee_paid_on,
+                                                                .fee = rest});
+}
+
+static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_context *x)
+{
+    const struct suit_figures       *f = &x->suit->figures;
+    const struct debt_recovery_event steps[] = {{RECOVERY_OF_FILING, .on = f->filed_on},
+                                                {RECOVERY_OF_NEW_SUIT, .on = f->sued_again_on},
+                                                {RECOVERY_OF_DECISION, .on = f->decided_on}};
+    for (size_t i = 0; i < COUNT_OF(steps); i++)
+        if (steps[i].on.year != 0) TRY(visit_recovery_event(x, steps[i]));
+    POOL_EACH(r, x->suit->receipts)
+        TRY(visit_recovery_event(
+            x, (struct debt_recovery_event){RECOVERY_OF_RECEIPT, .on = r->on, .receipt = r}));
+    if (f->is_open)
+        TRY(visit_recovery_event(x, (struct debt_recovery_event){.kind = RECOVERY_OF_OPEN_SUIT}));
+    return visit_court_fee_events(x);
+}
+
+enum gz_err visit_all_debt_recovery_events(struct recovery_report_input from,
+                                           recovery_visitor visit, void *ctx)
+{
+    for (size_t i = 0; i < from.suits->n; i++)
+        TRY(visit_suit_recovery_events(
+            &(struct recovery_event_visit_context){from, visit, ctx, from.suits->all[i]}));
+    return pool_check_for_failed_allocation(&from.suits->pool);
+}

@@ -1,0 +1,76 @@
+/* The report on recovered debts counts each event of a suit on the event's own day: money received,
+ * the filing, the decision, a payment of the court fee. A suit that is still open counts as an
+ * event of today. */
+#pragma once
+#include "app/litigation/report/suit_snapshot_for_reports.h"
+
+/* Lists the report's figures as X(constant, name in the API, unit, span). The span says which
+ * events count: PERIOD those in the reporting period, TODAY all, and UNTIL all up to the period's
+ * end. data/api/pages/bank/reports.json explains each figure. */
+#define RECOVERY_FIGURES(X)                                                                        \
+    X(RECEIPTS, "receipts", SUITS, PERIOD)                                                         \
+    X(CASH, "cash", FEN, PERIOD)                                                                   \
+    X(PRINCIPAL, "principal", FEN, PERIOD)                                                         \
+    X(INTEREST, "interest", FEN, PERIOD)                                                           \
+    X(COSTS, "costs", FEN, PERIOD)                                                                 \
+    X(EXCESS, "excess", FEN, PERIOD)                                                               \
+    X(UNSPLIT, "unsplit", FEN, PERIOD)                                                             \
+    X(FILED, "filed", SUITS, PERIOD)                                                               \
+    X(CLAIMED, "claimed", FEN, PERIOD)                                                             \
+    X(DECIDED, "decided", SUITS, PERIOD)                                                           \
+    X(UNENTERED, "unentered", SUITS, PERIOD)                                                       \
+    X(AWARDED, "awarded", FEN, PERIOD)                                                             \
+    X(FEES, "fees", FEN, PERIOD)                                                                   \
+    X(UNDATED_FEES, "undated_fees", FEN, TODAY)                                                    \
+    X(OPEN, "open", SUITS, TODAY)                                                                  \
+    X(UNCOUNTED, "uncounted", SUITS, TODAY)                                                        \
+    X(OWED, "owed", FEN, TODAY)                                                                    \
+    X(OWED_PRINCIPAL, "owed_principal", FEN, TODAY)                                                \
+    X(RATE_CASH, "rate_cash", FEN, UNTIL)                                                          \
+    X(RATE_BASE, "rate_base", FEN, UNTIL)
+
+enum debt_recovery_report_column {
+#define RECOVERY_FIGURE_ENUM(constant, name, unit, span) RECOVERY_##constant,
+    RECOVERY_FIGURES(RECOVERY_FIGURE_ENUM)
+#undef RECOVERY_FIGURE_ENUM
+        RECOVERY_FIGURES_N
+};
+enum recovery_report_column_date_range { SPAN_PERIOD, SPAN_TODAY, SPAN_UNTIL };
+extern const struct recovery_report_column_definition {
+    const char                            *name;
+    enum figure_unit                       unit;
+    enum recovery_report_column_date_range span;
+} recovery_figure_definitions[RECOVERY_FIGURES_N];
+struct debt_recovery_report_figures {
+    int64_t values[RECOVERY_FIGURES_N];
+};
+
+enum debt_recovery_event_kind {
+    RECOVERY_OF_RECEIPT,
+    RECOVERY_OF_FILING,
+    RECOVERY_OF_NEW_SUIT, /* a later suit takes over what is left of the debt */
+    RECOVERY_OF_DECISION,
+    RECOVERY_OF_FEE,
+    RECOVERY_OF_OPEN_SUIT
+};
+struct debt_recovery_event {
+    enum debt_recovery_event_kind    kind;
+    const struct suit_report_entry  *suit;
+    struct date                      on; /* year 0: an open suit, or a fee whose day is unknown */
+    struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
+    const struct suit_recovered_payment
+           *receipt; /* the money received; only for RECOVERY_OF_RECEIPT */
+    int64_t fee;     /* the court fee paid, in fen; only for RECOVERY_OF_FEE */
+};
+struct debt_recovery_report_figures report_figures_of_recovery_event(
+    const struct debt_recovery_event *e);
+
+struct recovery_report_input {
+    /* The suits to report on, which must have been read together with their payments. The report
+     * allocates some of its strings in their memory pool. */
+    struct suit_report_snapshot           *suits;
+    const struct former_officers_of_suits *former_officers;
+};
+typedef enum gz_err (*recovery_visitor)(void *ctx, const struct debt_recovery_event *e);
+enum gz_err visit_all_debt_recovery_events(struct recovery_report_input from,
+                                           recovery_visitor visit, void *ctx);

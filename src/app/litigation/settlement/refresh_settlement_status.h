@@ -1,0 +1,58 @@
+/* Brings a stored settlement up to date: an offer may lapse, and the repayment plan's state is
+ * taken from the loan's history. Except where noted, callers must not be in a transaction or hold
+ * the lock against encryption key changes (key_gate.h). */
+#pragma once
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/settlement/payments_alleged_by_defendants.h"
+
+/* Hold this lock from reading a settlement until storing it, so that no event is lost. */
+extern pthread_mutex_t settlement_lock;
+
+struct refreshed_settlement {
+    const struct litigation_context      *l;
+    struct time                           now;
+    struct date                           today;
+    struct repayment_settlement           settlement;
+    struct loan_debt                      debt;
+    /* The loan notes and payments from which a new offer's debt is computed */
+    struct debt_basis_of_settlement_offer basis;
+    struct alleged_payments               alleged_payments;
+    enum suit_stage_at_settlement         suit_stage;
+    int64_t loan_version; /* the loan's change counter, as it was before the records were read */
+    /* The number of the settlement's history events that are already stored and audited. */
+    size_t  stored_events_n;
+    bool    must_record_agreement,
+        /* Work left to do: record the agreement as evidence, and discard the suit that is not filed
+         * yet. */
+        must_drop_suit;
+};
+void refreshed_settlement_fini(struct refreshed_settlement *c); /* Use with DEFER. */
+
+/* Whether the loan can get no further settlement because its repayment plan was fulfilled. Other
+ * overdue loan notes may get a new plan once the old plan's remaining debt is waived. */
+bool settlement_allows_no_more_offers(const struct refreshed_settlement *c);
+
+/* Reads the settlement and brings it up to date in memory. Stores nothing. */
+enum gz_err        settlement_load_and_update(const struct litigation_context *l, int64_t loan_id,
+                                              struct refreshed_settlement *out);
+/* Runs an event through the settlement's state machine. If the event is accepted, appends
+ * `history_entry`, in which the caller has set the actor and text, to the settlement's history. */
+enum event_refusal settlement_apply_event(struct refreshed_settlement    *c,
+                                          const struct settlement_event  *e,
+                                          struct settlement_history_event history_entry);
+/* Both functions store the settlement, and write a user's new actions to the audit log under the
+ * name `account`. For settlement_store_in_transaction the caller must have begun a transaction and
+ * hold the lock against encryption key changes; settlement_store does both itself. */
+enum gz_err        settlement_store_in_transaction(const struct refreshed_settlement *c,
+                                                   const char                        *account);
+enum gz_err        settlement_store(const struct refreshed_settlement *c, const char *account);
+
+/* Brings the loan's settlement up to date and stores it. The caller holds settlement_lock. */
+enum gz_err settlement_refresh(const struct litigation_context *l, int64_t loan_id);
+/* Refreshes the loan's stored settlement if its state or the amounts paid disagree with the loan's
+ * newly built `history`. `history` is NULL if building it failed, which also causes a refresh. */
+enum gz_err settlement_refresh_if_stale(const struct litigation_context *l, int64_t loan_id,
+                                        const struct loan_history *history);
+/* Refreshes a batch of open settlement offers whose loans have changed, or that were not checked
+ * today. */
+enum gz_err settlement_refresh_open_offers(const struct litigation_context *l);

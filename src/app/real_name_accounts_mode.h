@@ -1,8 +1,0 @@
-/* Says whether staff must use individual real-name accounts (the setting `people: named`).
- * Thread-safe. The mode can be switched on while the process runs: people_refresh
- * (app/people/second_factor.h) reads it from the database. */
-#pragma once
-#include <stdbool.h>
-
-bool people_are_named(void);
-void real_name_accounts_mode_set(bool is_on);

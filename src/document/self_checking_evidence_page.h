@@ -1,0 +1,50 @@
+/* Builds one HTML page that holds evidence certificates, their original documents and the trusted
+ * public keys, and verifies them in the browser without a network. The page can also save them as a
+ * ZIP with policy.txt, 说明.txt (read-me) and the folder 证据/ (evidence), which `guzheng verify`
+ * reads. */
+#pragma once
+#include "base/buf.h"
+
+/* The path of the page's HTML template among the built web UI files. */
+#define SELF_CHECKING_TEMPLATE "/self-checking.html"
+/* The size limit is low, because a phone's browser holds several copies of the page in memory. */
+enum { SELF_CHECKING_SIZE_MAX = 128 * 1024 * 1024 };
+
+/* An HTML page under construction, which embeds certificates and verifies them offline. Initialise
+ * it with {.title = …}. */
+struct self_checking_page {
+    const char *title;
+    struct buf  cover_html, cover_text, embedded_files;
+    size_t      size; /* The total bytes of all embedded files. */
+};
+void self_checking_page_fini(struct self_checking_page *s); /* Frees the page. Use with DEFER. */
+
+/* Adds a heading and plain text to the page's cover section, which is readable without scripts. */
+enum gz_err self_checking_page_add_cover_section(struct self_checking_page *s, const char *heading,
+                                                 struct bytes text);
+
+/* The group and name under which one certificate is embedded, as GROUP/NAME.gzcert. Characters that
+ * a file name cannot have are replaced. */
+struct embedded_certificate_path {
+    const char *group, *name;
+};
+enum gz_err self_checking_page_add_certificate(struct self_checking_page       *s,
+                                               struct embedded_certificate_path item,
+                                               struct bytes                     gzcert);
+/* Embeds original document number `n` of the certificate that `item` names. Returns GZ_LIMIT, and
+ * adds nothing, if the page would be too large. */
+enum gz_err self_checking_page_add_original_file(struct self_checking_page       *s,
+                                                 struct embedded_certificate_path item, unsigned n,
+                                                 const char *name, struct bytes content);
+/* Embeds a document that has no certificate and that the page therefore does not verify. It goes
+ * into the folder 文书/ (documents). Returns GZ_LIMIT if the page would be too large. */
+enum gz_err self_checking_page_embed_unverified_file(struct self_checking_page *s, const char *name,
+                                                     struct bytes content);
+/* Adds a JSON object with the full names that the page shows in place of organisations'
+ * identifiers. */
+enum gz_err self_checking_page_add_org_names(struct self_checking_page *s, struct bytes json);
+
+/* Appends the finished HTML page to `out`; call it only once. Returns GZ_MALFORMED if two embedded
+ * files have the same name, or if `html_template` is not the content of SELF_CHECKING_TEMPLATE. */
+enum gz_err self_checking_page_write_html(struct self_checking_page *s, struct bytes html_template,
+                                          struct bytes policy, struct buf *out);

@@ -1,0 +1,172 @@
+#include "jobs/court_platform_jobs.h"
+
+#include "app/court/evidence/recheck_pending_evidence.h"
+#include "app/court/filing_file_storage.h"
+#include "app/court/desk/suit_list_row.h"
+#include "app/court/file_list/case_file_list_update.h"
+#include "app/court/court_chain_records.h"
+#include "app/court/comparison/repayment_review_update.h"
+#include "app/court/comparison/suit_evidence_comparison.h"
+#include "app/court/party/defendant_document_forwarding.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "vault/object_store.h"
+
+enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
+
+struct filing_maintenance_state {
+    int64_t                        last_file_expiry_ms;
+    /* The number of entries in the court's copy of the chain when the job last rechecked the
+     * evidence that was not yet on it. */
+    uint64_t                       checked_log_size;
+    /* Every change to a filing gets the next sequence number. Suits changed up to this number have
+     * been checked against their evidence. */
+    uint64_t                       compared_change_number;
+    /* Each change to a filing gets a sequence number. For suits changed up to this number, today's
+     * row in the court clerks' suit lists is already cached. */
+    uint64_t                       listed_change_number;
+    int64_t                        listed_day;
+    struct repayment_review_cursor repayment_review;
+};
+
+static int64_t log_failure_and_choose_delay(enum gz_err e, int64_t wait_ms, const char *task_name)
+{
+    if (e == GZ_OK) return wait_ms < 0 || wait_ms > IDLE_MS ? IDLE_MS : wait_ms;
+    if (outage_explains(e) || (e == GZ_BUSY && object_store_trouble() != NULL)) return AGAIN_MS;
+    log_line(LOG_ERROR, "court", "%s failed: %s; tried again", task_name, err_name(e));
+    return AGAIN_MS;
+}
+
+static int64_t send_filing_status_callbacks(struct job *job)
+{
+    struct callback_job_options *o = job->options;
+    int64_t                      wait_ms = 0;
+    const enum gz_err            e = filer_callbacks_send(&o->teller, job->db, &wait_ms);
+    return log_failure_and_choose_delay(e, wait_ms, "telling filers");
+}
+
+static enum gz_err open_callback_sender(struct job *job)
+{
+    struct callback_job_options *o = job->options;
+    return http_multi_new(&o->teller.http);
+}
+
+static void wake_callback_sender(struct job *job)
+{
+    const struct callback_job_options *o = job->options;
+    http_multi_wake(o->teller.http);
+}
+
+static void close_callback_sender(struct job *job)
+{
+    struct callback_job_options *o = job->options;
+    http_multi_free(&o->teller.http);
+}
+
+const struct background_job_definition callback_job = {
+    .run_once = send_filing_status_callbacks,
+    .options_size = sizeof(struct callback_job_options),
+    .prepare = open_callback_sender,
+    .wake = wake_callback_sender,
+    .release = close_callback_sender,
+};
+
+static enum gz_err recheck_evidence_not_yet_on_chain(const struct court *c, struct db *db,
+                                                     struct filing_maintenance_state *k)
+{
+    const uint64_t size = chain_size(log_service_chain(c->records->log));
+    if (size == k->checked_log_size) return GZ_OK;
+    TRY(pending_evidence_recheck_all(c, db));
+    k->checked_log_size = size;
+    return GZ_OK;
+}
+
+static enum gz_err delete_expired_files_and_recheck_evidence(const struct court *c, struct db *db,
+                                                             struct filing_maintenance_state *k)
+{
+    const int64_t now_ms = clock_monotonic_ms();
+    if (k->last_file_expiry_ms == 0 || now_ms - k->last_file_expiry_ms > WATCH_EVERY_MS) {
+        TRY(court_files_delete_expired(c, db, clock_now()));
+        k->last_file_expiry_ms = now_ms;
+    }
+    return recheck_evidence_not_yet_on_chain(c, db, k);
+}
+
+/* Fills the cache of the suit lists that court clerks see. A suit's cached row is valid for one
+ * day. It shows whether the suit agrees with its evidence, so a suit is cached only after that has
+ * been checked. */
+static enum gz_err cache_suit_lists_for_court_clerks(const struct court *c, struct db *db,
+                                                     struct filing_maintenance_state *k)
+{
+    const int64_t today = date_to_days(date_in_beijing(clock_now()));
+    if (today != k->listed_day) k->listed_change_number = 0;
+    k->listed_day = today;
+    return listed_suits_fill_cache(c, db, k->compared_change_number, &k->listed_change_number);
+}
+
+/* Runs one step of the court's background work on filings. Each call checks at most one suit
+ * against its evidence, so that a large batch of suits does not delay rechecking the evidence that
+ * still awaits confirmation on the chain. */
+static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
+{
+    const struct filing_upkeep_job_options *o = job->options;
+    struct filing_maintenance_state        *k = job->state;
+    const enum gz_err kept = delete_expired_files_and_recheck_evidence(o->court, job->db, k);
+    if (kept != GZ_OK) return log_failure_and_choose_delay(kept, IDLE_MS, "looking after filings");
+    enum gz_err e =
+        suit_compare_next_changed_with_evidence(o->court, job->db, &k->compared_change_number);
+    if (e == GZ_MISSING) e = cache_suit_lists_for_court_clerks(o->court, job->db, k);
+    if (e == GZ_MISSING)
+        e = repayment_review_update_next_suit(o->court, job->db, &k->repayment_review);
+    if (e != GZ_MISSING) return log_failure_and_choose_delay(e, 0, "comparing suits");
+    return log_failure_and_choose_delay(forward_pending_exhibit_certificates(o->court, job->db),
+                                        IDLE_MS, "sending defendants' certificates");
+}
+
+const struct background_job_definition filing_upkeep_job = {
+    .run_once = recheck_filings_and_refresh_suit_lists,
+    .options_size = sizeof(struct filing_upkeep_job_options),
+    .state_size = sizeof(struct filing_maintenance_state),
+};
+
+/* Generating the PDFs of case files would take CPU time from registering suits. So the job waits
+ * until no filing has changed for QUIET_MS, but at most HOLD_MS. It then updates all outdated lists
+ * of case documents. */
+enum { QUIET_MS = 400, HOLD_MS = 60 * 1000 };
+
+struct case_file_list_job_state {
+    uint64_t
+        change_number; /* The sequence number of the latest filing change that the job has seen. */
+    /* When the job saw the latest change to a filing, and the first change since the job was last
+     * idle (0 if there was none). */
+    int64_t last_change_ms, first_change_ms;
+};
+
+static bool should_wait_for_filing_changes_to_end(struct case_file_list_job_state *l,
+                                                  uint64_t                         change_number)
+{
+    const int64_t now_ms = clock_monotonic_ms();
+    if (change_number != l->change_number)
+        *l = (struct case_file_list_job_state){
+            change_number, now_ms, l->first_change_ms == 0 ? now_ms : l->first_change_ms};
+    return now_ms - l->last_change_ms < QUIET_MS && now_ms - l->first_change_ms < HOLD_MS;
+}
+
+static int64_t refresh_next_outdated_case_file_list(struct job *job)
+{
+    const struct file_list_job_options *o = job->options;
+    struct case_file_list_job_state    *l = job->state;
+    uint64_t                            place = 0;
+    enum gz_err                         e = filing_row_max_change_number(job->db, &place);
+    if (e == GZ_OK && should_wait_for_filing_changes_to_end(l, place)) return QUIET_MS;
+    if (e == GZ_OK) e = case_file_list_update_next_outdated(o->court, job->db);
+    if (e != GZ_MISSING) return log_failure_and_choose_delay(e, 0, "filling file lists");
+    l->first_change_ms = 0;
+    return IDLE_MS;
+}
+
+const struct background_job_definition file_list_job = {
+    .run_once = refresh_next_outdated_case_file_list,
+    .options_size = sizeof(struct file_list_job_options),
+    .state_size = sizeof(struct case_file_list_job_state),
+};

@@ -1,0 +1,95 @@
+#include "litigation/loan/loan_changes_since_suit_draft.h"
+
+#include <stdlib.h>
+
+#include "base/wiped_buf.h"
+
+static bool is_same_screening_result(const struct loan_screening_result          *f,
+                                     const struct screening_result_in_draft_suit *old)
+{
+    if (!bytes_eq(old->code, bytes_str(screening_finding_definition_of(f->code)->code)) ||
+        !bytes_eq(old->note, f->note == NULL ? (struct bytes){0} : f->note->no) ||
+        old->records_n != f->records_n)
+        return false;
+    for (size_t i = 0; i < f->records_n; i++)
+        if (!bytes_eq(old->records[i], f->records[i]->record->event_id)) return false;
+    return true;
+}
+
+bool loan_problem_newly_blocks_filing(const struct loan_screening_result             *result,
+                                      const struct loan_claim_snapshot_in_draft_suit *at_drafting)
+{
+    if (screening_finding_definition_of(result->code)->level != SCREENING_STOP ||
+        result->code == SCREENING_LOAN_SETTLED || result->code == SCREENING_LOAN_PAID_TODAY)
+        return false;
+    for (size_t i = 0; i < at_drafting->findings_n; i++)
+        if (is_same_screening_result(result, &at_drafting->findings[i])) return false;
+    return true;
+}
+
+static bool has_same_parties(const struct loan_calc_result                  *now,
+                             const struct loan_claim_snapshot_in_draft_suit *suit)
+{
+    if (now->parties_n != suit->parties_n) return false;
+    for (size_t i = 0; i < now->parties_n; i++) {
+        const struct loan_party *a = &now->parties[i], *b = &suit->parties[i];
+        if (!bytes_eq(a->role, b->role) || !bytes_eq(a->name, b->name) ||
+            !bytes_eq(a->number, b->number))
+            return false;
+    }
+    return true;
+}
+
+static int64_t sum_repayments_since_day(const struct loan_calc_result *now, int64_t day)
+{
+    int64_t sum = 0;
+    for (const struct loan_entry *e = now->entries; e < now->entries + now->entries_n; e++)
+        if (e->kind == LOAN_KIND_REPAYMENT && e->note != NULL && e->day >= day &&
+            (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE))
+            sum += loan_sums_total(loan_sums_of_repayment(e));
+    return sum;
+}
+
+static bool sums_differ(struct loan_sums a, struct loan_sums b)
+{
+    return llabs(a.principal - b.principal) + llabs(a.interest - b.interest) +
+               llabs(a.penalty - b.penalty) + llabs(a.compound - b.compound) >
+           LOAN_LITTLE_FEN;
+}
+
+static enum gz_err recalculate_claim_as_of_drafting_day(struct loan_calc_input q, struct date day,
+                                                        struct loan_changes_since_suit_draft *out,
+                                                        const char                          **why)
+{
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    struct loan_calc_result          again;
+    q.day = day;
+    TRY(loan_calculate(&q, &memory, &again, why));
+    out->has_recalculated = again.claim.notes_n > 0;
+    out->recalculated = again.claimed;
+    return GZ_OK;
+}
+
+enum gz_err loan_find_changes_since_suit_was_drafted(
+    const struct loan_calc_input *q, const struct loan_calc_result *now,
+    const struct loan_claim_snapshot_in_draft_suit *suit, struct loan_changes_since_suit_draft *out,
+    const char **why)
+{
+    struct loan_changes_since_suit_draft s = {
+        .are_records_unchanged = hash_eq(now->records_digest, suit->records_digest),
+        .repaid_since = sum_repayments_since_day(now, date_to_days(suit->day)),
+        .at_drafting = suit->claimed};
+    if (!s.are_records_unchanged) {
+        TRY(recalculate_claim_as_of_drafting_day(*q, suit->day, &s, why));
+        if (now->default_status == LOAN_IN_ORDER) s.change_kinds |= LOAN_CHANGE_SETTLED;
+        for (size_t i = 0; i < now->findings_n; i++)
+            if (loan_problem_newly_blocks_filing(&now->findings[i], suit))
+                s.change_kinds |= LOAN_CHANGE_NEWLY_BLOCKED;
+        if (!has_same_parties(now, suit)) s.change_kinds |= LOAN_CHANGE_PARTIES;
+        if (!s.has_recalculated || sums_differ(s.recalculated, s.at_drafting))
+            s.change_kinds |= LOAN_CHANGE_AMOUNTS;
+        if (s.repaid_since > 0) s.change_kinds |= LOAN_CHANGE_REPAID;
+    }
+    *out = s;
+    return GZ_OK;
+}

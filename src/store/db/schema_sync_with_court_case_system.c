@@ -1,0 +1,49 @@
+#include "store/db/schema.h"
+
+/* Creates the queue of follow-up filings for the courts' case management system, and the table of
+ * events received from that system (store/court/follow_up_filing_queue.h, seen_case_event.h).
+ * Existing follow-up filings are not queued, so clerks keep handling those in the web UI. */
+const char schema_case_requests[] = "CREATE TABLE case_request ("
+                                    " filed_id INTEGER PRIMARY KEY REFERENCES filed (id),"
+                                    " looks INTEGER NOT NULL CHECK (looks >= 0),"
+                                    " next_ms INTEGER NOT NULL"
+                                    ") STRICT;"
+                                    "CREATE INDEX case_request_next ON case_request (next_ms);"
+                                    "CREATE TABLE case_seen ("
+                                    " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+                                    " mark BLOB NOT NULL CHECK (length(mark) = 32),"
+                                    " hearing_set_s INTEGER NOT NULL,"
+                                    " PRIMARY KEY (filed_id, mark)"
+                                    ") STRICT, WITHOUT ROWID;";
+
+const char schema_case_exchange[] =
+    /* Since when a suit or follow-up filing has waited for the courts' case management system. 0 if
+     * unknown. */
+    "ALTER TABLE case_link ADD COLUMN since_ms INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE case_request ADD COLUMN failing_since_ms INTEGER NOT NULL DEFAULT 0;"
+    /* Tracks whether the courts' case management system has each suit's current parties and details
+     * (store/court/case_system_sync_state.h). */
+    "CREATE TABLE case_update ("
+    " filed_id INTEGER PRIMARY KEY REFERENCES filed (id),"
+    " changes INTEGER NOT NULL,"
+    " mark BLOB NOT NULL,"
+    " is_clerks INTEGER NOT NULL,"
+    " next_ms INTEGER NOT NULL,"
+    " since_ms INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX case_update_next ON case_update (next_ms) WHERE next_ms > 0;"
+    /* Documents that the courts' case management system has announced, but that could not be
+     * fetched yet (store/court/court_documents_to_fetch.h). */
+    "CREATE TABLE owed_paper ("
+    " id INTEGER PRIMARY KEY,"
+    " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+    " entry_code TEXT NOT NULL,"
+    " entry_ms INTEGER NOT NULL,"
+    " number TEXT NOT NULL,"
+    " slot TEXT NOT NULL,"
+    " name TEXT NOT NULL,"
+    " kind TEXT NOT NULL,"
+    " next_ms INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX owed_paper_of ON owed_paper (filed_id);"
+    "CREATE INDEX owed_paper_next ON owed_paper (next_ms);";

@@ -1,0 +1,108 @@
+#include "store/people/case_lookup_for_audit_search.h"
+
+#include <string.h>
+
+#include "base/folded_number.h"
+#include "store/db/schema.h"
+#include "store/db/sql_query_helpers.h"
+
+static enum gz_err append_id_to_list(struct buf *ids, int64_t id)
+{
+    return buf_add(ids, (struct bytes){(const uint8_t *)&id, sizeof id});
+}
+
+static enum gz_err append_ids_from_rows(struct statement *q, struct buf *ids)
+{
+    enum gz_err e;
+    while ((e = statement_row(q)) == GZ_OK) TRY(append_id_to_list(ids, column_i64(q, 0)));
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Reports whether a filing's status JSON contains the normalised case_number. To save work, only
+ * strings that contain last_digits are normalised and compared. Case numbers need no escapes in
+ * JSON. */
+static enum gz_err status_has_case_number(struct bytes status_json, struct bytes last_digits,
+                                          struct bytes case_number, bool *out)
+{
+    *out = false;
+    for (size_t n = 0; status_json.n > 0 && !*out;
+         status_json = bytes_slice(status_json, n, status_json.n)) {
+        DEFER(buf_fini) struct buf own = {0};
+        const struct bytes         text = bytes_slice(status_json, 0, bytes_find(status_json, '"'));
+        n = text.n + (text.n < status_json.n);
+        if (memmem(text.p, text.n, last_digits.p, last_digits.n) == NULL) continue;
+        TRY(append_normalised_case_number(text, &own));
+        *out = bytes_eq(buf_bytes(&own), case_number);
+    }
+    return GZ_OK;
+}
+
+/* Appends the serial number at the end of a case number, followed by 号 ("No."), such as "5137号".
+ * It appends nothing unless a Chinese character precedes those digits. */
+static enum gz_err append_case_number_suffix(struct bytes case_number, struct buf *out)
+{
+    size_t from = case_number.n;
+    while (from > 0 && case_number.p[from - 1] >= '0' && case_number.p[from - 1] <= '9') from--;
+    if (from == 0 || from == case_number.n || case_number.p[from - 1] < 0x80) return GZ_OK;
+    TRY(buf_add(out, bytes_slice(case_number, from, case_number.n)));
+    return buf_add_str(out, "号");
+}
+
+enum gz_err audit_find_filings_or_loans_by_case_no(struct db *db, struct bytes case_number,
+                                                   struct buf *ids)
+{
+    static const char of_bank[] = "SELECT matter_id, status FROM filing WHERE instr(status, ?) > 0";
+    static const char of_court[] = "SELECT id, status FROM filed WHERE instr(status, ?) > 0";
+    DEFER(buf_fini) struct buf            folded = {0}, serial = {0};
+    DEFER(statement_end) struct statement q = {0};
+    TRY(append_normalised_case_number(case_number, &folded));
+    TRY(append_case_number_suffix(buf_bytes(&folded), &serial));
+    if (serial.n == 0) return GZ_OK;
+    TRY(statement_read_long(db, db->schema == &schema_bank ? of_bank : of_court, &q));
+    bind_text(&q, buf_bytes(&serial));
+    DB_EACH_ROW(q) {
+        bool is_it;
+        TRY(status_has_case_number(column_bytes(&q, 1), buf_bytes(&serial), buf_bytes(&folded),
+                                   &is_it));
+        if (is_it) TRY(append_id_to_list(ids, column_i64(&q, 0)));
+    }
+    return GZ_OK;
+}
+
+enum gz_err audit_find_filings_by_reference(struct db *db, struct bytes reference, struct buf *ids)
+{
+    DB_QUERY(q, db, "SELECT id FROM filed WHERE reference = ? ORDER BY id", reference);
+    return append_ids_from_rows(&q, ids);
+}
+
+enum gz_err audit_find_related_filing_ids(struct db *db, int64_t filing_id, struct buf *ids)
+{
+    int64_t suit_id;
+    TRY(DB_VALUE(&suit_id, db, "SELECT coalesce(about_id, id) FROM filed WHERE id = ?", filing_id));
+    TRY(append_id_to_list(ids, suit_id));
+    DB_QUERY(q, db, "SELECT id FROM filed WHERE about_id = ? ORDER BY id", suit_id);
+    return append_ids_from_rows(&q, ids);
+}
+
+enum gz_err audit_find_defendant_agent_ids(struct db *db, int64_t suit_id, struct buf *ids)
+{
+    DB_QUERY(q, db, "SELECT id FROM party_agent WHERE filed_id = ?", suit_id);
+    return append_ids_from_rows(&q, ids);
+}
+
+enum gz_err audit_find_suit_id_of_defendant_agent(struct db *db, int64_t agent_id, struct buf *ids)
+{
+    DB_QUERY(q, db, "SELECT filed_id FROM party_agent WHERE id = ?", agent_id);
+    return append_ids_from_rows(&q, ids);
+}
+
+enum gz_err audit_list_suit_ids_and_versions(struct db *db, struct buf *id_version_pairs)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read_long(db, "SELECT id, place FROM filed WHERE about_id IS NULL", &q));
+    DB_EACH_ROW(q) {
+        TRY(append_id_to_list(id_version_pairs, column_i64(&q, 0)));
+        TRY(append_id_to_list(id_version_pairs, column_i64(&q, 1)));
+    }
+    return GZ_OK;
+}
