@@ -20,7 +20,7 @@ enum { VALUES_MAX = 64, TAIL_MAX = 360 };
 struct scanned_document {
     /* `file` holds the pages as OCR read them, and `paper` holds the edited copies of their
      * lines. */
-    struct scanned_document   *file, *paper;
+    struct ocr_scanned_file   *file, *paper;
     struct document_type_rules rules;
     unsigned                   from, to;
     unsigned                   number; /* The document's position in the file, from 1. */
@@ -622,7 +622,7 @@ static bool has_id_card_or_licence(const struct split_documents *d, const struct
 }
 
 /* Appends the text of all pages in reading order, one output line per row. */
-static enum gz_err write_all_page_text(const struct scanned_document *p, struct buf *out)
+static enum gz_err write_all_page_text(const struct ocr_scanned_file *p, struct buf *out)
 {
     for (unsigned page = 0; page < p->pages_n; page++) {
         const struct page_ocr_text *t = &p->pages[page];
@@ -635,7 +635,7 @@ static enum gz_err write_all_page_text(const struct scanned_document *p, struct 
     return GZ_OK;
 }
 
-enum gz_err extract_scanned_fields(struct scanned_document *p, const struct ocr_rules *rules,
+enum gz_err extract_scanned_fields(struct ocr_scanned_file *p, const struct ocr_rules *rules,
                                    enum ocr_document_type kind, struct date today, json_t **out)
 {
     DEFER(json_unref) json_t  *fields = json_array(), *papers = json_array();

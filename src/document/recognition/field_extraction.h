@@ -6,5 +6,5 @@
 
 /* Extracts the fields of the scanned pages `p` into a JSON result. If `kind` is
  * RECOGNITION_UNKNOWN, the document type of each page is detected. */
-enum gz_err extract_scanned_fields(struct scanned_document *p, const struct ocr_rules *rules,
+enum gz_err extract_scanned_fields(struct ocr_scanned_file *p, const struct ocr_rules *rules,
                                    enum ocr_document_type kind, struct date today, json_t **out);

@@ -7,11 +7,11 @@
 #include "base/text.h"
 #include "document/recognition/poppler_pdf_tools.h"
 
-void scanned_pages_fini(struct scanned_document *p)
+void scanned_pages_fini(struct ocr_scanned_file *p)
 {
     for (unsigned i = 0; i < p->pages_n; i++) page_ocr_text_fini(&p->pages[i]);
     free(p->pages);
-    *p = (struct scanned_document){0};
+    *p = (struct ocr_scanned_file){0};
 }
 
 enum gz_err render_scanned_page(struct bytes file, const struct image_header *h, unsigned page,
@@ -95,7 +95,7 @@ struct parallel_ocr_job {
     const struct ocr_models   *reader;
     struct bytes               file;
     const struct image_header *header;
-    struct scanned_document   *paper;
+    struct ocr_scanned_file   *paper;
     atomic_uint                next;   /* The next page to process. */
     atomic_int                 error;  /* The first error, which stops the other threads. */
     atomic_size_t              read_n; /* The number of lines reread. */
@@ -182,10 +182,10 @@ static enum gz_err read_header_and_count_pages(struct bytes file, struct image_h
 }
 
 enum gz_err scanned_pages_run_ocr(const struct ocr_models *r, struct bytes file, unsigned threads,
-                                  struct scanned_document *out, struct buf *why)
+                                  struct ocr_scanned_file *out, struct buf *why)
 {
     struct image_header                               h;
-    DEFER(scanned_pages_fini) struct scanned_document p = {0};
+    DEFER(scanned_pages_fini) struct ocr_scanned_file p = {0};
     TRY(read_header_and_count_pages(file, &h, why));
     const unsigned n = h.pages > IMAGE_PAGES_MAX ? IMAGE_PAGES_MAX : h.pages;
     p.pages = calloc(n, sizeof *p.pages);
@@ -200,12 +200,12 @@ enum gz_err scanned_pages_run_ocr(const struct ocr_models *r, struct bytes file,
         (void)buf_add_str(why, "内存不足：大尺寸图片需要 1 GB，请释放内存后重新识别");
     TRY(e);
     *out = p;
-    p = (struct scanned_document){0};
+    p = (struct ocr_scanned_file){0};
     return GZ_OK;
 }
 
 enum gz_err reread_lines_used_by_fields(const struct ocr_models *r, unsigned threads,
-                                        struct scanned_document *p, size_t *n)
+                                        struct ocr_scanned_file *p, size_t *n)
 {
     struct parallel_ocr_job w = {.read = reread_field_lines_of_page, .reader = r, .paper = p};
     TRY(read_pages_in_parallel(&w, threads));

@@ -21,7 +21,7 @@ enum cell_layout_warning {
     CELL_LABEL_REPEATED, /* The label appears again with a different value. */
 };
 struct ocr_excerpt {
-    struct scanned_document *paper;
+    struct ocr_scanned_file *paper;
     struct buf text, confidences; /* The text, and the OCR confidence of its characters. */
     struct buf pieces;            /* Array of struct ocr_excerpt_piece. */
     enum cell_layout_warning layout_warning;

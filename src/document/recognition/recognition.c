@@ -137,7 +137,7 @@ static struct date today_in_china(void)
 }
 
 static enum gz_err run_ocr_on_file(struct recognition_engine *r, struct bytes file,
-                                   struct scanned_document *p, struct buf *why)
+                                   struct ocr_scanned_file *p, struct buf *why)
 {
     if (file.n <= RECOGNITION_FILE_MAX)
         return scanned_pages_run_ocr(&r->reader, file, r->threads, p, why);
@@ -145,7 +145,7 @@ static enum gz_err run_ocr_on_file(struct recognition_engine *r, struct bytes fi
 }
 
 static enum gz_err extract_fields_with_rereading(struct recognition_engine *r,
-                                                 struct scanned_document   *p,
+                                                 struct ocr_scanned_file   *p,
                                                  enum ocr_document_type kind, json_t **out)
 {
     DEFER(json_unref) json_t *found = NULL;
@@ -166,7 +166,7 @@ enum gz_err recognition_extract_file_fields(struct recognition_engine *r, struct
                                             enum ocr_document_type kind, json_t **out,
                                             struct buf *why)
 {
-    DEFER(scanned_pages_fini) struct scanned_document p = {0};
+    DEFER(scanned_pages_fini) struct ocr_scanned_file p = {0};
     TRY(run_ocr_on_file(r, file, &p, why));
     return extract_fields_with_rereading(r, &p, kind, out);
 }
@@ -175,7 +175,7 @@ enum gz_err recognition_extract_also_as_contract(struct recognition_engine *r, s
                                                  json_t **as_detected_type, json_t **as_contract,
                                                  struct buf *why)
 {
-    DEFER(scanned_pages_fini) struct scanned_document p = {0};
+    DEFER(scanned_pages_fini) struct ocr_scanned_file p = {0};
     DEFER(json_unref) json_t                         *first = NULL;
     TRY(run_ocr_on_file(r, file, &p, why));
     TRY(extract_fields_with_rereading(r, &p, RECOGNITION_UNKNOWN, &first));

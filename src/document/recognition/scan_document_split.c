@@ -172,7 +172,7 @@ static void group_pages_into_documents(struct split_documents *d, const struct o
     }
 }
 
-enum gz_err split_scan_into_documents(struct scanned_document *file, const struct ocr_rules *rules,
+enum gz_err split_scan_into_documents(struct ocr_scanned_file *file, const struct ocr_rules *rules,
                                       enum ocr_document_type kind, struct split_documents *out)
 {
     out->paper.pages = calloc((size_t)file->pages_n * SHEET_DOCUMENTS_MAX + 1, sizeof *file->pages);

@@ -16,7 +16,7 @@ struct page_classification {
 struct split_documents {
     /* Editable copies of the OCR lines. A scanned sheet with several documents becomes several
      * pages here, and each page's `sheet` is the index of that scanned sheet. */
-    struct scanned_document    paper;
+    struct ocr_scanned_file    paper;
     struct page_classification classifications[SPLIT_DOCUMENTS_MAX];
     /* A JSON array of the notes written on the photocopies, such as "only for a loan
      * application". */
@@ -27,5 +27,5 @@ void        split_documents_fini(struct split_documents *d);
 /* Splits the OCR pages of `file` into documents. `kind` is the document type that the user chose
  * for all pages, or RECOGNITION_UNKNOWN to detect the type. *out must be zeroed, and must not
  * outlive `file`. */
-enum gz_err split_scan_into_documents(struct scanned_document *file, const struct ocr_rules *rules,
+enum gz_err split_scan_into_documents(struct ocr_scanned_file *file, const struct ocr_rules *rules,
                                       enum ocr_document_type kind, struct split_documents *out);

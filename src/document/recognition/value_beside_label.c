@@ -113,7 +113,7 @@ static bool looks_like_label(struct bytes text)
     return at >= LABEL_MIN && at < text.n && offset_after_label_colon(text, at) > 0;
 }
 
-enum gz_err page_label_positions_find(const struct scanned_document *p, unsigned page,
+enum gz_err page_label_positions_find(const struct ocr_scanned_file *p, unsigned page,
                                       const struct document_type_rules *kind,
                                       struct page_label_positions      *out)
 {

@@ -16,7 +16,7 @@ struct page_label_positions {
 };
 void page_label_positions_fini(
     struct page_label_positions *l); /* Frees the arrays. Use with DEFER. */
-enum gz_err page_label_positions_find(const struct scanned_document *p, unsigned page,
+enum gz_err page_label_positions_find(const struct ocr_scanned_file *p, unsigned page,
                                       const struct document_type_rules *kind,
                                       struct page_label_positions      *out);
 

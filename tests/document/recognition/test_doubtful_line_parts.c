@@ -8,18 +8,18 @@ enum { CODE = 1, TYPE = 3, SCOPE = 5, LINES = 6 };
 static const char usual_type[] = "股份有限公司（非上市、自然人投资或控股）",
                   usual_scope[] = "花卉苗木种植、销售；新鲜水果零售；理发服务";
 
-static struct scanned_document licence_with(const char *type, const char *scope)
+static struct ocr_scanned_file licence_with(const char *type, const char *scope)
 {
     const struct line lines[LINES] = {
         {400, 20, 120, "营业执照", 0}, {50, 60, 400, "统一社会信用代码92379999MA07YARR96", 0},
         {50, 160, 40, "类型", 0},      {160, 160, 400, type, 0},
         {50, 220, 80, "经营范围", 0},  {160, 220, 440, scope, 0}};
-    struct scanned_document p = {.pages_n = 1, .pages = calloc(1, sizeof *p.pages)};
+    struct ocr_scanned_file p = {.pages_n = 1, .pages = calloc(1, sizeof *p.pages)};
     write_page(&(struct page){lines, LINES}, p.pages);
     return p;
 }
 
-static void expect_field(struct scanned_document *p, const char *name, const char *text,
+static void expect_field(struct ocr_scanned_file *p, const char *name, const char *text,
                          const char *check)
 {
     DEFER(ocr_rules_free) struct ocr_rules *rules = NULL;
@@ -42,7 +42,7 @@ static void a_type_must_be_one_that_registries_use(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(scanned_pages_fini)
-        struct scanned_document p = licence_with(cases[i][0], usual_scope);
+        struct ocr_scanned_file p = licence_with(cases[i][0], usual_scope);
         expect_field(&p, "企业类型", cases[i][0], cases[i][1]);
     }
 }
@@ -56,7 +56,7 @@ static void a_scope_must_have_its_phrases_whole(void **state)
                                            {"家具制制造", "多字"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(scanned_pages_fini) struct scanned_document p = licence_with(usual_type, cases[i][0]);
+        DEFER(scanned_pages_fini) struct ocr_scanned_file p = licence_with(usual_type, cases[i][0]);
         expect_field(&p, "经营范围", cases[i][0], cases[i][1]);
     }
 }
@@ -73,7 +73,7 @@ static void a_long_text_needs_two_readings_that_agree(void **state)
         {"", "两次识别"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(others); i++) {
-        DEFER(scanned_pages_fini) struct scanned_document p = licence_with(usual_type, usual_scope);
+        DEFER(scanned_pages_fini) struct ocr_scanned_file p = licence_with(usual_type, usual_scope);
         line_mark_where_readings_differ(&p.pages->lines[SCOPE], bytes_str(others[i][0]));
         expect_field(&p, "经营范围", usual_scope, others[i][1]);
     }
@@ -95,7 +95,7 @@ static void stamp_line(struct ocr_text_line *l, size_t top, size_t bottom)
 
 static void text_under_a_seal_is_marked_unless_a_check_digit_fits(void **state)
 {
-    DEFER(scanned_pages_fini) struct scanned_document p = licence_with(usual_type, usual_scope);
+    DEFER(scanned_pages_fini) struct ocr_scanned_file p = licence_with(usual_type, usual_scope);
     (void)state;
     stamp_line(&p.pages->lines[TYPE], 0, STRIP_HEIGHT);
     stamp_line(&p.pages->lines[CODE], 0, STRIP_HEIGHT);

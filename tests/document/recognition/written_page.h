@@ -41,7 +41,7 @@ static inline void write_page(const struct page *page, struct page_ocr_text *t)
 static inline json_t *read_pages(const struct page *pages, unsigned n, enum ocr_document_type kind)
 {
     DEFER(ocr_rules_free) struct ocr_rules           *rules = NULL;
-    DEFER(scanned_pages_fini) struct scanned_document p = {.pages_n = n};
+    DEFER(scanned_pages_fini) struct ocr_scanned_file p = {.pages_n = n};
     DEFER(buf_fini) struct buf                        why = {0};
     json_t                                           *out = NULL;
     assert_ok(ocr_rules_new((struct bytes){0}, &rules, &why));
