@@ -35,7 +35,7 @@ def main() -> None:
         rows += (f'    {{"/{file.relative_to(dist)}", "{TYPES[file.suffix]}", '
                  f"{{page_{number}, {content.stat().st_size}}}}},\n")
     text += f"const size_t page_files_n = {len(files)};\n"
-    text += "const struct page_file page_files[] = {\n" + (rows or "    {0},\n") + "};\n"
+    text += "const struct embedded_web_file page_files[] = {\n" + (rows or "    {0},\n") + "};\n"
     out.write_text(text, encoding="utf-8")
 
 
