@@ -115,7 +115,7 @@ static bool looks_like_label(struct bytes text)
     return at >= LABEL_MIN && at < text.n && offset_after_label_colon(text, at) > 0;
 }
 
-enum gz_err find_label_positions_on_page(const struct scanned_document *p, unsigned page,
+enum gz_err find_label_positions_on_page(const struct ocr_scanned_file *p, unsigned page,
                                          const struct document_type_rules *kind,
                                          struct page_label_positions      *out)
 {

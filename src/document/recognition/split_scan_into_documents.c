@@ -178,7 +178,7 @@ static void group_pages_into_documents(struct documents_found_in_scan *d,
     }
 }
 
-enum gz_err split_scan_into_documents(struct scanned_document *file, const struct ocr_rules *rules,
+enum gz_err split_scan_into_documents(struct ocr_scanned_file *file, const struct ocr_rules *rules,
                                       enum ocr_document_type          kind,
                                       struct documents_found_in_scan *out)
 {
