@@ -45,8 +45,7 @@ struct defendant_document {
     struct hash                  sm3;
     struct date                  received_on;
     bool                         is_late, is_sent;
-    /* The defendant challenged jurisdiction after filing a defence, which may waive the
-     * challenge. */
+    /* Jurisdiction was challenged after a defence was filed, which may waive the challenge. */
     bool                         is_after_answer;
     enum judge_ruling            ruling; /* The judge's ruling on a request or a late appeal. */
 };
@@ -70,8 +69,7 @@ enum defendant_event_kind {
     PARTY_AGREE,   /* Consents to one online stage; before being served, only to online service. */
     PARTY_DECLINE, /* The defendant declines to take part in a stage online, before it begins. */
     PARTY_SET_STEP_MODE, /* The judge moves a stage offline or, with consent, online. */
-    PARTY_BEGIN_STEP, /* The clerk starts a stage, unless a ruling on holding it online is pending.
-                       */
+    PARTY_BEGIN_STEP,    /* The clerk starts a stage, unless its online mode awaits a ruling. */
     /* PARTY_ANSWER to PARTY_APPEAL each add one of the defendant's documents (PARTY_PAPERS_MAX at
      * most). A clerk who enters one must set `day`, the day it arrived; nobody else sets it. */
     PARTY_ANSWER,    /* Submits a defence. One sent online replaces unforwarded earlier ones. */
@@ -81,8 +79,7 @@ enum defendant_event_kind {
     PARTY_PROPOSE,         /* Offers to settle. An offer sent online replaces unforwarded offers. */
     PARTY_REQUEST,
     PARTY_ADDRESS, /* Gives a new address for serving documents. Earlier addresses stay on file. */
-    /* The defendant answers a request for a court-mediated settlement, or backs out after
-     * closing. */
+    /* Answers a request for a court-mediated settlement, or backs out after closing. */
     PARTY_SETTLEMENT,
     /* Appeals, even in a closed case. An appeal after `appeal_by` is marked late. */
     PARTY_APPEAL,
@@ -117,6 +114,5 @@ enum event_refusal defendant_handle_event(struct defendant_litigation_status  *d
                                           struct defendant_event_side_effects *effects);
 /* Whether the clerk has yet to forward the document to the plaintiff. */
 bool               defendant_document_awaits_forwarding(const struct defendant_document *p);
-/* Returns the clerk's deadline to send the plaintiff the oldest waiting document; year 0 if
- * none. */
+/* The clerk's deadline to send the plaintiff the oldest waiting document; year 0 if none. */
 struct date deadline_to_forward_defendant_documents(const struct defendant_litigation_status *d);

@@ -40,15 +40,13 @@ struct incident_facts_and_reports {
     struct bytes suspended_by, recovered_by;
     bool         has_warned;
     struct {
-        /* When the time limit for this incident report began; 0 if none is required. */
-        int64_t from_s;
+        int64_t from_s; /* When this report's time limit began; 0 if no report is required. */
         bool    is_sent, is_urgent;
     } reports[INCIDENT_REPORTS];
 };
 struct shutdown_notice_counts {
     int64_t customers_n, unsent, unreceived, last_received_on;
-    /* The day on which the oldest shutdown notice that a customer has not yet received was sent. */
-    int64_t first_sent_on;
+    int64_t first_sent_on; /* When the oldest notice that is not yet received was sent. */
 };
 struct service_shutdown_plan {
     int64_t                       last_day, signed_on;
@@ -58,15 +56,14 @@ struct service_shutdown_plan {
 };
 
 struct procedure {
-    enum procedure_kind               kind;
-    unsigned                          state;
-    struct time                       last_event_at;
-    struct account_names              accused_accounts;
-    /* when new business was suspended, in Unix seconds; 0: not suspended */
-    int64_t                           suspended_s;
+    enum procedure_kind       kind;
+    unsigned                  state;
+    struct time               last_event_at;
+    struct account_names      accused_accounts;
+    int64_t                   suspended_s; /* when new business was suspended; 0: it is not */
     /* Of this member and the next three, only one is used. */
-    struct customer_grievance         grievance;
-    struct compensation_claim         compensation;
+    struct customer_grievance grievance;
+    struct compensation_claim compensation;
     struct incident_facts_and_reports incident;
     struct service_shutdown_plan      exit;
 };

@@ -78,12 +78,25 @@ enum consent_event_side_effect { CONSENT_EFFECTS(EFFECT_NAME) };
 enum settlement_side_effect { SETTLEMENT_EFFECTS(EFFECT_NAME) };
 
 enum { STEP_EFFECTS_MAX = 3 };
-// clang-format off
-struct account_event_side_effects { size_t n; enum account_event_side_effect of[STEP_EFFECTS_MAX]; };
-struct party_sign_in_side_effects { size_t n; enum party_sign_in_side_effect of[STEP_EFFECTS_MAX]; };
-struct defendant_event_side_effects { size_t n; enum defendant_event_side_effect of[STEP_EFFECTS_MAX]; };
-struct consent_event_side_effects { size_t n; enum consent_event_side_effect of[STEP_EFFECTS_MAX]; };
-struct settlement_side_effects { size_t n; enum settlement_side_effect of[STEP_EFFECTS_MAX]; };
-// clang-format on
+struct account_event_side_effects {
+    size_t                         n;
+    enum account_event_side_effect of[STEP_EFFECTS_MAX];
+};
+struct party_sign_in_side_effects {
+    size_t                         n;
+    enum party_sign_in_side_effect of[STEP_EFFECTS_MAX];
+};
+struct defendant_event_side_effects {
+    size_t                           n;
+    enum defendant_event_side_effect of[STEP_EFFECTS_MAX];
+};
+struct consent_event_side_effects {
+    size_t                         n;
+    enum consent_event_side_effect of[STEP_EFFECTS_MAX];
+};
+struct settlement_side_effects {
+    size_t                      n;
+    enum settlement_side_effect of[STEP_EFFECTS_MAX];
+};
 #define EFFECT_ADD(list, effect)                                                                   \
     (assert((list)->n < STEP_EFFECTS_MAX), (list)->of[(list)->n++] = (effect))

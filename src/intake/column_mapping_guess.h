@@ -43,10 +43,11 @@ size_t      mapping_guess_get_time_of_day_column(const struct guessed_column_map
 bool        mapping_guess_has_column_for_field(const struct guessed_column_mapping *g,
                                                const struct kind_field             *f);
 bool        mapping_guess_is_row_id_column(const struct guessed_column_mapping *g, size_t column);
+
 /* Returns true if the column can still be assigned to a field or to the key that identifies
  * rows. */
-bool        mapping_guess_is_column_unassigned(const struct sample                 *s,
-                                               const struct guessed_column_mapping *g, size_t column);
+bool mapping_guess_is_column_unassigned(const struct sample                 *s,
+                                        const struct guessed_column_mapping *g, size_t column);
 
 /* These two functions guess which columns hold each row's unique ID. guess_row_id_column_by_header
  * runs before columns are assigned to fields, and looks for a header that means an ID.

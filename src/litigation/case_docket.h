@@ -57,8 +57,7 @@ struct docket {
     struct docket_entry *stored_entries; /* all stored entries, including the cancelled ones */
     size_t               stored_entries_n;
 };
-/* Loops over the docket's entries that are not cancelled, with `e` declared as a pointer to
- * each. */
+/* Loops over the docket's entries that are not cancelled, declaring `e` as a pointer to each. */
 #define DOCKET_EACH(e, docket)                                                                     \
     for (const struct docket_entry *e = (docket)->n == 0 ? NULL : (docket)->entries; e != NULL;    \
          e = e + 1 < (docket)->entries + (docket)->n ? e + 1 : NULL)
@@ -71,8 +70,7 @@ void docket_insert_entry(struct docket *d, const struct docket_entry *e);
  * orders the transfer voids this court's hearings, and the transfer itself voids the assignment of
  * its judge. Cancelled entries must already have is_struck set. */
 void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, size_t n);
-/* Whether docket entry `a` has an earlier date than `b`, or the same date and was recorded
- * first. */
+/* Whether entry `a` has an earlier date than `b`, or the same date and was recorded first. */
 bool docket_entry_precedes(const struct docket_entry *a, const struct docket_entry *b);
 /* Whether the entry's code is in a mask made with DOCKET_BIT. False if e is NULL. */
 bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask);
@@ -80,8 +78,7 @@ bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask);
  * `party_number` is 0, the entry must also name that party. */
 const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64_t code_mask,
                                                   int party_number);
-/* Returns the most recently recorded entry about this party's domicile, or NULL if there is
- * none. */
+/* Returns the most recently recorded entry about this party's domicile, or NULL. */
 const struct docket_entry *docket_newest_entry_on_party_domicile(const struct docket *d,
                                                                  int                  party_number);
 

@@ -17,8 +17,7 @@ struct claim_interest_period {
     int64_t interest;      /* the period's interest, rounded */
     /* The period's interest less any prepaid part, and how much of that is unpaid */
     int64_t posted, unpaid;
-    /* The running sum of daily compound interest rates when `unrounded_compound` was last
-     * updated */
+    /* The account's compound_rate_sum when `unrounded_compound` was last updated */
     int64_t rate_sum_at_update;
     exact   unrounded_compound; /* unrounded compound interest on this period's interest */
     /* The start index and count of this period's payments in the account's array period_payments */
@@ -77,13 +76,12 @@ struct claim_interest_account {
 
     size_t periods_n, first_unpaid_period;
     size_t first_undue_period; /* interest periods before this index are due */
-    struct claim_interest_period *periods;
-    struct value_timeline_period *period_payments;
-    size_t                        period_payments_n;
-    size_t                        penalty_spans_n;
-    struct penalty_interest_for_date_range
-                         *penalty_spans; /* the spans in which penalty interest accrued */
-    struct value_timeline not_due_over_time, overdue_over_time;
+    struct claim_interest_period           *periods;
+    struct value_timeline_period           *period_payments;
+    size_t                                  period_payments_n;
+    size_t                                  penalty_spans_n;
+    struct penalty_interest_for_date_range *penalty_spans;
+    struct value_timeline                   not_due_over_time, overdue_over_time;
     struct value_timeline contract_over_time, penalty_over_time, compound_over_time;
 };
 
@@ -114,8 +112,7 @@ void    claim_account_update_overdue_principal(struct claim_interest_account *a)
 /* Pays up to `amount` fen on one balance, and returns the amount used. */
 int64_t claim_account_pay(struct claim_interest_account *a, enum claim_balance_kind balance,
                           int64_t amount);
-/* These return the compound interest accrued so far, paid or not: on one interest period, and on
- * the whole account. */
+/* The compound interest accrued so far, paid or not: on one period, and on the whole account. */
 int64_t claim_period_compound_interest(const struct claim_interest_account *a,
                                        const struct claim_interest_period  *period);
 int64_t claim_account_compound_interest(const struct claim_interest_account *a);

@@ -679,13 +679,14 @@ struct docket_summary docket_to_loan_events(const struct suit_as_recorded_by_cou
                                             struct memory_pool                         *pool,
                                             struct loan_event_list                     *events)
 {
-    struct docket_conversion_state                 c = {suit,
-                                                        viewpoint,
-                                                        pool,
-                                                        events,
-                                                        .summary = {.room = "", .judge = ""},
-                                                        .earliest_day =
-                                                            date_if_in_accepted_years(suit->received_on)};
+    struct docket_conversion_state c = {suit,
+                                        viewpoint,
+                                        pool,
+                                        events,
+                                        .summary = {.room = "", .judge = ""},
+                                        .earliest_day =
+                                            date_if_in_accepted_years(suit->received_on)};
+
     struct date                                    latest = c.earliest_day;
     const size_t                                   first = events->n;
     const struct remand_and_retrial_docket_entries remand =

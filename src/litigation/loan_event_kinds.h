@@ -64,8 +64,7 @@ enum loan_event_kind {
 #undef LOAN_EVENT_ENUM
         EVENT_KINDS, /* the number of event kinds above, which are the input for deadlines */
     EVENT_IN_FORCE = EVENT_KINDS, /* a judgment takes effect; derived from other events */
-    /* Staff have asked a court about a deadline; this moves no deadline */
-    EVENT_ASKED,
+    EVENT_ASKED,                  /* staff have asked a court about a deadline, which moves none */
     /* This event and the next two only inform, and change no deadline: an enforcement got its case
      * number, or the court took or lifted an enforcement measure. */
     EVENT_ENFORCEMENT_NUMBERED,

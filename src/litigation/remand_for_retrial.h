@@ -10,19 +10,20 @@ struct remand_and_retrial_docket_entries {
     const struct docket_entry *new_decision; /* the retrial's decision; NULL: there is none yet */
 };
 struct remand_and_retrial_docket_entries remand_find_newest_in_docket(const struct docket *d);
+
 /* Whether the case is remanded and has no new decision yet. */
-bool                                     remand_is_pending(const struct docket *d);
+bool                       remand_is_pending(const struct docket *d);
 /* Returns the docket entry for the service of the remand ruling on this party, or NULL. `remand`
  * must point into d->entries. */
-const struct docket_entry               *remand_find_service_on_party(const struct docket       *d,
-                                                                      const struct docket_entry *remand,
-                                                                      int                        party_number);
+const struct docket_entry *remand_find_service_on_party(const struct docket       *d,
+                                                        const struct docket_entry *remand,
+                                                        int                        party_number);
 /* Whether the remand makes the docket entry `e` obsolete. That holds for the decision that was set
  * aside, and for the steps of its service and appeal, including the remand itself and its service.
  * `e` must point into the docket's `entries`. */
-bool remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
-                             const struct docket_entry               *e);
+bool                       remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
+                                                   const struct docket_entry               *e);
 /* Removes the docket entries that a remand for retrial makes void. These are earlier hearings, and
  * any "decision took effect" entry before the retrial's decision. A court's system may send such an
  * entry for the remand ruling itself. */
-void remand_drop_void_entries(struct docket *d);
+void                       remand_drop_void_entries(struct docket *d);

@@ -44,8 +44,7 @@ struct suit_party {
         struct bytes at, name, why;
         struct date  on;
     } * stands_for;
-    /* The party is a natural person. A shop without a trade name counts too: its operator is
-     * sued. */
+    /* A natural person, or a shop without a trade name, because its operator is sued. */
     bool                     is_person;
     struct suit_struct_array things; /* list of suit_collateral_item: the party's collateral */
 };
@@ -79,8 +78,7 @@ struct suit_note {
 };
 struct suit_exhibit {
     struct bytes at, kind, about, source, id, check, called, proves, annex;
-    /* Text and colour that show how late the exhibit was recorded */
-    struct bytes timing, timing_tone;
+    struct bytes timing, timing_tone; /* text and colour for how late the exhibit was recorded */
     struct date  on, happened_on, fixed_on;
     bool         has_guarantee; /* the exhibit is a loan contract with a guarantee clause */
     bool         is_made;       /* the exhibit was generated for the suit from the loan's records */
@@ -102,9 +100,8 @@ struct suit_facts {
     const struct suit_contract  *contract;
     const struct suit_claim     *claim;
     const struct suit_result    *result;
-    struct suit_struct_array     defendants /* items are suit_party */,
-        collateral /* items are suit_collateral_item */;
-    struct suit_struct_array notes /* items are suit_note */, evidence /* items are suit_exhibit */;
+    struct suit_struct_array     defendants /* suit_party */, collateral /* suit_collateral_item */;
+    struct suit_struct_array     notes /* suit_note */, evidence /* suit_exhibit */;
     struct suit_struct_array books, earlier, annexes; /* book balances, earlier suits, annexes */
     struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */
     const struct suit_preserved {

@@ -19,8 +19,9 @@ static enum gz_err start_robot_result_merge_job(const struct config *config, voi
                                                 struct buf *why)
 {
     TRY(fonts_open(NULL, &r->fonts, why));
-    struct document_ocr_reader            reader = {.engine = config_text(config, "recognition"),
-                                                    .rules = config_text(config, "recognition_rules")};
+    struct document_ocr_reader reader = {.engine = config_text(config, "recognition"),
+                                         .rules = config_text(config, "recognition_rules")};
+
     struct robot_result_gathering_context g = {
         .task_context = r->site.office, .fonts = r->fonts, .ctx = ctx, .on_recorded = recorded};
     return JOB_OPEN(robot_results_job, g.task_context.bank, &r->job, .gathering = g,

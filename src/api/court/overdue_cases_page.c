@@ -42,8 +42,8 @@ struct overdue_table {
     /* The court of the previously counted suit. It saves lookups, because suits arrive grouped by
      * court. */
     const struct supervised_court  *last_court;
-    /* The suits of the selected table cell, as an array of struct suit_flagged_for_supervisor. Their court
-     * codes point into the parsed filing rules. */
+    /* The suits of the selected table cell, as an array of struct suit_flagged_for_supervisor.
+     * Their court codes point into the parsed filing rules. */
     struct buf                selected_suits;
     struct memory_pool               pool;
     /* The earliest review deadline among the undecided filings, as a day number; 0 if none. */

@@ -48,10 +48,11 @@ enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
                                                      struct loan_claim       *out);
 const struct voucher_record *loan_claim_source_record_of_entry(const struct loan_claim *c,
                                                                const struct loan_entry *e);
+
 /* Appends the lender's interest settings that were used because the contract's record has no value
  * for them, as space-separated pairs such as "grace_days=3". */
-enum gz_err                  loan_claim_list_default_interest_terms_used(const struct loan_claim *c,
-                                                                         struct buf              *out);
+enum gz_err loan_claim_list_default_interest_terms_used(const struct loan_claim *c,
+                                                        struct buf              *out);
 
 /* Returns a JSON snapshot of the calculated claim and its date ("day"), to be stored with a draft
  * suit. The result is a new reference, or NULL if memory runs out. */

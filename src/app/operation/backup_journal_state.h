@@ -91,8 +91,10 @@ enum gz_err backup_journal_queue_file_for_copying(const struct backup_journal_st
                                                   const char                     *name);
 enum gz_err backup_journal_list_queued_files(const struct backup_journal_state_dir *h,
                                              struct folder_list                    *out);
-void        backup_journal_decode_queued_file_name(const struct dirent             *marker,
-                                                   enum backup_journal_data_folder *data_folder,
-                                                   char                             name[NAME_MAX + 1]);
+
+void backup_journal_decode_queued_file_name(const struct dirent             *marker,
+                                            enum backup_journal_data_folder *data_folder,
+                                            char                             name[NAME_MAX + 1]);
+
 enum gz_err backup_journal_remove_files_from_queue(const struct backup_journal_state_dir *h,
                                                    const struct folder_list              *markers);

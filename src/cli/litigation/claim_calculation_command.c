@@ -113,10 +113,9 @@ static enum gz_err run_compliance_test_vector(struct bytes                     l
 struct calc_subcommand {
     const char *name;
     enum gz_err (*process_input)(const struct calc_subcommand *c, bool *is_refused);
-    enum gz_err (*calculate)(
-        struct bytes question, struct buf *memory, struct json_input_errors *refusals,
-        /* `calculate` is called once, with the whole of standard input as its first argument. */
-        struct buf *out);
+    /* Called once, with the whole of standard input as `question`. */
+    enum gz_err (*calculate)(struct bytes question, struct buf *memory,
+                             struct json_input_errors *refusals, struct buf *out);
     enum gz_err (*calculate_line)(struct bytes line, struct loan_calculation_buffers *memory,
                                   struct buf *out);
 };

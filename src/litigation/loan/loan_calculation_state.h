@@ -62,8 +62,7 @@ struct bytes loan_format_yuan(struct loan_calculation *c, int64_t amount);
 struct bytes loan_format_day(struct loan_calculation *c, int32_t day);
 
 /* --- calculation steps for the whole loan ----------------------------------------------------- */
-/* A function that runs the steps of a loan's calculation. It is rerun if the arena was too
- * small. */
+/* Runs the steps of a loan's calculation. It is rerun if the arena was too small. */
 typedef enum gz_err (*loan_calculation_steps)(struct loan_calculation *c, void *out);
 enum gz_err  loan_calculate_in_growing_arena(const struct loan_calc_input *q, struct buf *memory,
                                              loan_calculation_steps steps, void *out,
@@ -73,9 +72,8 @@ enum gz_err  loan_read_contract(struct loan_calculation *c);
 /* Whether a notice or status record names the borrower or nobody. If another party has the same
  * name, the record must also have the borrower's identity number or credit code. */
 bool         loan_record_is_about_borrower(struct loan_calculation *c, const struct loan_entry *e);
-enum gz_err  loan_create_notes_from_drawdowns(struct loan_calculation *c,
-                                              /* GZ_LIMIT: there are more than notes_max notes */
-                                              size_t                   notes_max);
+/* GZ_LIMIT: there are more than notes_max notes. */
+enum gz_err  loan_create_notes_from_drawdowns(struct loan_calculation *c, size_t notes_max);
 void         loan_assign_records_to_notes(struct loan_calculation *c);
 /* Whether the record is valid for the claim, and concerns this loan note or all notes. */
 bool         loan_entry_applies_to_note(const struct loan_entry *e, const struct loan_note *n);
@@ -99,8 +97,7 @@ struct note_arrears {
     /* The day since which the arrears exceed the rounding tolerance, or LOAN_NEVER */
     int32_t since;
     int64_t principal, interest; /* the amounts that are due and unpaid */
-    /* The interest that was paid during these arrears, plus any that was overpaid before they
-     * began. */
+    /* The interest paid during these arrears, plus any that was overpaid before they began. */
     int64_t interest_repaid;
 };
 void                note_find_default(struct loan_calculation *c, struct loan_note *n);

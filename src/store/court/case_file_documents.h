@@ -25,8 +25,7 @@ struct case_file_item_row {
     int     submitter_position;
     int64_t evidence_number; /* The item's number in the plaintiff's evidence, or 0. */
     bool    is_restricted;
-    /* True if the case system may hold an unrestricted copy, because it received the document
-     * before access was restricted. */
+    /* The case system got the document before it was restricted, so may hold an open copy. */
     bool    is_restriction_pending;
     /* The document's docket entry was struck out, so it is not sent to the case system. */
     bool    is_struck_out;
@@ -56,17 +55,15 @@ enum gz_err case_file_list_postpone_update(struct db *db, int64_t filed_id, int6
 enum gz_err case_file_list_find_suit_needing_update(struct db *db, int64_t now_ms,
                                                     int64_t *filed_id);
 
-/* Records that a document came from the courts' case system, so that it is never listed in the case
- * file. */
+/* Records that a document came from the case system, so that the case file never lists it. */
 enum gz_err mark_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3);
 enum gz_err is_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3,
                                          bool *out);
 
 enum gz_err case_file_item_row_add(struct db *db, const struct case_file_item_row *r,
                                    struct bytes name);
-/* Stores whether the document is access-restricted or struck out. If it is newly restricted and the
- * courts' case system may already have a copy (sent, imported, downloaded or being sent),
- * is_restriction_pending is set. */
+/* Stores is_restricted and is_struck_out. A new restriction sets is_restriction_pending if the case
+ * system may already have a copy (sent, imported, downloaded or being sent). */
 enum gz_err case_file_item_row_set_flags(struct db *db, const struct case_file_item_row *r);
 /* Records that a clerk has restricted access to the document in the case system too. GZ_MISSING: no
  * restriction was pending. */
@@ -115,8 +112,7 @@ typedef enum gz_err (*pending_manual_import_visitor)(void                       
 /* Visits this court's suits with documents to import by hand, longest waiting first. */
 enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
                                               pending_manual_import_visitor visit, void *ctx);
-/* Visits all suits with documents to import by hand, court by court, leaving document_count at
- * 0. */
+/* Visits all suits with documents to import by hand, court by court; document_count stays 0. */
 enum gz_err list_all_suits_awaiting_import(struct db *db, pending_manual_import_visitor visit,
                                            void *ctx);
 /* Returns since when a suit has had documents to import by hand. GZ_MISSING: it has none. */

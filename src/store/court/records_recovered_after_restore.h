@@ -4,7 +4,5 @@
 #include "store/db/db.h"
 
 enum gz_err get_count_of_records_recovered_after_restore(struct db *db, uint64_t *records);
-enum gz_err add_to_count_of_recovered_records(struct db *db,
-                                              /* The number to add to the count of recovered
-                                               * records. Call this in a transaction. */
-                                              uint64_t   records);
+/* Requires a transaction. */
+enum gz_err add_to_count_of_recovered_records(struct db *db, uint64_t records);

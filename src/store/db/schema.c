@@ -300,8 +300,7 @@ static const char version_10[] =
     " WHERE records <> '' AND row_sum_holds(row_sum, 'submission', seq, count, wire);"
     "CREATE TABLE outbox_new ("
     " record_id INTEGER PRIMARY KEY REFERENCES record (id),"
-    /* The record's hash (fingerprint) is repeated in this table, to avoid reading the record's
-     * large row. */
+    /* The record's fingerprint is repeated here, to avoid reading the record's large row. */
     " fingerprint BLOB NOT NULL CHECK (length(fingerprint) = 32)"
     ") STRICT;"
     "INSERT INTO outbox_new SELECT o.record_id, r.fingerprint FROM outbox o"
@@ -770,8 +769,7 @@ static const char *const bank_steps[] = {
     schema_journal_position,
 };
 
-/* The migration steps of the courts' database: the same record tables as a bank's, plus the tables
- * for filings. */
+/* The migration steps of the courts' database: a bank's record tables, plus those for filings. */
 static const char *const court_steps[] = {
     version_1,        version_2,        version_3,        version_4,        version_5,
     version_6,        version_7,        version_8,        version_9,        version_10,

@@ -52,7 +52,7 @@ static enum gz_err hash_work_item_deadline(void *version, const struct work_item
 }
 
 /* Computes the version of the cached Today page, which must change whenever the page's data change.
- * test_today_page.c fails if building the page reads a table whose changes are not tracked. */
+ * test_today_dashboard_page.c fails if the page reads a table whose changes are not tracked. */
 static enum gz_err hash_dashboard_version(void *ctx, struct hasher *version)
 {
     struct dashboard_request        *x = ctx;

@@ -23,10 +23,12 @@ json_t *deadline_waiver_action(const struct deadline_action_context *o, const st
 /* Returns the space-separated names of the events that can still meet or extend the deadline. */
 const char *event_names_that_satisfy_deadline(const struct deadline_action_context *o,
                                               const struct deadline                *row);
+
 /* Returns an action for entering each of the space-separated `event_names`. `initial_values` holds
  * prefilled fields, such as the suit or asset. */
-json_t     *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
-                                               const char *event_names, const json_t *initial_values);
+json_t *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
+                                           const char *event_names, const json_t *initial_values);
+
 /* Returns an action for each event that staff can enter for the loan. For each of these events that
  * `wanted_events` names, the action's key is also appended to `wanted_keys`. */
 json_t     *buttons_to_enter_all_loan_events_json(const struct deadline_action_context *o,

@@ -30,9 +30,11 @@ static enum gz_err build_import_task_row(struct court_staff_context             
     DEFER(filing_row_fini) struct filing_row     suit = {0};
     DEFER(court_filer_fini) struct court_filer   filer = {0};
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
-    const struct next_step                       step = {NEXT_CLERK, "导入办案系统",
-                                                         .on = case_file_import_deadline(due->since_ms)};
-    DEFER(json_unref) json_t                    *head = NULL, *row = next_step_json(&step);
+
+    const struct next_step step = {NEXT_CLERK, "导入办案系统",
+                                   .on = case_file_import_deadline(due->since_ms)};
+
+    DEFER(json_unref) json_t *head = NULL, *row = next_step_json(&step);
     TRY(filing_row_get_by_id(d.db, due->filed_id, &suit));
     TRY(court_filer_load_by_id(d.court, d.db, suit.filer_id, &filer));
     d.filer = &filer;

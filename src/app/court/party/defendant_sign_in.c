@@ -103,11 +103,13 @@ static enum event_refusal grant_access_to_defendant(struct party_session        
     char number[NUMBER_SIZE] = "";
     for (size_t i = 0; i + 1 < sizeof number && d->id_number[i] != 0; i++)
         number[i] = (char)toupper((unsigned char)d->id_number[i]);
-    const struct loan_or_case_party   party = {.id_number = bytes_str(number),
-                                               .is_closed =
-                                                   !case_is_pending_or_appealable(&v->party_case)};
-    const struct party_sign_in_event  e = {ENTRY_OPEN_SESSION,
-                                           .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
+    const struct loan_or_case_party party = {.id_number = bytes_str(number),
+                                             .is_closed =
+                                                 !case_is_pending_or_appealable(&v->party_case)};
+
+    const struct party_sign_in_event e = {ENTRY_OPEN_SESSION,
+                                          .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
+
     struct authorised_agent           agents[PARTY_AGENTS_MAX];
     struct accessible_loan_or_case    sees[1 + PARTY_AGENTS_MAX];
     struct party_sign_in_result       answer = {.accessible = sees};

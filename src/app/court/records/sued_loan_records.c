@@ -101,9 +101,10 @@ enum gz_err loan_records_store_those_filed_as_evidence(const struct court_staff_
 {
     DEFER(verified_entries_fini) struct verified_entries entries = {0};
     DEFER(buf_fini) struct buf                           sealed = {0};
-    bool                                                 is_pending = false;
-    const enum gz_err                                    e = get_whether_suit_has_all_loan_records(
-                                           d->db, suit->id, &(struct loan_records_completeness_check){0});
+
+    bool              is_pending = false;
+    const enum gz_err e = get_whether_suit_has_all_loan_records(
+        d->db, suit->id, &(struct loan_records_completeness_check){0});
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(verified_entries_load_for_suit(&entries, d, suit));
     TRY(verified_entries_add_from_evidence(&entries, filing, &is_pending));

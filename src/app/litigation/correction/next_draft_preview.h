@@ -33,9 +33,10 @@ json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t 
 /* Returns the loan.party record from which the defendant comes, or NULL. */
 const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
                                                      const json_t                    *defendant);
+
 /* Returns the current value that the correction form in `correction_request`
  * ({"form","part"?,"party"?}) would overwrite. The page sends it back, so that nobody overwrites a
  * value they have not seen. The result is borrowed. It is JSON null if there is no value yet, and
  * NULL if the form replaces no single value. */
-json_t                      *draft_value_replaced_by_correction(const struct next_draft_preview *m,
-                                                                const json_t                    *correction_request);
+json_t *draft_value_replaced_by_correction(const struct next_draft_preview *m,
+                                           const json_t                    *correction_request);

@@ -46,8 +46,9 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
                                                          const struct loan_calc_result *a,
                                                          const struct loan_history     *history,
                                                          const char                    *suit);
+
 /* Returns the index that a received payment has in the operative part's list `recoveries`, which is
  * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
  * index in suit->received_payments. */
-size_t                       payment_index_by_debt_reduction_day(const struct suit_in_history *suit,
-                                                                 size_t                        payment_index);
+size_t payment_index_by_debt_reduction_day(const struct suit_in_history *suit,
+                                           size_t                        payment_index);

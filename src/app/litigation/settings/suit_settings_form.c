@@ -185,8 +185,9 @@ static enum gz_err validate_entered_setting_text(struct form_value *v)
 {
     const struct setting_validation_context *r = v->form->ctx;
     const enum setting_type                  type = r->field->type;
-    struct kind_field                        field = {
-                               .max = v->field->max, .not_before = -1, .document = -1, .when_field = -1};
+
+    struct kind_field field = {
+        .max = v->field->max, .not_before = -1, .document = -1, .when_field = -1};
     DEFER(wiped_buf_fini) struct buf room = {0};
     struct conversion                conversion = {.trim = true};
     struct field_value               made = {0};
