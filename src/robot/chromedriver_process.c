@@ -50,11 +50,10 @@ static enum gz_err make_driver_environment(struct bytes overrides, struct buf *o
 static void exec_chromedriver(const char *program, char *const *environment, int stdout_fd,
                               pid_t parent)
 {
-    char       *arguments[] = {(char *)(uintptr_t)program, (char *)(uintptr_t) "--port=0", NULL};
-    const int   none = open("/dev/null", O_RDWR);
-    const pid_t now = getppid();
+    char     *arguments[] = {(char *)(uintptr_t)program, (char *)(uintptr_t) "--port=0", NULL};
+    const int none = open("/dev/null", O_RDWR);
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (now != parent) _exit(NOT_FOUND); /* The parent has already exited. */
+    if (getppid() != parent) _exit(NOT_FOUND); /* The parent has already exited. */
     (void)dup2(none, STDIN_FILENO);
     (void)dup2(stdout_fd, STDOUT_FILENO);
     (void)dup2(none, STDERR_FILENO);
