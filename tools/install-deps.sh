@@ -17,9 +17,9 @@ run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates o
      libharfbuzz-bin fontconfig fonts-noto-cjk fonts-dejavu-core fonts-babelstone-han
      python3-reportlab python3-pil python3-yaml libfaketime
      clang lld python3-venv chromium chromium-driver chromium-headless-shell libnss3-tools"
-first="g++ curl qpdf zbar-tools softhsm2 gnupg nodejs valgrind nginx-light time
+first="g++ curl qpdf zbar-tools softhsm2 gnupg nodejs valgrind nginx-light iproute2 time
        python3-markdown-it python3-jsonschema"
-test="$first openssh-client iproute2 nftables debootstrap vde-switch vde-wirefilter
+test="$first openssh-client nftables debootstrap vde-switch vde-wirefilter
       clang-tidy-14 clang-format-14 shellcheck ccache python3-aiosmtpd
       postgresql python3-psycopg2 maven default-jdk-headless
       fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b
