@@ -22,7 +22,7 @@ SCREENS = {"personal-data": BANK, "privacy": BANK,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR, "tutorial": TOUR, "tutorial.zh": TOUR}
 HAN = "[一-鿿]"
-HELP_LINK = re.compile(r"(?<!fileAt\()'([a-z0-9_-]+)\.html(?:#([^']+))?'")  # not downloads
+HELP_LINK = re.compile(r"(?<!fileUrl\()'([a-z0-9_-]+)\.html(?:#([^']+))?'")  # not downloads
 
 def read(path):
     return path.read_text(encoding="utf-8")

@@ -161,7 +161,7 @@ static void every_path_of_a_configuration_has_its_way(void **state)
     for (size_t t = 0; t < COUNT_OF(tables); t++)
         for (const struct config_row *r = tables[t]; r < tables[t] + counts[t]; r++)
             if (r->type == CONFIG_PATH && !backup_plan_has_rule_for_path_setting(r->name))
-                fail_msg("backup_plan.c does not say what becomes of %s", r->name);
+                fail_msg("backup_file_plan.c does not say what becomes of %s", r->name);
 }
 
 static void daily_weekly_and_after_new_master_keys(void **state)
