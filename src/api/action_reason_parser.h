@@ -4,7 +4,8 @@
 
 #include "host/http_server.h"
 
-/* Fills an empty buffer from the header X-Reason (percent-encoded UTF-8), or else from the body's
- * own reason field. A malformed header counts as no reason. `body` may be NULL. */
+/* Reads into the empty buffer `out` the reason that the user gave for an action. It comes from the
+ * header X-Reason (percent-encoded UTF-8; ignored if malformed), or else from `body` (may be
+ * NULL). */
 enum gz_err request_read_reason_for_action(const struct http_request *r, const json_t *body,
                                            struct buf *out);

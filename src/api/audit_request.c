@@ -56,7 +56,7 @@ static bool are_repeats_logged_once_per_hour(const struct route *route)
 
 /* Returns whether a successful request to this route needs no audit line, because the evidence
  * records or robot tasks that the request creates already document it. */
-static bool is_unlogged_on_success(const struct route *route)
+static bool skips_audit_log_on_success(const struct route *route)
 {
     return route->act == ACT_EVIDENCE_ADD || route->act == ACT_ROBOT_WORK;
 }
@@ -134,7 +134,7 @@ static struct bytes read_request_value_for_audit(void *ctx, struct bytes selecto
     return bytes_str(member == NULL || json_is_null(member) || json_is_false(member) ? "" : "true");
 }
 
-static const struct audit_action_display_name *audit_action_name_of_entry(
+static const struct audit_action_display_name *display_name_of_audited_action(
     const struct audit_entry *entry)
 {
     return audit_action_find_display_name(
@@ -145,7 +145,7 @@ const char *audit_request_action_label(void)
 {
     const struct audited_request           *a = current_request;
     const struct audit_action_display_name *name =
-        a != NULL && a->route != NULL ? audit_action_name_of_entry(&a->note.entry) : NULL;
+        a != NULL && a->route != NULL ? display_name_of_audited_action(&a->note.entry) : NULL;
     return name == NULL ? NULL : name->label;
 }
 
@@ -193,7 +193,8 @@ static size_t count_audit_lines(const struct audited_request *a)
     return a->note.objects.n == 0 ? 1 : a->note.objects.n / sizeof(struct audit_object);
 }
 
-static struct audit_entry audit_entry_for_line(const struct audited_request *a, size_t line_index)
+static struct audit_entry build_audit_entry_for_nth_object(const struct audited_request *a,
+                                                           size_t                        line_index)
 {
     struct audit_entry         entry = a->note.entry;
     const struct audit_object *objects = (const void *)a->note.objects.p;
@@ -206,31 +207,32 @@ static enum gz_err write_audit_lines(struct db *db, const struct audited_request
 {
     TRY(a->note.failure);
     for (size_t i = a->committed_lines_n; i < count_audit_lines(a); i++) {
-        const struct audit_entry entry = audit_entry_for_line(a, i);
+        const struct audit_entry entry = build_audit_entry_for_nth_object(a, i);
         TRY(audit_entries_write(db, &entry, 1));
     }
     return GZ_OK;
 }
 
-static bool is_audited_in_transaction(const struct audited_request *a)
+static bool must_write_audit_line_before_commit(const struct audited_request *a)
 {
     return a->route != NULL && a->note.is_access_granted &&
-           !are_repeats_logged_once_per_hour(a->route) && !is_unlogged_on_success(a->route);
+           !are_repeats_logged_once_per_hour(a->route) && !skips_audit_log_on_success(a->route);
 }
 
 static enum gz_err write_audit_lines_before_commit(struct db *db)
 {
-    return is_audited_in_transaction(current_request) ? write_audit_lines(db, current_request)
-                                                      : GZ_OK;
+    return must_write_audit_line_before_commit(current_request)
+               ? write_audit_lines(db, current_request)
+               : GZ_OK;
 }
 
 static void mark_audit_lines_committed(void)
 {
     struct audited_request *a = current_request;
-    if (!is_audited_in_transaction(a)) return;
-    /* A handler may tell the audit log only after the commit which objects, such as loans, it
-     * accessed. If it has named none so far, the object of the line just committed counts as the
-     * first, so that each later object gets its own audit line. */
+    if (!must_write_audit_line_before_commit(a)) return;
+    /* Each object (such as a loan) that a request accesses gets one audit line. If the handler has
+     * listed no object yet, list the one whose line was just committed. Objects that the handler
+     * lists later then get their own lines. */
     if (a->note.objects.n == 0)
         audit_note_add_accessed_object(bytes_str(a->note.entry.object.number));
     a->committed_lines_n = count_audit_lines(a);
@@ -256,7 +258,7 @@ static bool is_anonymous_remote_caller(const struct audited_request *a)
 /* Logs an unidentified caller's refused request. The refusal is sent even if logging fails. */
 static enum gz_err log_anonymous_refusal(const struct audited_request *a)
 {
-    const struct audit_entry entry = audit_entry_for_line(a, 0);
+    const struct audit_entry entry = build_audit_entry_for_nth_object(a, 0);
     (void)!audit_queue_add_anonymous_refusal(waiting_lines, &entry);
     return GZ_OK;
 }
@@ -269,7 +271,7 @@ static void hash_texts(struct hasher *h, const char *const *texts, size_t n)
 
 static void hash_audit_action_name(struct hasher *h, const struct audit_entry *x)
 {
-    const struct audit_action_display_name *name = audit_action_name_of_entry(x);
+    const struct audit_action_display_name *name = display_name_of_audited_action(x);
     hash_texts(h, name == NULL ? &x->route : &name->label, 1);
 }
 
@@ -289,9 +291,9 @@ static uint64_t customer_refusal_dedup_key(const struct audit_entry *entry,
 
 /* Returns a hash that is equal for repeats of a request, so that the audit log records them only
  * once an hour. Returns 0 if every repeat must be logged.
- * Deduplication applies only to reads, saved drafts, and replies that ask the caller to retry or
- * sign in. All API calls of one web page count as repeats, as do all views of one file. Requests
- * for another download, search or list length do not. */
+ * Only reads, saved drafts, and replies that ask the caller to retry or sign in are deduplicated.
+ * For example, viewing a second page of the same file is a repeat, but a different search or
+ * download is not. */
 static uint64_t repeated_request_dedup_key(const struct audited_request *a,
                                            const struct audit_entry     *entry,
                                            const struct http_request    *r,
@@ -301,7 +303,7 @@ static uint64_t repeated_request_dedup_key(const struct audited_request *a,
     const bool is_put_off = reply->status == 429 || reply->status == 503 ||
                             (reply->status == 401 && entry->actor[0] == 0);
     const bool is_file =
-        request_budget_is_for_downloads(a->route->budget) ||
+        request_budget_covers_file_downloads(a->route->budget) ||
         (reply->content_type != NULL && strstr(reply->content_type, "json") == NULL);
     const char *const texts[] = {entry->actor,    entry->act,
                                  entry->listener, is_customer ? "" : entry->from,
@@ -336,7 +338,7 @@ static enum gz_err audit_answered_request(void *state, const struct http_request
     struct audited_request *a = state;
     const bool              is_done = reply->status < 400;
     enum gz_err             e = a->note.failure;
-    if (a->route == NULL || (is_done && is_unlogged_on_success(a->route))) return GZ_OK;
+    if (a->route == NULL || (is_done && skips_audit_log_on_success(a->route))) return GZ_OK;
     /* A sign-out by a caller who had no session has changed nothing, so it is not logged. */
     if (is_done && a->route->act == ACT_SESSION && is_anonymous_remote_caller(a)) return GZ_OK;
     const size_t n = count_audit_lines(a);
@@ -348,7 +350,7 @@ static enum gz_err audit_answered_request(void *state, const struct http_request
      * failure. */
     for (size_t i = !is_done && a->committed_lines_n == n ? n - 1 : a->committed_lines_n;
          i < n && e == GZ_OK; i++) {
-        const struct audit_entry entry = audit_entry_for_line(a, i);
+        const struct audit_entry entry = build_audit_entry_for_nth_object(a, i);
         e = audit_queue_add(waiting_lines, &entry, repeated_request_dedup_key(a, &entry, r, reply));
     }
     /* A read request is refused if it cannot be written to the audit log. Status and alarm requests

@@ -11,8 +11,8 @@ void        audit_request_start_logging(struct db_pool *pool, struct audit_queue
  * be NULL. */
 void        audit_request_set_route(enum route_listener listener, const struct http_request *r,
                                     const json_t *body, const struct routed *matched_route);
-/* Looks up the request's route only so that the audit log knows it. Call this in a router that may
- * refuse a request before routing it. */
+/* Tells the audit log which route the request is for. Call this before any check that may refuse
+ * the request ahead of normal routing, so that the refusal is still logged. */
 void        audit_request_arrived(enum route_listener listener, const struct http_request *r);
 /* Returns the Chinese name under which the audit log lists the current request's action, or NULL if
  * there is none. */

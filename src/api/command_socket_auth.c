@@ -150,15 +150,16 @@ static enum gz_err check_command_access(const struct command_auth_middleware *g,
         if (people_are_named()) TRY(authorise_signed_in_person(g, found.route, call));
         else if (is_user_in_request_enrolled_in_2fa(g, body)) TRY(require_session(g, call));
     }
-    /* For a route that needs no permission, notes in the audit log that access was granted. Other
-     * routes do so after their permission check. Backups are exempt, because their transaction must
-     * not write to the audit log. */
+    /* A route that needs no permission has no later check that tells the audit log that access was
+     * granted, so it is told here. A backup is exempt: its transaction must not write to the audit
+     * log. */
     if (found.route->asks == ASKS_NOTHING && act != ACT_BACKUP) audit_note_mark_access_granted();
     return GZ_OK;
 }
 
 /* Picks the handler as the HTTP server does: an exact path, or else the longest prefix. */
-static http_handler find_wrapped_handler(const struct http_options *o, const struct http_request *r)
+static http_handler find_handler_for_command_path(const struct http_options *o,
+                                                  const struct http_request *r)
 {
     http_handler best = NULL;
     size_t       longest = 0;
@@ -177,8 +178,8 @@ static enum gz_err authorise_and_run_command(void *ctx, const struct http_reques
                                              struct http_reply *reply)
 {
     const struct command_auth_middleware *g = ctx;
-    const http_handler                    handler = find_wrapped_handler(&g->wrapped_options, r);
-    struct page_call                      call = {.request = r, .now = clock_now(), .reply = reply};
+    const http_handler handler = find_handler_for_command_path(&g->wrapped_options, r);
+    struct page_call   call = {.request = r, .now = clock_now(), .reply = reply};
     if (handler == NULL) return GZ_MISSING;
     enum gz_err e = check_command_access(g, &call);
     if (e != GZ_OK)

@@ -5,7 +5,7 @@
 #include "compliance/masking.h"
 #include "host/json_type_conversions.h"
 
-static enum mask mask_of_json_field(const char *name)
+static enum mask masking_rule_for_json_field(const char *name)
 {
     static const char *const numbers[] = {"contract_no", "note_no", "likely"};
     for (size_t i = 0; i < COUNT_OF(numbers); i++)
@@ -18,8 +18,9 @@ static enum gz_err mask_json_field(json_t *object, const char *name, const json_
 {
     DEFER(buf_fini) struct buf masked = {0};
     if (strcmp(name, "readings") == 0) return json_put(object, name, json_array());
-    if (mask_of_json_field(name) == MASK_NONE || json_string_length(value) == 0) return GZ_OK;
-    TRY(mask_add(mask_of_json_field(name), bytes_str(json_string_value(value)), &masked));
+    if (masking_rule_for_json_field(name) == MASK_NONE || json_string_length(value) == 0)
+        return GZ_OK;
+    TRY(mask_add(masking_rule_for_json_field(name), bytes_str(json_string_value(value)), &masked));
     return json_put(object, name, json_stringn((const char *)masked.p, masked.n));
 }
 

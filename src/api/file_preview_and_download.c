@@ -13,7 +13,7 @@
 
 static bool route_returns_file(const struct route *route)
 {
-    return route->name[0] == 'G' && request_budget_is_for_downloads(route->budget);
+    return route->name[0] == 'G' && request_budget_covers_file_downloads(route->budget);
 }
 
 enum file_view_kind file_view_requested_kind(enum route_listener        listener,
@@ -126,7 +126,7 @@ enum gz_err file_view_convert_reply_as_requested(const struct file_view_request 
     return e == GZ_OK ? e : page_write_error(reply, e, buf_bytes(&call->why));
 }
 
-enum gz_err file_view_preview_pdf_reply(enum route_listener listener, struct page_call *call)
+enum gz_err file_view_replace_pdf_with_preview(enum route_listener listener, struct page_call *call)
 {
     const char *view = http_query(call->request, "view");
     if (view == NULL || !is_pdf_reply(call->reply)) return GZ_OK;

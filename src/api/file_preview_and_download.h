@@ -36,7 +36,8 @@ enum gz_err file_view_convert_reply_as_requested(const struct file_view_request 
 /* Replaces a PDF in the reply with its description (?view=facts) or with one page as an image
  * (?view=page), if the query asks for that. The staff's web pages need this because they may not
  * embed a PDF in a frame. */
-enum gz_err file_view_preview_pdf_reply(enum route_listener listener, struct page_call *call);
+enum gz_err file_view_replace_pdf_with_preview(enum route_listener listener,
+                                               struct page_call   *call);
 /* Replaces a JSON error with its plain-text message, because a browser displays the response to a
  * failed download verbatim. */
 enum gz_err file_view_error_to_plain_text(struct http_reply *reply);

@@ -10,15 +10,16 @@
 
 enum { HOLES_MAX = 4 };
 
-struct caption_versions {
+struct current_and_legacy_caption {
     const char *current, *legacy;
 };
 
-static const struct field_caption_table {
-    const char                    *field_paths;
-    const struct caption_versions *rows; /* Ends with an empty row. */
+static const struct legacy_captions_for_fields {
+    const char                              *field_paths;
+    const struct current_and_legacy_caption *rows; /* Ends with an empty row. */
 } lists[] = {
-#define CAPTIONS(members, ...) {members, (const struct caption_versions[]){__VA_ARGS__, {0}}},
+#define CAPTIONS(members, ...)                                                                     \
+    {members, (const struct current_and_legacy_caption[]){__VA_ARGS__, {0}}},
 #include "../../data/released_captions.tbl"
 #undef CAPTIONS
 };
@@ -47,7 +48,7 @@ static bool field_path_ends_with(const char *dotted_name, size_t name_length,
     return false;
 }
 
-static bool is_listed_json_field(const char *field_paths, const struct json_field_path *path)
+static bool field_path_is_in_list(const char *field_paths, const struct json_field_path *path)
 {
     while (*field_paths != 0) {
         const size_t n = strcspn(field_paths, " ");
@@ -100,8 +101,9 @@ static enum gz_err replace_caption_with_legacy_wording(json_t                   
 {
     struct bytes fills[HOLES_MAX] = {0};
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
-        if (!is_listed_json_field(lists[i].field_paths, path)) continue;
-        for (const struct caption_versions *row = lists[i].rows; row->current != NULL; row++) {
+        if (!field_path_is_in_list(lists[i].field_paths, path)) continue;
+        for (const struct current_and_legacy_caption *row = lists[i].rows; row->current != NULL;
+             row++) {
             if (!match_caption_pattern(row->current, json_string_value(value), fills)) continue;
             *is_changed = true;
             return set_caption_from_pattern(value, row->legacy, fills);
@@ -140,11 +142,11 @@ static enum gz_err substitute_legacy_captions_recursively(json_t                
     json_t                  *inner;
     size_t                   i;
     if (json_is_string(j)) return replace_caption_with_legacy_wording(j, path, is_changed);
-    if (json_is_array(j) && is_listed_json_field("/stages.acts.fields", path))
+    if (json_is_array(j) && field_path_is_in_list("/stages.acts.fields", path))
         drop_form_fields_added_since_release(j, "key", of_judgments, is_changed);
-    if (json_is_array(j) && is_listed_json_field("/additions.fields", path))
+    if (json_is_array(j) && field_path_is_in_list("/additions.fields", path))
         drop_form_fields_added_since_release(j, "key", of_additions, is_changed);
-    if (json_is_array(j) && is_listed_json_field("/forms.fields", path))
+    if (json_is_array(j) && field_path_is_in_list("/forms.fields", path))
         drop_form_fields_added_since_release(j, "name", of_docket, is_changed);
     json_array_foreach(j, i, inner)
         TRY(substitute_legacy_captions_recursively(inner, path, is_changed));

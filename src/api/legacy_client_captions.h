@@ -6,9 +6,9 @@
 
 #include "host/http_server.h"
 
-/* Rewrites a JSON response for clients of the released version: restores the old captions and
- * removes the optional form fields added since. `answer` must not share objects with other JSON
- * values. Sets *is_changed if it changed something. */
+/* Rewrites a JSON response for clients of an earlier release: restores the old captions and removes
+ * the optional form fields added since. `answer` must not share objects with other JSON values.
+ * Sets *is_changed if it changed something. */
 enum gz_err legacy_captions_substitute_in_json(json_t *answer, bool *is_changed);
 /* Rewrites a JSON reply to use the Chinese captions and form fields of the earlier release, unless
  * the request has the header `X-Captions: current`. A download is left unchanged. */

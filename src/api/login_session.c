@@ -57,7 +57,7 @@ enum gz_err login_session_begin(struct db *db, enum route_listener listener,
             : known.has_real_name_account && ((unsigned)listener & COMMAND_LISTENERS) == 0;
     DB_BEGIN(db);
     if (derive_session_and_csrf_tokens(old_cookie, &old)) TRY(session_end(db, &old.row.token_hash));
-    if (is_only_one) TRY(session_mark_earlier_as_replaced(db, listener, who->id));
+    if (is_only_one) TRY(session_mark_replaced_by_new_sign_in(db, listener, who->id));
     TRY(session_add(db, &out->row));
     return db_commit(db);
 }
@@ -106,7 +106,7 @@ void login_session_record_activity(struct db *db, const struct login_session *s,
     enum { PATIENT_S = 120 };
     const int64_t unseen_s = now.s - s->row.last_seen_s;
     if (unseen_s < PAGE_SEEN_EVERY_S || outage_is_on()) return;
-    if (unseen_s < PATIENT_S && session_write_lock_is_held(db)) return;
+    if (unseen_s < PATIENT_S && session_write_would_block(db)) return;
     const enum gz_err e = store_last_activity(db, s->row.id, now);
     if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a session was not extended: %s", err_name(e));
 }

@@ -170,9 +170,9 @@ static enum gz_err refuse_cross_site(struct http_reply *reply)
 
 /* Counts a sign-in or sign-out against the route's rate limit. The limit applies per account, or
  * per IP address if `who` is NULL. GZ_DENIED: the error response is already in the reply. */
-static enum gz_err rate_limit_session_request(const struct page_site    *s,
-                                              const struct http_request *r,
-                                              const struct account *who, struct http_reply *reply)
+static enum gz_err rate_limit_sign_in_or_out(const struct page_site    *s,
+                                             const struct http_request *r,
+                                             const struct account *who, struct http_reply *reply)
 {
     struct page_call call = {.request = r, .now = clock_now(), .reply = reply};
     struct routed    found;
@@ -202,9 +202,10 @@ static enum gz_err check_credentials(const struct page_site *s, struct page_call
     TRY(sign_in_limiter_admit_attempt(&pass, call->reply));
     enum gz_err e =
         s->authenticator.sign_in(s->authenticator.ctx, body, call->now, &call->who, &call->why);
-    /* An account that signs in too often is refused even with correct credentials. The refusal
-     * counts as a failed attempt, because checking credentials costs a database write. */
-    if (e == GZ_OK) e = rate_limit_session_request(s, r, &call->who, call->reply);
+    /* An account that signs in too often is refused even with the right password. This counts as a
+     * failed attempt, so that the network is eventually blocked: each check costs a database
+     * write. */
+    if (e == GZ_OK) e = rate_limit_sign_in_or_out(s, r, &call->who, call->reply);
     return sign_in_limiter_finish_attempt(&pass, e, call->reply);
 }
 
@@ -253,11 +254,11 @@ static enum gz_err sign_out(const struct page_site *s, const struct http_request
     if (found == GZ_OK &&
         s->authenticator.load_account(s->authenticator.ctx, session.row.user_id, &call) == GZ_OK)
         audit_note_set_account(&call.who);
-    /* Signing out of an existing session is never rate-limited. A request with an unknown cookie is
-     * rate-limited instead, and does not write to the database. */
+    /* A sign-out with a valid session cookie is always allowed. One with an unknown cookie is
+     * rate-limited, and does not write to the database. */
     enum gz_err e = GZ_OK;
     if (found != GZ_MISSING) e = outage_is_on() ? GZ_BUSY : login_session_end(db, cookie);
-    else if (rate_limit_session_request(s, r, NULL, reply) == GZ_DENIED) return GZ_OK;
+    else if (rate_limit_sign_in_or_out(s, r, NULL, reply) == GZ_DENIED) return GZ_OK;
     /* The cookie is cleared even if the session could not be ended in the database. */
     if (e != GZ_OK && found == GZ_OK)
         log_line(LOG_WARNING, "pages", "a session is left to expire: %s", err_name(e));

@@ -17,7 +17,8 @@
 #include "store/db/db_pool.h"
 #include "store/people/user_account.h"
 
-/* What the sign-in check loaded about the caller, so that the handler need not read it again. */
+/* The data that was loaded while authenticating the caller, kept so that the handler need not read
+ * it again. */
 struct cached_caller_data {
     void *data; /* NULL if nothing about the caller is cached. */
     void (*free)(void *data);
@@ -35,7 +36,7 @@ struct page_call {
     struct time                now;
     const struct bytes        *path_values; /* The values of the route's {placeholders}. */
     const json_t              *body;        /* A POST's JSON object; otherwise NULL. */
-    struct multipart          *files; /* Uploaded files (page_form_upload.h); otherwise NULL. */
+    struct multipart          *files;       /* The uploaded files; NULL if the request has none. */
     /* The error message for the user, if the handler refuses the request. */
     struct buf                 why;
     /* A handler that does not return JSON writes its response here, including the HTTP status. */
@@ -87,7 +88,8 @@ struct page_site {
     struct page_authenticator authenticator;
     struct page_house         house;
     struct db_pool           *pool;
-    size_t                    form_max; /* Byte limit of a form with files (page_form_upload.h). */
+    /* The most bytes in a submitted form with uploaded files. */
+    size_t                    form_max;
     /* The error message for a form upload that exceeds `form_max`. */
     const char               *form_too_large_message;
     size_t                    route_lists_n;

@@ -50,7 +50,7 @@ struct destruction_order_signers {
     bool                      includes_destroyer;
 };
 
-static enum gz_err count_destruction_signer(void *ctx, int64_t account, struct time at)
+static enum gz_err count_signer_of_destruction_order(void *ctx, int64_t account, struct time at)
 {
     struct destruction_order_signers *signers = ctx;
     (void)at;
@@ -71,7 +71,7 @@ enum gz_err permit_check_order(struct db *db, struct bytes order, struct buf *wh
     if (hash_destruction_order(order, digest) == GZ_OK)
         TRY(sensitive_actions_visit_since(
             db, &(struct sensitive_action){.act = ACT_LOAN_ORDER, .target = digest},
-            count_destruction_signer, &signers));
+            count_signer_of_destruction_order, &signers));
     if (signers.n >= DESTROY_OPERATORS && !signers.includes_destroyer) return GZ_OK;
     return refuse(why, GZ_DENIED,
                   signers.includes_destroyer

@@ -3,9 +3,9 @@
 #include "core/crypto/hash.h"
 #include "host/turn.h"
 
-/* The rate-limit counters form a fixed-size hash table. A new caller evicts the counter in its
- * bucket whose rate-limit period ends first. Anonymous callers have short periods and are limited
- * in number, so they evict only one another. */
+/* The rate-limit counters form a fixed-size hash table. In a full bucket, a new caller replaces the
+ * counter that expires first. Anonymous callers' counters expire soon, so a flood of such callers
+ * cannot evict the counters of signed-in users. */
 enum { COUNTER_BUCKETS = 4096, SLOTS_PER_BUCKET = 16, SHORT_WAIT_S = 2 };
 
 struct rate_limit_counter {

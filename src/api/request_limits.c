@@ -155,7 +155,7 @@ static void release_download_slot(void *reservation)
     free(reservation);
 }
 
-static void keep_download_counted_until_sent(struct request_limit_check *b)
+static void hold_rate_limit_slot_until_file_sent(struct request_limit_check *b)
 {
     struct rate_limit_reservation *reservation = malloc(sizeof *reservation);
     if (reservation == NULL) return;
@@ -169,7 +169,7 @@ void request_limits_record_usage(struct request_limit_check *b)
 {
     const struct budget *limits = budget_of(b->kind);
     if (b->kind == BUDGET_NONE || b->call->reply->status >= 400) return;
-    if (limits->held_bytes > 0) keep_download_counted_until_sent(b);
+    if (limits->held_bytes > 0) hold_rate_limit_slot_until_file_sent(b);
     /* The request has already taken effect, so a failure to count it is only logged. */
     const enum gz_err e = limits->day.steps == 0 ? GZ_OK : store_daily_usage(b);
     if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a step was not counted: %s", err_name(e));

@@ -6,8 +6,8 @@
 #include "host/host.h"
 
 struct cached_response {
-    /* `next`, `key`, `in_use_n` and `last_used_ms` are protected by the lock of the whole cache,
-     * not by this entry's lock. */
+    /* The lock of the whole cache, not this entry's lock, protects this member and the next
+     * three. */
     struct cached_response *next;
     struct hash             key;
     size_t                  in_use_n;
@@ -15,8 +15,8 @@ struct cached_response {
 
     /* Protects the response's text, version, digest and the other fields below. */
     pthread_mutex_t lock;
-    /* The version of the response's sources, and the hash of its text. An all-zero version means
-     * that nothing is built yet. */
+    /* `version` is a hash that changes with the response's source data; all zero until the first
+     * build. `digest` is the hash of the response's text. */
     struct hash     version, digest;
     /* When the cached response was last confirmed to be current. */
     int64_t         validated_ms;
@@ -25,20 +25,20 @@ struct cached_response {
         excluded_accounts; /* The accounts to which a shared response does not apply. */
 };
 
-void cache_version_hash_number(struct hasher *version, uint64_t n)
+void cache_version_add_number(struct hasher *version, uint64_t n)
 {
     uint8_t wire[sizeof n];
     write_be64(wire, n);
     hasher_add(version, BYTES_OF(wire));
 }
 
-void cache_version_hash_access_scope(struct hasher *version, const struct permission_request *p)
+void cache_version_add_access_scope(struct hasher *version, const struct permission_request *p)
 {
     const struct bytes unit = bytes_str(p->unit);
-    cache_version_hash_number(version, p->role);
-    cache_version_hash_number(version, unit.n);
+    cache_version_add_number(version, p->role);
+    cache_version_add_number(version, unit.n);
     hasher_add(version, unit);
-    cache_version_hash_number(version, p->head_branch.n);
+    cache_version_add_number(version, p->head_branch.n);
     if (p->head_branch.n > 0) hasher_add(version, p->head_branch);
 }
 
@@ -105,8 +105,8 @@ static bool is_over_rebuild_time_budget(struct response_cache *k, int64_t now_ms
     return owed_ms > RESPONSE_BUILD_SHARE * RESPONSE_BUILD_BURST_MS;
 }
 
-/* Charges the time spent building a response against the time that the cache may spend on rebuilds.
- * The excess is capped, so that polling pages get current responses again soon after a burst of
+/* Deducts the duration of one rebuild from the time that the cache may spend on rebuilds. The
+ * budget can be overdrawn only by a fixed amount, so that rebuilds resume soon after a burst of
  * load. */
 static void deduct_rebuild_time_from_budget(struct response_cache *k, int64_t begun_ms)
 {
@@ -146,9 +146,8 @@ static enum gz_err rebuild_response_if_outdated(struct response_cache *k, struct
     return GZ_OK;
 }
 
-/* Refreshes the cached response that several accounts share, and reports whether the caller needs a
- * personal response instead. If the last build already excluded the caller's account, nothing is
- * refreshed. The entry's lock must be held. */
+/* Refreshes a cached response that several accounts share. If the response does not apply to the
+ * caller's account, sets *needs_personal_response. The entry's lock must be held. */
 static enum gz_err refresh_shared_response(struct response_cache *k, struct cached_response *a,
                                            const struct cached_response_request *q,
                                            bool *needs_personal_response)
@@ -160,9 +159,9 @@ static enum gz_err refresh_shared_response(struct response_cache *k, struct cach
     return GZ_OK;
 }
 
-/* Copies a cached response to *out. If `needs_personal_response` is NULL, it copies the caller's
- * personal response. Otherwise it copies the shared response, or sets that flag if the shared one
- * does not apply to the caller. */
+/* Copies a cached response to *out. Pass NULL for `needs_personal_response` to get the response
+ * cached for this account alone. Otherwise the response that accounts share is copied; if it does
+ * not apply to this account, the flag is set instead. */
 static enum gz_err copy_cached_response(struct response_cache                *k,
                                         const struct cached_response_request *q,
                                         bool *needs_personal_response, struct buf *out,
@@ -170,10 +169,10 @@ static enum gz_err copy_cached_response(struct response_cache                *k,
 {
     struct hasher key;
     hasher_init(&key, SUITE_GM);
-    cache_version_hash_number(&key, needs_personal_response == NULL ? (uint64_t)q->permit->account
-                                                                    : UINT64_MAX);
-    cache_version_hash_number(&key, q->permit->act);
-    cache_version_hash_access_scope(&key, q->permit);
+    cache_version_add_number(&key, needs_personal_response == NULL ? (uint64_t)q->permit->account
+                                                                   : UINT64_MAX);
+    cache_version_add_number(&key, q->permit->act);
+    cache_version_add_access_scope(&key, q->permit);
     hasher_add(&key, q->route_key);
     pthread_mutex_lock(&k->lock);
     struct cached_response *a = acquire_cache_entry(k, hasher_end(&key));

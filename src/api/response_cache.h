@@ -9,7 +9,7 @@
 #include "compliance/permission_table.h"
 #include "core/crypto/hash.h"
 
-/* Each call evicts the responses that exceed these limits, the least recently used first. */
+/* The limits of the cache. Responses beyond them are evicted, the least recently used first. */
 enum {
     RESPONSE_CACHE_MAX = 4096,
     RESPONSE_CACHE_SIZE_MAX = 64 * 1024 * 1024,
@@ -58,6 +58,6 @@ struct cached_response_request {
 enum gz_err response_cache_get(struct response_cache *k, const struct cached_response_request *q,
                                struct buf *out, struct hash *digest);
 
-void cache_version_hash_number(struct hasher *version, uint64_t n);
+void cache_version_add_number(struct hasher *version, uint64_t n);
 /* Adds to a cache version hash everything that determines which loans the user may see. */
-void cache_version_hash_access_scope(struct hasher *version, const struct permission_request *p);
+void cache_version_add_access_scope(struct hasher *version, const struct permission_request *p);

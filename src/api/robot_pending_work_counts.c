@@ -24,7 +24,7 @@ struct robot_pending_work_counter {
     struct robot_pending_work_counts *out;
 };
 
-static void count_and_track_oldest(size_t *count, int64_t *oldest_ms, int64_t at_ms)
+static void count_item_and_track_oldest_time(size_t *count, int64_t *oldest_ms, int64_t at_ms)
 {
     if ((*count)++ == 0 || at_ms < *oldest_ms) *oldest_ms = at_ms;
 }
@@ -35,7 +35,7 @@ static enum gz_err count_unanswered_question(void *ctx, const struct robot_quest
     DEFER(robot_task_fini) struct robot_task t = {0};
     TRY(robot_task_get(c->access->db, q->task_id, &t));
     if (loan_access_checker_may_see(c->access, t.matter_id))
-        count_and_track_oldest(&c->out->questions, &c->out->oldest_question_ms, q->at_ms);
+        count_item_and_track_oldest_time(&c->out->questions, &c->out->oldest_question_ms, q->at_ms);
     return GZ_OK;
 }
 
@@ -43,7 +43,8 @@ static enum gz_err count_stopped_task(void *ctx, const struct robot_task_metadat
 {
     const struct robot_pending_work_counter *c = ctx;
     if (h->state == ROBOT_STOPPED && loan_access_checker_may_see(c->access, h->matter_id))
-        count_and_track_oldest(&c->out->stopped_tasks, &c->out->oldest_stopped_ms, h->ended_ms);
+        count_item_and_track_oldest_time(&c->out->stopped_tasks, &c->out->oldest_stopped_ms,
+                                         h->ended_ms);
     return GZ_OK;
 }
 
@@ -51,7 +52,7 @@ static enum gz_err count_unconfirmed_scan(void *ctx, const struct scanned_docume
 {
     const struct robot_pending_work_counter *c = ctx;
     if (loan_access_checker_may_see(c->access, p->matter_id))
-        count_and_track_oldest(&c->out->scans, &c->out->oldest_scan_ms, p->changed_ms);
+        count_item_and_track_oldest_time(&c->out->scans, &c->out->oldest_scan_ms, p->changed_ms);
     return GZ_OK;
 }
 
@@ -71,20 +72,20 @@ static enum gz_err build_pending_work_counts(void                     *access,
     return buf_add(out, (struct bytes){(const uint8_t *)&w, sizeof w});
 }
 
-/* Computes the cache version of the counts of pending robot work. The version changes with the
- * robots' work, and also when a loan moves to another sub-branch or is destroyed. */
-static enum gz_err hash_pending_work_version(void *access, struct hasher *version)
+/* Computes a hash that changes whenever the cached counts may be outdated: when the robots' work
+ * changes, or a loan moves to another sub-branch or is destroyed. */
+static enum gz_err compute_work_counts_cache_version(void *access, struct hasher *version)
 {
     const struct loan_access_checker *v = access;
     uint64_t                          robots;
     int64_t                           moves, loans;
     TRY(table_change_count_get(v->db, CHANGES_OF_ROBOTS, &robots));
-    cache_version_hash_number(version, robots);
+    cache_version_add_number(version, robots);
     if (permission_target_is_in_scope(v->permit, &(struct permission_target){0})) return GZ_OK;
     TRY(newest_contract_or_correction_id(v->db, &moves));
     TRY(loan_change_feed_last_position(v->db, &loans));
-    cache_version_hash_number(version, (uint64_t)moves);
-    cache_version_hash_number(version, (uint64_t)loans);
+    cache_version_add_number(version, (uint64_t)moves);
+    cache_version_add_number(version, (uint64_t)loans);
     return GZ_OK;
 }
 
@@ -96,7 +97,7 @@ enum gz_err robot_pending_work_counts_get(struct response_cache            *cach
                                               .permit = v->permit,
                                               .is_shared = true,
                                               .ctx = v,
-                                              .read_version = hash_pending_work_version,
+                                              .read_version = compute_work_counts_cache_version,
                                               .build = build_pending_work_counts};
     DEFER(buf_fini) struct buf           counts = {0};
     struct hash                          digest;

@@ -14,7 +14,8 @@ static bool path_matches_template(struct bytes template, struct bytes path, stru
 /* Matches a path against a route template that begins with a {placeholder}. The placeholder takes
  * the shortest value that lets the rest of the path match. */
 /* NOLINTNEXTLINE(misc-no-recursion): once for each brace of a template of ours */
-static bool path_matches_placeholder(struct bytes template, struct bytes path, struct bytes *values)
+static bool path_matches_template_at_placeholder(struct bytes template, struct bytes path,
+                                                 struct bytes *values)
 {
     const size_t       close = bytes_find(template, '}');
     const struct bytes behind = bytes_slice(template, close + 1, template.n);
@@ -34,8 +35,8 @@ static bool path_matches_template(struct bytes template, struct bytes path, stru
     const size_t open = bytes_find(template, '{');
     if (open == template.n) return bytes_eq(template, path);
     return bytes_starts(path, bytes_slice(template, 0, open)) &&
-           path_matches_placeholder(bytes_slice(template, open, template.n),
-                                    bytes_slice(path, open, path.n), values);
+           path_matches_template_at_placeholder(bytes_slice(template, open, template.n),
+                                                bytes_slice(path, open, path.n), values);
 }
 
 /* Returns whether the JSON body meets a route's condition. "" always matches. ":drop" requires the

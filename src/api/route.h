@@ -34,8 +34,8 @@ enum route_access_rule {
     /* The caller's role must have the route's permission. Other callers get GZ_DENIED with an error
      * message specific to the action. */
     ASKS_ROLE_WORDS,
-    /* The caller's role must have the route's permission. For backward compatibility, the roles
-     * that existed in the product's first release are admitted even without it. */
+    /* The caller's role needs the route's permission, unless it is one of the roles of the
+     * product's first release. Those are always admitted, for backward compatibility. */
     ASKS_NAME,
     ASKS_NOTHING /* No role is checked: anybody who can open the local socket is admitted. */
 };
@@ -63,8 +63,8 @@ struct routed {
 /* Finds the request's route on this listener. `body` may be NULL. GZ_MISSING: there is none. */
 enum gz_err route_find(enum route_listener listener, const struct http_request *r,
                        const json_t *body, struct routed *out);
-/* Returns whether a handler registered under `name` serves this route. The handler of "POST /x"
- * also serves "POST /x:drop". */
+/* Returns whether the handler registered as `name` serves this route. A route's condition on the
+ * body is ignored: the handler of "POST /x" also serves "POST /x:drop". */
 bool        route_is(const struct route *route, const char *name);
 /* Returns whether this role may call the route. */
 bool        route_admits(const struct route *route, enum role role);

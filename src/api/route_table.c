@@ -455,8 +455,8 @@ const struct route     route_table[] = {
     {SOCKET, "POST /control/cases:done", ACT_TASK_DONE, ASKS_NAME},
     {SOCKET, "POST /control/cases:take", ACT_SUIT_ENTER, ASKS_NAME},
 
-    /* Commands that control the RPA robots. They are served on the bank's command socket and on the
-     * robots' own socket, which admits only the actions that robots are permitted. */
+    /* Commands that control the RPA robots. Staff send them on the bank's command socket. The
+     * robots have a separate socket, which accepts only the commands that robots may use. */
     {ROBOTS, "POST /control/robots:list", ACT_ROBOT_READ, ASKS_NAME},
     {ROBOTS, "POST /control/robots:collect", ACT_ROBOT_COLLECT, ASKS_NAME},
     {ROBOTS, "POST /control/robots:reply", ACT_ROBOT_STEER, ASKS_NAME},

@@ -42,7 +42,7 @@ enum gz_err sensitive_action_check_prerequisites(struct db_pool *pool, struct pa
     DEFER(buf_fini) struct buf reason = {0};
     if (!security_state->has_real_name_account) return GZ_OK;
     TRY(request_read_reason_for_action(call->request, call->body, &reason));
-    const struct user_training_reason_and_totp facts = {
+    const struct sensitive_action_facts facts = {
         call->now, security_state->trained_until, security_state->last_totp_at,
         security_state->has_valid_totp, buf_bytes(&reason)};
     const enum permission_verdict verdict = action_check_prerequisites(&call->permit, &facts);

@@ -14,15 +14,15 @@ enum {
     MINUTE_S = 60,
     CROWDED_RETRY_S = 3,
     KNOWN_NETWORKS_MAX = 1024,
-    /* A wrong password blocks the sign-in queue for this long. The pause frees the processor for
-     * other work, and hides whether the failure had to be written to an account. */
+    /* After a wrong password, the next sign-in waits this long. The pause frees the processor for
+     * other work. It also keeps the response time from revealing whether an account was updated. */
     REFUSAL_MS = 150,
 };
 
 struct sign_in_method_limits {
-    /* The most sign-ins that may be queued when a request arrives from an unknown IP network, and
-     * from one with an earlier successful sign-in. 0: the method hashes no password and needs no
-     * queue. */
+    /* The longest sign-in queue that a new request may join. The second limit applies to IP
+     * networks from which somebody has signed in before. 0: this method checks no password and has
+     * no queue. */
     unsigned             queue_max, known_network_queue_max;
     struct failure_limit failure_limit;
     /* True if the user signs in with a ticket (a random token) instead of a password. Tickets

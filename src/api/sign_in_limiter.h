@@ -40,8 +40,8 @@ struct rate_limited_sign_in sign_in_limiter_classify_attempt(enum route_listener
  * is refused, and the error response is already in the reply. */
 enum gz_err                 sign_in_limiter_admit_attempt(struct rate_limited_sign_in *attempt,
                                                           struct http_reply           *reply);
-/* Ends a sign-in attempt; call it once for each admitted attempt. `check_result` is the result of
- * checking the credentials, and GZ_DENIED counts as a failed sign-in. Returns `check_result`, or
- * writes an error response and returns GZ_BUSY. */
+/* Ends a sign-in attempt; call it once for each admitted attempt. Pass the result of checking the
+ * credentials: GZ_DENIED counts as a failed sign-in. Normally returns that result. GZ_BUSY: an
+ * error response was written instead. */
 enum gz_err sign_in_limiter_finish_attempt(const struct rate_limited_sign_in *attempt,
                                            enum gz_err check_result, struct http_reply *reply);

@@ -3,7 +3,8 @@
 #pragma once
 #include "api/page_site.h"
 
-/* One upload endpoint. Its callbacks' errors are sent like those of a page_handler. */
+/* The settings and callbacks of one URL that accepts uploads. If a callback fails, the client gets
+ * an error response with the message in `why`. */
 struct streamed_upload_endpoint {
     const char *path; /* The full path, such as "/api/intake/files". */
     size_t      body_max;

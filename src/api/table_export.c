@@ -50,7 +50,8 @@ static enum gz_err audit_table_export(const json_t *list, size_t *rows_n)
     return GZ_OK;
 }
 
-static enum gz_err post_log_table_printout(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_record_printout_in_audit_log(void *ctx, struct page_call *call,
+                                                     json_t **answer)
 {
     DEFER(buf_fini) struct buf stamp = {0};
     size_t                     rows_n;
@@ -60,7 +61,8 @@ static enum gz_err post_log_table_printout(void *ctx, struct page_call *call, js
     return json_assign_or_fail_if_null(answer, json_pack("{ss%}", "stamp", stamp.p, stamp.n));
 }
 
-const struct page_route list_print_route = {"POST /api/lists/print", post_log_table_printout};
+const struct page_route list_print_route = {"POST /api/lists/print",
+                                            post_record_printout_in_audit_log};
 
 /* --- exporting a list as an Excel file -------------------------------------------------------- */
 

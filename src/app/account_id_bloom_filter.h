@@ -1,5 +1,5 @@
-/* A Bloom filter of user account IDs. It records which users an HTTP response concerns personally.
- * It may give false positives, but never false negatives. {0} is the empty set. */
+/* A Bloom filter of user account IDs, used to note the users for whom an HTTP response has personal
+ * content. It may give false positives, but never false negatives. {0} is the empty set. */
 #pragma once
 #include <stdbool.h>
 #include <stdint.h>

@@ -11,10 +11,11 @@ enum { AUDIT_REFERENCE_SIZE = 65 };
 struct audit_object {
     /* The object's ID or reference number, never a person's name. */
     char        number[AUDIT_NAME_SIZE];
-    /* The loan to which the object belongs. 0 if there is none, or if `number` already identifies
-     * the loan. */
+    /* The ID of the loan that the object belongs to. 0 if there is none, or if the object is the
+     * loan itself. */
     int64_t     matter_id;
-    /* A static error code, set if the request was refused for this object only. */
+    /* Set if a request on several objects was refused for this one: the error code, a static
+     * string. */
     const char *refusal;
     /* On the bank's server: the reference of the loan's suit. May be empty. */
     char        suit[AUDIT_REFERENCE_SIZE];

@@ -115,7 +115,7 @@ void audit_note_set_reason(struct bytes remark)
     if (current_note != NULL) audit_entry_set_reason(&current_note->entry, remark);
 }
 
-void audit_note_set_label_of_handled_item(const char *label)
+void audit_note_set_item_description(const char *label)
 {
     if (current_note == NULL) return;
     audit_copy_text(bytes_str(label), current_note->entry.item_label,

@@ -1,6 +1,6 @@
-/* Collects audit details about the request that the calling thread is handling. Routers note the
- * caller, and code that opens an object notes that object. api/audit_request.h turns the note into
- * audit log lines. Outside a request these functions do nothing. */
+/* Collects, per thread, what the audit log needs to know about the current HTTP request: who made
+ * it, and which loans or filings it opened. api/audit_request.h then writes the log lines. Outside
+ * a request these functions do nothing. */
 #pragma once
 #include "app/audit_entry.h"
 
@@ -16,8 +16,8 @@ void audit_note_mark_access_granted(void);
  * that only lists loans does not record them. */
 void audit_note_add_accessed_object(struct bytes number);
 void audit_note_loan(int64_t matter_id);
-/* Sets the suit reference that the audit log will record with the next loan that this request
- * accesses. Call this before loan_check_user_access_and_audit. */
+/* Sets the suit reference for the audit log line of the loan that this request is about to open.
+ * Call this before loan_check_user_access_and_audit. */
 void audit_note_set_suit_for_next_loan(struct bytes reference);
 /* Records, for the audit log, that the request accesses a filing at a court. The ID is needed
  * because two filers may use the same reference. */
@@ -25,8 +25,8 @@ void audit_note_add_accessed_filing(const char *reference, int64_t id);
 /* Records in the audit log that a certificate was issued for this loan, but only if the user asked
  * for certificates. Certificates that other actions issue internally are not logged. */
 void audit_note_certificate(int64_t matter_id);
-/* Records for the audit log that the request was refused for the most recently noted object only.
- * `error_code` must be a static string. If that object is noted again, it gets another log line. */
+/* Notes for the audit log that the request was refused for the object noted last, while its other
+ * objects are unaffected. `error_code` must be a static string. */
 void audit_note_mark_last_object_refused(const char *error_code);
 /* Clears the list of objects that the current request will write to the audit log. A bulk request
  * calls this after checking access to all its objects and before its first transaction. It then
@@ -38,7 +38,7 @@ void audit_note_set_reason(struct bytes remark);
 /* Notes for the audit log what the user has entered, drafted or downloaded, such as 收到判决书
  * (judgment received). `label` must be fixed program text, never user data, because the log is not
  * encrypted. */
-void audit_note_set_label_of_handled_item(const char *label);
+void audit_note_set_item_description(const char *label);
 /* Notes how many items a list or an export showed. */
 void audit_note_set_number_of_items_listed(size_t item_count);
 

@@ -82,10 +82,9 @@ static const char *docket_entry_event_time(const json_t *stored)
     return json_member_str(stored, json_object_get(stored, "when") != NULL ? "when" : "at");
 }
 
-/* Marks the docket entry that the cancelling entry at `index` refers to. The candidate that best
- * matches the entry time `at` and the event time `when` wins, and among equals the newest. Neither
- * time suffices alone: an entry typed again after a restore has a new `at`, and two entries can
- * share one `at`. */
+/* Marks as cancelled the docket entry that the entry at `index` cancels. The match uses both the
+ * time of entry (`at`) and the time of the event (`when`), because `at` is not unique and changes
+ * if an entry is retyped after a database restore. Of equal matches, the newest wins. */
 static void mark_cancelled_docket_entry(const json_t *list, struct docket_entry *all, size_t index)
 {
     const struct docket_entry *strike = &all[index];
@@ -108,9 +107,9 @@ static void mark_cancelled_docket_entry(const json_t *list, struct docket_entry 
     if (found != NULL) found->is_struck = true;
 }
 
-/* A court's notice (the docket entry at `notice_index`) may supply the PDF of an earlier entry,
- * which it names in its field `paper_of`. Returns that earlier entry's index. Returns SIZE_MAX if
- * it is not found, as when it was typed in again after a database restore. */
+/* A court's notice may deliver the PDF for an earlier docket entry. Returns the index of that
+ * earlier entry, given the notice's index. Returns SIZE_MAX if no entry has the time and code that
+ * the notice names. */
 static size_t find_docket_entry_that_notice_refers_to(const json_t *list, size_t notice_index)
 {
     const json_t *named = json_object_get(json_array_get(list, notice_index), "paper_of");
@@ -179,9 +178,9 @@ json_t *docket_entry_stored_json(const json_t *status, const struct docket_entry
     return e == NULL ? NULL : json_array_get(json_object_get(status, "docket"), e->index);
 }
 
-/* The court may report a decision first and send its PDF later, in a docket entry of the type
- * `notice`. That entry either refers to the decision's entry, or is recognised by the standard file
- * name of such a decision. */
+/* The court may report a decision first, and send its PDF later with a notice. Such a notice is
+ * recognised by its reference to the decision's docket entry, or by the PDF's standard file
+ * name. */
 const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t        *status,
                                                                const struct docket *d)
 {

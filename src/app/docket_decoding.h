@@ -15,8 +15,8 @@ void                docket_fini(struct docket *d); /* Frees the contents; for us
 struct docket_entry docket_entry_decode(const json_t *stored);
 /* Returns the JSON of an entry that was decoded from this status. Borrowed; NULL if `e` is NULL. */
 json_t             *docket_entry_stored_json(const json_t *status, const struct docket_entry *e);
-/* Returns the docket entry with the PDF of the current decision
- * (docket_find_standing_court_decision), or NULL if no PDF has arrived. */
+/* Returns the docket entry that holds the PDF of the court's currently valid decision, or NULL if
+ * no PDF has arrived. */
 const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t        *status,
                                                                const struct docket *d);
 

@@ -59,8 +59,9 @@ static const char *docket_field_label(const char *name)
     return NULL;
 }
 
-/* Whether the docket entry's text already states its result. Some entries repeat it there, for
- * banks whose older program does not know the result's code. */
+/* Whether the docket entry's text already states the outcome, which then need not be shown twice.
+ * The court repeats some outcomes in the text, because older bank software does not know their
+ * codes. */
 static bool docket_entry_text_states_result(const struct docket_entry *e, const char *result)
 {
     const uint64_t worded = DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL) |
@@ -73,8 +74,8 @@ static enum gz_err append_docket_entry_details(const struct docket_entry *e,
                                                const char *party_label, const json_t *set_aside,
                                                struct buf *out)
 {
-    /* Show the outcome code that the court stored in the docket entry, never one that this program
-     * inferred. If the entry cancels another entry, that field holds the cancelled entry's code. */
+    /* Use the stored text result_name, because e->result may have been inferred by this program. In
+     * an entry that cancels another, result_name is the cancelled entry's code. */
     const char *result = e->code == DOCKET_STRUCK
                              ? docket_code_label(docket_code_from_name(e->result_name))
                              : docket_outcome_label(docket_outcome_from_name(e->result_name));

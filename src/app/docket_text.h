@@ -1,6 +1,5 @@
-/* Chinese display text for docket entries, the same on every page. `labels` come from the courts'
- * acceptance rules and may be NULL. They cover the codes that have no label in
- * docket_entry_codes.h. */
+/* Builds the Chinese display text of docket entries. The parameter `labels` holds the court's own
+ * labels, for entry codes that this program has no label for. It may be NULL. */
 #pragma once
 #include "app/docket_decoding.h"
 

@@ -1,6 +1,5 @@
-/* Says whether staff must use individual real-name accounts (the setting `people: named`).
- * Thread-safe. The mode can be switched on while the process runs: people_refresh
- * (app/people/second_factor.h) reads it from the database. */
+/* Holds the setting that requires every staff member to use a personal, real-name account (`people:
+ * named`). It can be switched on while the process runs. Thread-safe. */
 #pragma once
 #include <stdbool.h>
 

@@ -224,8 +224,8 @@ static bool decode_interest(const json_t *json, struct memory_pool *pool, struct
            dated_amounts_decode(json_object_get(json, "bases"), pool, &p->bases);
 }
 
-static bool decode_settlement(const json_t *json, struct memory_pool *pool,
-                              struct judgment_orders *p)
+static bool decode_settlement_terms(const json_t *json, struct memory_pool *pool,
+                                    struct judgment_orders *p)
 {
     struct judgment_rate rate;
     bool fits = dated_amounts_decode(json_object_get(json, "instalments"), pool, &p->instalments);
@@ -258,7 +258,7 @@ enum gz_err judgment_orders_from_json(const json_t *json, struct memory_pool *po
         p.days_to_pay = read_bounded_int_member(json, "days", OPERATIVE_DAYS_MAX, &fits);
     fits = fits && decode_awarded_sums(json, &p) && decode_interest(json, pool, &p) &&
            decode_liable_parties(json_object_get(json, "liable"), pool, &p) &&
-           (!is_agreed || decode_settlement(json, pool, &p));
+           (!is_agreed || decode_settlement_terms(json, pool, &p));
     TRY(pool_check_for_failed_allocation(pool));
     if (fits) *out = p;
     return fits ? GZ_OK : GZ_MALFORMED;

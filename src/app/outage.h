@@ -15,8 +15,8 @@ enum gz_err outage_start_tracking(struct db_pool *pool);
 void        outage_stop_tracking(void);
 bool        outage_is_followed(void);
 
-/* outage_database_health and the next three functions report the database server's state, and never
- * block. */
+/* Returns the database server's last known health. Like the next three functions, it never
+ * blocks. */
 struct db_server_health outage_database_health(void);
 bool                    outage_is_on(void);
 bool                    outage_stops_reading(void);

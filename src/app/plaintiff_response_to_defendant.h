@@ -50,8 +50,8 @@ json_t                       *defendant_document_ref_json(struct defendant_docum
  * NULL. The result is borrowed. */
 json_t *defendant_document_ref_find(const json_t *list, struct defendant_document_ref key);
 
-/* A docket entry by which the court may forward a defendant's document to the plaintiff. `status`
- * is the case's status JSON, and `docket` is the docket decoded from it. */
+/* A docket entry, with its case's status JSON and decoded docket. It is examined to see whether it
+ * forwards a defendant's document to the plaintiff. */
 struct defendant_document_docket_entry {
     const json_t              *status;
     const struct docket       *docket;

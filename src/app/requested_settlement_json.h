@@ -1,6 +1,5 @@
-/* Converts the settlement plan that a filing asks the court for. It is the member `settlement` of a
- * filing (SettlementPlan in data/api/court.openapi.json). The bank encodes it, and the court
- * decodes it. */
+/* Converts to and from JSON the settlement plan that a filing asks the court to confirm. The bank
+ * encodes it and the court decodes it (SettlementPlan in data/api/court.openapi.json). */
 #pragma once
 #include <jansson.h>
 

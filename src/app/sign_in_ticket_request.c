@@ -26,7 +26,7 @@ const char *sign_in_ticket_validate_request(const json_t *body, struct time now)
     if (about != NULL && (!json_is_string(about) || json_string_length(about) > TICKET_ABOUT_MAX))
         return "about 须为案号，至多 300 字节";
     if (time_decode(bytes_str(json_member_str(body, "checked_at")), &e.checked_at) != GZ_OK ||
-        party_sign_in_handle_event(&(struct parties_tickets_and_agents){.tickets = &ticket}, &e,
+        party_sign_in_handle_event(&(struct party_sign_in_state){.tickets = &ticket}, &e,
                                    &answer) != STEP_ACCEPTED)
         return "checked_at 须为过去 300 秒以内的时间 (RFC 3339)：请重新核验身份，并核对时钟";
     assert(answer.effects.n == 0);

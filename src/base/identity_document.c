@@ -16,7 +16,7 @@ static size_t count_leading_capitals(struct bytes text)
     return n;
 }
 
-static enum check_digit format_validity_to_check_digit_result(bool is_well_formed)
+static enum check_digit ok_or_format_error(bool is_well_formed)
 {
     return is_well_formed ? CHECK_DIGIT_OK : CHECK_DIGIT_FORM;
 }
@@ -49,8 +49,8 @@ static enum check_digit check_hk_macao_taiwan_permit(struct bytes number, struct
 static enum check_digit check_foreign_resident_card_number(struct bytes number, struct date today)
 {
     if (number.n == 15)
-        return format_validity_to_check_digit_result(
-            count_leading_capitals(number) == 3 && count_digits(bytes_slice(number, 3, 15)) == 12);
+        return ok_or_format_error(count_leading_capitals(number) == 3 &&
+                                  count_digits(bytes_slice(number, 3, 15)) == 12);
     return number.n > 0 && number.p[0] == '9' ? id_number_check(number, today) : CHECK_DIGIT_FORM;
 }
 
@@ -60,15 +60,14 @@ static enum check_digit check_hong_kong_permit_number(struct bytes number, struc
 {
     (void)today;
     if (number.n != 9 && number.n != 11) return CHECK_DIGIT_FORM;
-    return format_validity_to_check_digit_result((number.p[0] == 'H' || number.p[0] == 'M') &&
-                                                 count_digits(bytes_slice(number, 1, number.n)) ==
-                                                     number.n - 1);
+    return ok_or_format_error((number.p[0] == 'H' || number.p[0] == 'M') &&
+                              count_digits(bytes_slice(number, 1, number.n)) == number.n - 1);
 }
 
 static enum check_digit check_taiwan_permit_number(struct bytes number, struct date today)
 {
     (void)today;
-    return format_validity_to_check_digit_result(number.n == 8 && count_digits(number) == 8);
+    return ok_or_format_error(number.n == 8 && count_digits(number) == 8);
 }
 
 static enum check_digit check_passport_number(struct bytes number, struct date today)
@@ -80,8 +79,7 @@ static enum check_digit check_passport_number(struct bytes number, struct date t
         if (count_digits(one) + count_leading_capitals(one) == 0) return CHECK_DIGIT_FORM;
         digits += count_digits(one);
     }
-    return format_validity_to_check_digit_result(n >= PASSPORT_MIN && n <= PASSPORT_MAX &&
-                                                 digits > 0);
+    return ok_or_format_error(n >= PASSPORT_MIN && n <= PASSPORT_MAX && digits > 0);
 }
 
 static const struct {

@@ -67,7 +67,7 @@ static uint32_t find_usual_character_for_lookalike(uint32_t r)
     return r;
 }
 
-static bool is_chinese_lookalike(uint32_t r)
+static bool is_or_looks_like_chinese_character(uint32_t r)
 {
     r = find_usual_character_for_lookalike(r);
     return (r >= 0x3400 && r <= 0x9fff) || (r >= 0x20000 && r <= 0x3ffff);
@@ -82,7 +82,8 @@ static bool is_lookalike_dot(uint32_t r)
 uint32_t lookalike_to_usual_character(uint32_t before, uint32_t code_point, uint32_t after)
 {
     if (code_point == SOFT_HYPHEN) return 0;
-    if (is_lookalike_dot(code_point) && is_chinese_lookalike(before) && is_chinese_lookalike(after))
+    if (is_lookalike_dot(code_point) && is_or_looks_like_chinese_character(before) &&
+        is_or_looks_like_chinese_character(after))
         return NAME_DOT;
     return find_usual_character_for_lookalike(code_point);
 }

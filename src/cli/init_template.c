@@ -44,7 +44,7 @@ static bool apply_template_directive(struct template_block_stack *b, struct byte
     return true;
 }
 
-static enum template_line_action effective_template_line_action(
+static enum template_line_action strongest_action_of_open_blocks(
     const struct template_block_stack *b)
 {
     enum template_line_action fate = LINE_ACTION_KEEP;
@@ -82,7 +82,7 @@ static enum gz_err fill_template(struct bytes name, const json_t *values, size_t
     assert(text.n > 0);
     for (struct bytes line; bytes_take_line(&text, &line);) {
         if (apply_template_directive(&blocks, line, values)) continue;
-        const enum template_line_action fate = effective_template_line_action(&blocks);
+        const enum template_line_action fate = strongest_action_of_open_blocks(&blocks);
         if (fate == LINE_ACTION_DROP) continue;
         if (fate == LINE_ACTION_COMMENT) TRY(buf_add_str(out, "#"));
         size_t blanks = 0;
@@ -143,7 +143,7 @@ static const char *setting_default_text(const struct config_row *row)
     return row->preset == NULL || row->preset[0] == 0 ? "\"\"" : row->preset;
 }
 
-static enum gz_err append_commented_default_setting(const struct config_row *row, struct buf *out)
+static enum gz_err append_setting_default_as_comment(const struct config_row *row, struct buf *out)
 {
     TRY(add_setting_help_comment(row, out));
     for (size_t i = 0; i < row->fields_n; i++)
@@ -165,6 +165,6 @@ enum gz_err render_config_template(const char *name, const json_t *values,
     TRY(buf_add_str(out, "\n# ==== 其余各项，所列为默认值；如需修改，请去掉行首的 # ====\n"));
     for (size_t i = 0; i < rows_n; i++)
         if (!has_setting_line(buf_bytes(&filled), &rows[i]))
-            TRY(append_commented_default_setting(&rows[i], out));
+            TRY(append_setting_default_as_comment(&rows[i], out));
     return GZ_OK;
 }

@@ -1,4 +1,4 @@
-/* The alarm codes of data/operation/alarms.tbl, with their texts. Pure. */
+/* The codes and severity levels of all alarms, with their texts for users. No I/O. */
 #pragma once
 #include "base/bytes.h"
 #include "base/err.h"

@@ -29,15 +29,16 @@ struct alarm_escalation_state {
 unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned reachable_roles,
                                int64_t now_s);
 
-/* A recipient of alarm messages, and when it was last notified since the alarm's level rose. An
- * e-mail address has its owner's role; the group chat has all roles. */
+/* A recipient of alarm messages, and when it was last notified of this alarm at its current level.
+ * A mailbox has its owner's role, and the group chat has all roles. */
 struct alarm_recipient {
     unsigned roles;
     int64_t  notified_s;
-    unsigned notified_roles; /* A bit mask of the roles in which the recipient was last notified. */
+    /* Which of the recipient's roles the last message was meant for (a bit mask). */
+    unsigned notified_roles;
 };
-/* Returns whether the recipient must get a message about the alarm now. A recipient is notified at
- * first, and again when the alarm escalates to another of its roles. A daily reminder follows,
+/* Returns whether to send the recipient a message about the alarm now. One is due whenever the
+ * alarm reaches another of the recipient's roles. After that, one reminder is due each day,
  * `daily_reminder_minute` minutes after midnight. */
 bool alarm_is_message_due(const struct alarm_recipient *r, unsigned roles_to_notify, int64_t now_s,
                           int daily_reminder_minute);

@@ -21,8 +21,8 @@ static enum alarm_transition update_alarm_from_reported_severity(struct alarm   
     if (a->cause == before) a->calm_since_ms = e->now_ms;
     a->cause = e->level;
     if (e->level <= before) return ALARM_STAYS;
-    /* The alarm rises. An acknowledgement at a lower level does not cover the higher level, so the
-     * acknowledgement is cleared. */
+    /* The alarm becomes more severe, so an earlier acknowledgement no longer counts and is
+     * cleared. */
     a->level = e->level;
     a->noted_at = (struct time){0};
     a->noted_by[0] = 0;

@@ -1,5 +1,5 @@
-/* The state machine of one alarm. An alarm begins, or gets a higher level, as soon as its cause is
- * reported. Its row in alarms.tbl specifies when it is lowered or ended. Pure: each event carries
+/* The state machine of one alarm. An alarm begins, or becomes more severe, as soon as its cause is
+ * reported. When it is lowered or ended depends on the type of alarm. No I/O: each event carries
  * the time. */
 #pragma once
 #include "base/time.h"
@@ -23,16 +23,15 @@ struct alarm {
      * condition is gone and the alarm will end soon. */
     enum alarm_level cause;
     struct time      since;
-    /* The monotonic time at which the alarm's cause was first reported as less severe than
-     * `level`. */
+    /* Since when (monotonic clock) the problem has been less severe than the alarm's `level`. */
     int64_t          calm_since_ms;
     struct time      noted_at; /* When the alarm was acknowledged at its present level, or 0. */
     char             noted_by[ALARM_NAME_SIZE];
     /* True if another process (a chain node or witness) raised this alarm. It then ends when it
      * ends there. */
     bool             is_relayed;
-    /* True if proofs that a blockchain member misbehaved were on disk, in the folder `evidence`,
-     * while this alarm was active. */
+    /* Whether files that prove a chain member's misbehaviour were found while this alarm was
+     * active. */
     bool             has_evidence;
 };
 

@@ -1,4 +1,5 @@
-/* The rules of the audit log's hash chain, and the masking of its free text. Pure. */
+/* Hashes and verifies the audit log's lines as a chain, and masks long numbers in their free text.
+ * No I/O. */
 #pragma once
 #include "core/crypto/hash.h"
 
@@ -23,8 +24,8 @@ enum audit_chain_verdict {
     AUDIT_REWRITTEN
 };
 const char              *audit_chain_verdict_name(enum audit_chain_verdict verdict);
-/* Checks an earlier recorded line count and hash of the audit log against `current_hash`, the hash
- * that the log now has at that line. `current_hash` is NULL if the log has no such line. */
+/* Checks that the audit log still matches `head`, its line count and hash as saved earlier.
+ * `current_hash` is the log's present hash at that line, or NULL if the log is shorter. */
 enum audit_chain_verdict audit_chain_verify_against_saved_hash(const struct audit_chain_head *head,
                                                                const struct hash *current_hash);
 

@@ -1,6 +1,6 @@
-/* Gives each action in the audit log a Chinese display name, from audit_names_*.tbl. A log line
- * stores only the request's route, event and matched condition. Its name is looked up on reading,
- * so old lines have names too. Pure. */
+/* Looks up the Chinese display name of an action in the audit log. A log line stores only facts
+ * about the request, such as its route. The name is found when the line is read, so old lines get
+ * names too. No I/O. */
 #pragma once
 #include "base/bytes.h"
 
@@ -52,10 +52,10 @@ struct logged_action_key {
 const struct audit_action_display_name *audit_action_find_display_name(
     struct logged_action_key act);
 
-/* Returns the first condition from the table of audit action names that the request meets, such as
- * "what=waiver", or "". The result is a static string, so no user input reaches the audit log
- * through it. value_of returns the request's value for a condition's left side, such as "what" or
- * "{name}". A value whose `p` is NULL meets no condition. */
+/* Some audit action names depend on a condition such as "what=waiver". Returns the first such
+ * condition that the request meets, or "". The result is a static string, so no user input reaches
+ * the audit log. value_of returns the request's value for a name such as "what", or bytes with a
+ * NULL pointer if it has none. */
 const char *audit_find_condition_met_by_request(const char *route, const char *event,
                                                 struct bytes (*value_of)(void        *ctx,
                                                                          struct bytes source),

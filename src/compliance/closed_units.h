@@ -1,4 +1,4 @@
-/* Sub-branches that were closed (撤并), each with the one that took over its loans. Pure. */
+/* Lists the sub-branches that were closed (撤并), each with the one that took over its loans. */
 #pragma once
 #include "compliance/permission_table.h"
 

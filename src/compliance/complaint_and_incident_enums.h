@@ -1,6 +1,6 @@
-/* The states, events and form choices of the state machines for complaints, compensation, incidents
- * and service shutdown. Kinds and states are stored by number. Each machine's first event starts a
- * new procedure. */
+/* The states, events and form choices for complaints, compensation, incidents and the service's
+ * shutdown. The database stores kinds and states by number, so never renumber them. The first event
+ * in each list opens a new case. */
 #pragma once
 
 // clang-format off

@@ -76,7 +76,7 @@ void consent_list_effects_of_withdrawal(const struct customer_consents *c, enum 
     if (!c->is_contract_active) EFFECT_ADD(effects, DO_STOP_IDENTITY_CHECK);
 }
 
-static bool was_notice_shown_to_customer_recently(struct time shown_at, struct time now)
+static bool was_shown_to_customer_recently(struct time shown_at, struct time now)
 {
     return shown_at.s != 0 && now.s - shown_at.s <= CONSENT_SHOWN_S;
 }
@@ -102,7 +102,7 @@ static enum event_refusal give_consent(struct consent_grant_status       *g,
                                        struct consent_event_side_effects *effects)
 {
     if (e->agreement == AGREEMENT_CONTRACT) return STEP_CONTRACT;
-    if (text == NULL || !was_notice_shown_to_customer_recently(g->shown_at, e->by.at) ||
+    if (text == NULL || !was_shown_to_customer_recently(g->shown_at, e->by.at) ||
         !bytes_eq(g->shown_version, text->version))
         return STEP_NOT_SHOWN;
     if (!consent_items_match_agreement(text, e->items)) return STEP_ITEMS;
@@ -132,7 +132,7 @@ static enum event_refusal apply_consent_event(struct customer_consents          
     case CONSENT_GIVE: return give_consent(g, text, e, effects);
     case CONSENT_PREVIEW_WITHDRAWAL: g->withdrawal_previewed_at = e->by.at; break;
     case CONSENT_WITHDRAW:
-        if (!was_notice_shown_to_customer_recently(g->withdrawal_previewed_at, e->by.at))
+        if (!was_shown_to_customer_recently(g->withdrawal_previewed_at, e->by.at))
             return STEP_NOT_SHOWN;
         g->state = GRANT_WITHDRAWN;
         EFFECT_ADD(effects, DO_RECORD_WITHDRAWAL);

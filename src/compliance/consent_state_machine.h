@@ -1,12 +1,13 @@
-/* The state machine of one person's consents for one loan, and of their data requests. Pure. */
+/* The state machine for one person's consents on one loan, and for that person's requests about
+ * personal data. No I/O. */
 #pragma once
 #include "compliance/consent.h"
 #include "compliance/state_machine_common.h"
 
 enum { CONSENT_SHOWN_S = 30 * 60 };
 
-/* Stands for the loan contract where an enum agreement is expected. That enum lists only the five
- * kinds of consent, so the contract reuses the value for "no agreement". */
+/* The value of enum agreement that means the loan contract. The enum lists only consents, so its
+ * "none" value is reused. */
 #define AGREEMENT_CONTRACT AGREEMENT_NONE
 /* The agreements' names, indexed by enum agreement; ends with NULL. */
 extern const char *const agreement_keys[];
@@ -18,7 +19,7 @@ struct consent_items {
 };
 bool consent_items_contain(struct consent_items items, struct bytes item);
 
-/* One published version of an agreement. */
+/* One approved version of an agreement's text, such as a consent to credit inquiries. */
 struct agreement_version {
     enum agreement       agreement;
     struct bytes         version, sm3;
@@ -45,8 +46,8 @@ struct consent_grant_status {
     struct time  shown_at, withdrawal_previewed_at;
 };
 
-/* What a customer can request about their personal data. Request types and results are stored by
- * number, so only append. The arrays of their names end with NULL. */
+/* What a customer can request about their personal data. The database stores these numbers, so add
+ * new values only at the end. */
 enum personal_data_request_type {
     DATA_REQUEST_COPY,
     DATA_REQUEST_CORRECT,
@@ -84,9 +85,9 @@ enum consent_event_kind {
     /* Shows the customer an agreement's text (fields agreement, version, sm3). Refused if that
      * version is not in force (STEP_TEXT). */
     CONSENT_SHOW,
-    /* Gives consent (fields agreement, items, until). Refused for the loan contract
-     * (STEP_CONTRACT), if the text was not just shown (STEP_NOT_SHOWN), if the items do not fit the
-     * text (STEP_ITEMS), or if the end date has passed (STEP_PAST). */
+    /* Gives consent to an agreement. Refused if that is the loan contract (STEP_CONTRACT), if its
+     * text was not just shown (STEP_NOT_SHOWN), if the chosen purposes (`items`) do not match it
+     * (STEP_ITEMS), or if `until` has passed (STEP_PAST). */
     CONSENT_GIVE,
     CONSENT_PREVIEW_WITHDRAWAL, /* Shows what withdrawing `agreement` would stop. */
     /* Withdraws consent (field agreement). Refused unless the customer was just shown the
@@ -115,6 +116,7 @@ struct consent_event {
 };
 enum event_refusal consent_handle_event(struct customer_consents *c, const struct consent_event *e,
                                         struct consent_event_side_effects *effects);
-/* Appends an effect for each use of data that withdrawing this consent would stop. */
+/* Lists in `effects` each use of personal data, such as credit inquiries, that withdrawing this
+ * consent would stop. */
 void consent_list_effects_of_withdrawal(const struct customer_consents *c, enum agreement a,
                                         struct consent_event_side_effects *effects);

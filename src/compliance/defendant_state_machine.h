@@ -22,7 +22,8 @@ enum online_litigation_step {
     ONLINE_HEARING,
     ONLINE_STEPS
 };
-/* Whether a stage is online. ONLINE_AWAITING_JUDGE: consent was withdrawn; the judge decides. */
+/* Whether a stage of the suit, such as the hearing, is held online. If the defendant withdraws
+ * consent, the judge decides. */
 enum online_litigation_consent { ONLINE_NOT_STATED, ONLINE_ON, ONLINE_OFF, ONLINE_AWAITING_JUDGE };
 
 enum defendant_document_kind {
@@ -65,30 +66,41 @@ struct defendant_litigation_status {
 
 /* The events that can happen to one defendant in a lawsuit. */
 enum defendant_event_kind {
-    PARTY_SERVE,   /* The defendant is served on `day`, at most PARTY_NOTICE_DAYS ahead. */
-    PARTY_EXTEND,  /* Postpones the answer or evidence deadline, to today or later. */
-    PARTY_AGREE,   /* Consents to one online stage; before being served, only to online service. */
-    PARTY_DECLINE, /* The defendant declines to take part in a stage online, before it begins. */
-    PARTY_SET_STEP_MODE, /* The judge moves a stage offline or, with consent, online. */
-    PARTY_BEGIN_STEP, /* The clerk starts a stage, unless a ruling on holding it online is pending.
-                       */
-    /* PARTY_ANSWER to PARTY_APPEAL each add one of the defendant's documents (PARTY_PAPERS_MAX at
-     * most). A clerk who enters one must set `day`, the day it arrived; nobody else sets it. */
-    PARTY_ANSWER,    /* Submits a defence. One sent online replaces unforwarded earlier ones. */
+    PARTY_SERVE,  /* The defendant is served on `day`, at most PARTY_NOTICE_DAYS ahead. */
+    PARTY_EXTEND, /* Extends the defendant's deadline for the defence or for evidence. */
+    /* The defendant agrees to one stage of the suit being online. Until served, only service itself
+     * can be agreed to. */
+    PARTY_AGREE,
+    PARTY_DECLINE, /* The defendant refuses to attend a coming stage of the suit online. */
+    /* The judge decides whether a stage of the suit is held online, which needs consent. */
+    PARTY_SET_STEP_MODE,
+    /* The clerk opens a stage, such as the hearing. Refused while the judge has yet to rule on
+     * holding it online. */
+    PARTY_BEGIN_STEP,
+    /* The events from PARTY_ANSWER to PARTY_APPEAL each submit a document of the defendant. If a
+     * clerk enters the document, the event's `day` must be the day it arrived. Otherwise `day` is
+     * unset. */
+    /* Submits a defence. If sent online, it replaces any that the plaintiff has not received
+     * yet. */
+    PARTY_ANSWER,
     PARTY_CHALLENGE, /* Challenges the court's jurisdiction. Only one challenge is allowed. */
-    PARTY_DISPUTE,   /* Disputes one of the plaintiff's evidence items, on at least one point. */
+    /* Disputes the authenticity, legality or relevance of an item of the plaintiff's evidence. */
+    PARTY_DISPUTE,
     PARTY_SUBMIT_EVIDENCE, /* Submits evidence. The same file cannot be submitted twice. */
-    PARTY_PROPOSE,         /* Offers to settle. An offer sent online replaces unforwarded offers. */
+    /* Offers to settle. If sent online, it replaces offers that the plaintiff has not received
+     * yet. */
+    PARTY_PROPOSE,
     PARTY_REQUEST,
     PARTY_ADDRESS, /* Gives a new address for serving documents. Earlier addresses stay on file. */
-    /* The defendant answers a request for a court-mediated settlement, or backs out after
-     * closing. */
+    /* The defendant replies to a request for a court-mediated settlement. This is allowed even in a
+     * closed case. */
     PARTY_SETTLEMENT,
     /* Appeals, even in a closed case. An appeal after `appeal_by` is marked late. */
     PARTY_APPEAL,
     PARTY_ADMIT,  /* The judge admits or refuses a late appeal that has not been forwarded. */
     PARTY_DECIDE, /* The judge grants or refuses a request from the defendant. */
-    /* The defendant withdraws an unforwarded document, except an address or appeal. */
+    /* The defendant withdraws a document that the plaintiff has not received yet. Addresses and
+     * appeals cannot be withdrawn. */
     PARTY_WITHDRAW_DOCUMENT,
     PARTY_FORWARD, /* The clerk forwards a waiting document to the plaintiff. */
     PARTY_CLOSE,

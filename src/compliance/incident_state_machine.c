@@ -94,7 +94,7 @@ static int64_t next_incident_report_due_day(const struct procedure *p)
     return incident_list_due_reports(p, due) == 0 ? 0 : procedure_day_of(due[0].due_s);
 }
 
-static bool event_submits_this_incident_report(const struct procedure_event *e, size_t report_index)
+static bool does_event_submit_incident_report(const struct procedure_event *e, size_t report_index)
 {
     return e->kind == INCIDENT_REPORT && report_rules[report_index].authority == e->choice &&
            report_rules[report_index].kind == e->method;
@@ -108,7 +108,7 @@ static enum event_refusal check_incident_event(const struct procedure       *p,
     case INCIDENT_WARN: return incident_affects_data(&p->incident) ? STEP_ACCEPTED : STEP_STATE;
     case INCIDENT_REPORT:
         for (size_t i = 0; i < INCIDENT_REPORTS; i++)
-            if (event_submits_this_incident_report(e, i) && incident_report_deadline(p, i) != 0)
+            if (does_event_submit_incident_report(e, i) && incident_report_deadline(p, i) != 0)
                 return STEP_ACCEPTED;
         return STEP_NOT_DUE;
     case INCIDENT_STOP_NEW: return p->suspended_s != 0 ? STEP_ALREADY : STEP_ACCEPTED;
@@ -166,8 +166,8 @@ static void update_sent_status_of_incident_reports(struct incident_facts_and_rep
         if (x->reports[i].from_s == 0) continue;
         if (kind == REPORT_IS_AFTER && e->kind == INCIDENT_RECOVER) x->reports[i].is_sent = false;
         if (kind != REPORT_IS_PROGRESS) {
-            x->reports[i].is_sent |= event_submits_this_incident_report(e, i);
-        } else if (event_submits_this_incident_report(e, i) || e->kind == INCIDENT_RELAPSE) {
+            x->reports[i].is_sent |= does_event_submit_incident_report(e, i);
+        } else if (does_event_submit_incident_report(e, i) || e->kind == INCIDENT_RELAPSE) {
             x->reports[i].from_s = e->by.at.s;
             x->reports[i].is_urgent = false;
         }

@@ -137,8 +137,8 @@ enum alarm_level metric_record_gauge_and_get_alarm_level(struct metric_window *w
     const int64_t             slice_ms = window_ms / METRIC_SLICES;
     struct metric_time_slice *s = current_time_slice(w, m, now_ms);
     enum alarm_level          level = metric_alarm_level_of(m, value);
-    /* Count the value for at most slice_ms. If the process was paused for longer, this measurement
-     * says nothing about the metric during the pause. */
+    /* Credit the value with at most one time slice (slice_ms). A longer gap between measurements
+     * means that the process was paused, and the value during the pause is unknown. */
     for (enum alarm_level l = ALARM_YELLOW; l <= level; l++)
         s->past_threshold[l] += (uint64_t)(for_ms < slice_ms ? for_ms : slice_ms);
     const struct metric_time_slice all = sum_metric_window(w, m, now_ms);

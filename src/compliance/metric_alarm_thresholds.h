@@ -1,4 +1,5 @@
-/* The metrics of data/operation/indicators.tbl, and the alarm level for each value. Pure. */
+/* Defines the monitoring metrics, and decides which alarm level a metric's value reaches. No
+ * I/O. */
 #pragma once
 #include "compliance/alarm_codes_and_levels.h"
 
@@ -42,25 +43,23 @@ struct metric_window {
     struct metric_time_slice {
         int64_t  number;
         uint64_t n, sum;
-        /* For each alarm level, the number of histogram samples beyond that level's threshold. For
-         * a gauge of type METRIC_FIGURE, the milliseconds that its value spent beyond the
-         * threshold. */
+        /* For each alarm level, how often the metric exceeded that level's threshold. A histogram
+         * counts samples, and a gauge counts milliseconds. */
         uint64_t past_threshold[ALARM_LEVELS];
     } slices[METRIC_SLICES];
 };
 /* Adds an observation. `value` is a counter's increment or a histogram's sample. For a ratio it is
  * 1 for a failure and 0 for a success. */
 void    metric_window_add(struct metric_window *w, enum metric m, uint64_t value, int64_t now_ms);
-/* Returns a counter's growth within the window, or a ratio's share of failures in ppm. */
+/* Returns a metric's value over its time window: a counter's increase, or a failure rate in ppm. */
 int64_t metric_window_value(const struct metric_window *w, enum metric m, int64_t now_ms);
 /* Returns the alarm level for the metric's time window. Returns ALARM_NONE if the window has fewer
  * samples than the metric's minimum (observations_min). */
 enum alarm_level metric_window_alarm_level(const struct metric_window *w, enum metric m,
                                            int64_t now_ms);
-/* Records that a gauge of type METRIC_FIGURE has had `value` for the last `for_ms`. Returns the
- * highest alarm level whose threshold the gauge is beyond now, and was beyond for 90% of its time
- * window. So a short dip does not postpone the alarm, and the level falls as soon as the value
- * does. */
+/* Records that a gauge has had `value` for the last `for_ms`, and returns its alarm level. A level
+ * applies only if the gauge is past its threshold now, and was so for 90% of its time window. A
+ * short dip thus does not delay the alarm, and the alarm ends as soon as the value recovers. */
 enum alarm_level metric_record_gauge_and_get_alarm_level(struct metric_window *w, enum metric m,
                                                          int64_t value, int64_t for_ms,
                                                          int64_t now_ms);

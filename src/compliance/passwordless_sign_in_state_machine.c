@@ -41,7 +41,7 @@ static bool session_may_see_loan_or_case(const struct party_sign_in_ticket *t,
            (e->matter.n == 0 || bytes_eq(e->matter, matter));
 }
 
-static bool is_ticket_expired(const struct parties_tickets_and_agents *h,
+static bool is_ticket_expired(const struct party_sign_in_state  *h,
                               const struct party_sign_in_ticket *t, struct time now)
 {
     if (t->state == TICKET_ISSUED)
@@ -51,10 +51,10 @@ static bool is_ticket_expired(const struct parties_tickets_and_agents *h,
     return false;
 }
 
-static enum event_refusal open_session_with_ticket(const struct parties_tickets_and_agents *h,
-                                                   struct party_sign_in_ticket             *t,
-                                                   const struct party_sign_in_event        *e,
-                                                   struct party_sign_in_result             *out)
+static enum event_refusal open_session_with_ticket(const struct party_sign_in_state *h,
+                                                   struct party_sign_in_ticket      *t,
+                                                   const struct party_sign_in_event *e,
+                                                   struct party_sign_in_result      *out)
 {
     if (is_ticket_expired(h, t, e->by.at)) return STEP_LATE;
     for (const struct loan_or_case_party *p = h->parties; p < h->parties + h->parties_n; p++)
@@ -72,10 +72,10 @@ static enum event_refusal open_session_with_ticket(const struct parties_tickets_
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal apply_event_to_sign_in_ticket(const struct parties_tickets_and_agents *h,
-                                                        struct party_sign_in_ticket             *t,
-                                                        const struct party_sign_in_event        *e,
-                                                        struct party_sign_in_result *out)
+static enum event_refusal apply_event_to_sign_in_ticket(const struct party_sign_in_state *h,
+                                                        struct party_sign_in_ticket      *t,
+                                                        const struct party_sign_in_event *e,
+                                                        struct party_sign_in_result      *out)
 {
     const struct time at = e->by.at;
     switch (e->kind) {
@@ -98,9 +98,9 @@ static enum event_refusal apply_event_to_sign_in_ticket(const struct parties_tic
     }
 }
 
-static enum event_refusal handle_sign_in_ticket_event(struct parties_tickets_and_agents *h,
-                                                      const struct party_sign_in_event  *e,
-                                                      struct party_sign_in_result       *out)
+static enum event_refusal handle_sign_in_ticket_event(struct party_sign_in_state       *h,
+                                                      const struct party_sign_in_event *e,
+                                                      struct party_sign_in_result      *out)
 {
     size_t index = 0;
     while (index < h->tickets_n && !bytes_eq(h->tickets[index].name, e->ticket)) index++;
@@ -119,7 +119,7 @@ static enum event_refusal handle_sign_in_ticket_event(struct parties_tickets_and
 /* Records the appointment of an agent who acts for a party, pending approval. `agent_index` is the
  * position in h->agents of this agent's earlier appointment in the same loan or case, or
  * h->agents_n if there is none. */
-static enum event_refusal appoint_agent(struct parties_tickets_and_agents *h, size_t agent_index,
+static enum event_refusal appoint_agent(struct party_sign_in_state *h, size_t agent_index,
                                         const struct party_sign_in_event *e)
 {
     bool is_party = false;
@@ -135,9 +135,9 @@ static enum event_refusal appoint_agent(struct parties_tickets_and_agents *h, si
     return STEP_ACCEPTED;
 }
 
-static enum event_refusal handle_agent_appointment_event(struct parties_tickets_and_agents *h,
-                                                         const struct party_sign_in_event  *e,
-                                                         struct party_sign_in_result       *out)
+static enum event_refusal handle_agent_appointment_event(struct party_sign_in_state       *h,
+                                                         const struct party_sign_in_event *e,
+                                                         struct party_sign_in_result      *out)
 {
     size_t index = 0;
     while (index < h->agents_n && !(bytes_eq(h->agents[index].matter, e->matter) &&
@@ -162,9 +162,9 @@ static enum event_refusal handle_agent_appointment_event(struct parties_tickets_
     }
 }
 
-enum event_refusal party_sign_in_handle_event(struct parties_tickets_and_agents *h,
-                                              const struct party_sign_in_event  *e,
-                                              struct party_sign_in_result       *out)
+enum event_refusal party_sign_in_handle_event(struct party_sign_in_state       *h,
+                                              const struct party_sign_in_event *e,
+                                              struct party_sign_in_result      *out)
 {
     *out = (struct party_sign_in_result){.accessible = out->accessible};
     const enum event_refusal refusal = e->kind < ENTRY_APPOINT_AGENT

@@ -1,7 +1,7 @@
-/* The state machine of signing in without a password. A customer or defendant signs in with a
- * one-time ticket from an identity service, with an access code from the court's clerk, or as a
- * party's agent. A `matter` is a loan at the bank and a case at the court. All texts and lists are
- * borrowed from the events. Pure. */
+/* The state machine of signing in without a password. Customers and defendants use a one-time
+ * ticket from an identity service, or an access code from the court's clerk. A party's agent can
+ * sign in too. In this file, `matter` means a loan at the bank, or a case at the court. No I/O;
+ * texts and lists point into the events. */
 #pragma once
 #include "compliance/state_machine_common.h"
 
@@ -43,7 +43,7 @@ struct authorised_agent {
 };
 /* The parties, sign-in tickets and agents that an event concerns. The caller leaves space in the
  * arrays for one more ticket and one more agent. Agents are in the order of their appointment. */
-struct parties_tickets_and_agents {
+struct party_sign_in_state {
     struct time                      last_event_at; /* time of the last accepted event */
     const struct loan_or_case_party *parties;
     struct party_sign_in_ticket     *tickets;
@@ -61,8 +61,8 @@ enum party_sign_in_event_kind {
                                 matter). */
     /* Counts a sign-in attempt with a wrong access code. Uses the event's `ticket`. */
     ENTRY_WRONG_CODE,
-    /* Signs in with `ticket`, optionally for one `matter`. Refused if the ticket has expired or the
-     * access code's case is closed (STEP_LATE), or if the holder has no loan or case to see
+    /* Signs in with a ticket or access code, optionally for only one loan or case. Refused if it
+     * has expired or its case is closed (STEP_LATE), or if the holder has nothing to see
      * (STEP_NOTHING). */
     ENTRY_OPEN_SESSION,
     /* Appoints an agent (fields matter, id_number, principal, until, powers). Refused if the
@@ -100,6 +100,6 @@ struct party_sign_in_result {
     size_t                             accessible_n;
     struct party_sign_in_side_effects  effects;
 };
-enum event_refusal party_sign_in_handle_event(struct parties_tickets_and_agents *h,
-                                              const struct party_sign_in_event  *e,
-                                              struct party_sign_in_result       *out);
+enum event_refusal party_sign_in_handle_event(struct party_sign_in_state       *h,
+                                              const struct party_sign_in_event *e,
+                                              struct party_sign_in_result      *out);

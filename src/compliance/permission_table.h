@@ -1,5 +1,6 @@
-/* The permission table for every endpoint (docs/reference/permissions.md). The router checks the
- * role before a handler runs, and the code that opens an object checks the access scope. Pure. */
+/* The table of which roles may perform which actions (docs/reference/permissions.md). The router
+ * checks the role before a handler runs. The code that opens an object checks that the user may
+ * access it. */
 #pragma once
 #include "base/bytes.h"
 #include "compliance/permission_action_codes.h"
@@ -48,8 +49,7 @@ enum role                permission_first_allowed_role(enum act act);
 /* Returns the message for a user whose role may not do the action. */
 const char              *permission_refusal(enum act act);
 
-/* PERMIT_UNIT_MAX is the maximum length in bytes of a sub-branch's name or a court's code. A
- * permission_request (a user and an intended action) only borrows its pointers. */
+/* The maximum length in bytes of a sub-branch's name or a court's code. */
 enum { PERMIT_UNIT_MAX = 96 };
 struct closed_sub_branches;
 struct permission_request {
@@ -57,8 +57,8 @@ struct permission_request {
     enum role    role;
     int64_t      account;
     char         unit[PERMIT_UNIT_MAX + 1]; /* the user's sub-branch, or a court's code */
-    /* The name of the bank branch where the user signed in. If it ends with `unit`, the user
-     * belongs to the branch itself and so works for all its sub-branches. */
+    /* The full name of the bank branch where the user signed in. A user whose `unit` is the end of
+     * this name works for the whole branch. */
     struct bytes head_branch;
     bool         is_branch_wide; /* The role covers the whole branch, whatever the user's unit. */
     const struct closed_sub_branches
@@ -89,9 +89,9 @@ enum permission_verdict {
     VERDICT_CODE,
     VERDICT_LIMIT
 };
-/* Checks the user's role, access scope and separation of duties. Pass NULL as `target` to list or
- * create objects. The scope check then refuses only actions that are reserved for branch-wide
- * users. */
+/* Checks the user's role, access scope and separation of duties. `target` is NULL if the action has
+ * no existing object, as in listing or creating. The scope then matters only for actions that are
+ * reserved for users of the whole branch. */
 enum permission_verdict permission_check(const struct permission_request *p,
                                          const struct permission_target  *target);
 /* Returns true if the object is within the user's access scope. Does not check the user's role,

@@ -24,7 +24,8 @@ struct procedure_event {
 
 struct customer_grievance {
     unsigned     channel, extensions;
-    /* appeal_deadline: the last day to appeal the bank's answer, or to decide that appeal. */
+    /* appeal_deadline is the customer's last day to appeal. After an appeal, it is the bank's last
+     * day to decide. */
     int64_t      received_on, paused_on, paused_days, appeal_deadline;
     bool         is_late;
     struct bytes handler;
@@ -32,7 +33,8 @@ struct customer_grievance {
 struct compensation_claim {
     int64_t      due_on, claimed_fen, amount_fen;
     struct bytes assessor, approver;
-    /* The whole bank's compensation fund and open cases; set by the caller. */
+    /* The balance of the bank's compensation fund and its number of open cases. The caller sets
+     * both. */
     int64_t      fund_fen, open_cases;
 };
 struct incident_facts_and_reports {
@@ -47,7 +49,7 @@ struct incident_facts_and_reports {
 };
 struct shutdown_notice_counts {
     int64_t customers_n, unsent, unreceived, last_received_on;
-    /* The day on which the oldest shutdown notice that a customer has not yet received was sent. */
+    /* The sending day of the oldest shutdown notice that has not reached its customer yet. */
     int64_t first_sent_on;
 };
 struct service_shutdown_plan {
@@ -64,7 +66,7 @@ struct procedure {
     struct account_names              accused_accounts;
     /* when new business was suspended, in Unix seconds; 0: not suspended */
     int64_t                           suspended_s;
-    /* Of this member and the next three, only one is used. */
+    /* Only one of the next four members is used, depending on the procedure's `kind`. */
     struct customer_grievance         grievance;
     struct compensation_claim         compensation;
     struct incident_facts_and_reports incident;
@@ -75,7 +77,8 @@ struct procedure_side_effects {
     size_t n;
     struct procedure_side_effect {
         enum procedure_side_effect_kind verb;
-        const char                     *object; /* What the effect applies to; may be NULL. */
+        /* The effect's target, such as whom to notify; may be NULL. */
+        const char                     *object;
     } of[PROCEDURE_ACTS_MAX];
 };
 void procedure_add_side_effect(struct procedure_side_effects  *effects,
@@ -93,7 +96,8 @@ extern const struct procedure_state_machine grievance_machine, compensation_mach
 
 enum event_refusal            procedure_check_event(const struct procedure       *p,
                                                     const struct procedure_event *e);
-/* Applies an event unchecked, so that stored events replay even if the holiday calendar changes. */
+/* Applies an event without validating it, so that stored events still replay after the holiday
+ * calendar has changed. */
 struct procedure_side_effects procedure_apply_event(struct procedure             *p,
                                                     const struct procedure_event *e);
 int64_t                       procedure_next_deadline_day(const struct procedure *p);
@@ -103,8 +107,8 @@ int64_t     day_number_after_working_days(int64_t day, int n);
 struct date grievance_keep_until(int64_t closed_s);
 bool        grievance_is_late(const struct procedure *p, int64_t today);
 
-int64_t shutdown_customer_agreement_end_day(const struct service_shutdown_plan *plan,
-                                            int64_t                             notice_received_on);
+int64_t shutdown_service_end_day_for_customer(const struct service_shutdown_plan *plan,
+                                              int64_t notice_received_on);
 
 enum role shutdown_step_signing_role(unsigned step);
 extern const struct incident_fact_definition {

@@ -4,10 +4,10 @@ enum { MINUTE_S = 60, HOUR_S = 3600 };
 #define MB(n) ((int64_t)(n) << 20)
 
 /* The rate and size limits for each kind of request.
- * The daily quota for a defendant's documents (BUDGET_PAPER) is never reached, because the limits
- * PARTY_PAPERS_MAX and PARTY_FILES_MAX are lower.
- * Giving or withdrawing a consent counts twice against its quota (BUDGET_CHOICE), because showing
- * the consent's text or effects beforehand counts too. */
+ * A defendant never reaches the daily quota BUDGET_PAPER, because the limits on the total number of
+ * documents and files are lower.
+ * One consent uses BUDGET_CHOICE twice: once to show its text or effects, and once to give or
+ * withdraw it. */
 static const struct budget budgets[BUDGET_KINDS] = {
     [BUDGET_NONE] = {.name = "none"},
     [BUDGET_STRANGER_READ] = {"stranger_read", "查询", MINUTE_S, 600, .requests_of_all = 6000},
@@ -38,7 +38,7 @@ const struct budget *budget_of(enum budget_kind kind)
     return &budgets[kind];
 }
 
-bool request_budget_is_for_downloads(enum budget_kind kind)
+bool request_budget_covers_file_downloads(enum budget_kind kind)
 {
     return kind == BUDGET_FILE || kind == BUDGET_ARCHIVE || kind == BUDGET_STRANGER_FILE;
 }

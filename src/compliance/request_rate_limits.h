@@ -63,4 +63,4 @@ enum { BUDGET_YEAR_DAYS = 365 };
 
 const struct budget *budget_of(enum budget_kind kind);
 /* Returns true if the HTTP routes under this kind of rate limit respond with a file download. */
-bool                 request_budget_is_for_downloads(enum budget_kind kind);
+bool                 request_budget_covers_file_downloads(enum budget_kind kind);

@@ -5,15 +5,15 @@
 
 /* Returns true if the role needs staff training and the user's training is missing or expired. The
  * security administrator needs none, because that role records everybody's training. */
-static bool lacks_required_training(enum role role, const struct user_training_reason_and_totp *f)
+static bool lacks_required_training(enum role role, const struct sensitive_action_facts *f)
 {
     if (!role_is_bank_staff(role) && role != ROLE_AUDITOR) return false;
     return f->trained_until.year == 0 ||
            date_to_days(f->trained_until) < date_to_days(date_in_beijing(f->now));
 }
 
-enum permission_verdict action_check_prerequisites(const struct permission_request            *p,
-                                                   const struct user_training_reason_and_totp *f)
+enum permission_verdict action_check_prerequisites(const struct permission_request     *p,
+                                                   const struct sensitive_action_facts *f)
 {
     const struct permission *row = permission_of(p->act);
     const bool needs_code = row->code != CODE_NOT_NEEDED && !role_is_customer_or_party(p->role) &&

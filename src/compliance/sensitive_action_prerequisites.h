@@ -1,5 +1,5 @@
-/* The checks on an action beyond role and access scope: training, a reason, a one-time code, and a
- * rate limit. Pure. */
+/* Extra checks on a sensitive action: the user's training, a stated reason, a one-time code, and a
+ * rate limit. No I/O. */
 #pragma once
 #include "base/date.h"
 #include "base/time.h"
@@ -7,7 +7,7 @@
 
 enum { CODE_RECENT_S = 600, REVEAL_WINDOW_S = 600, REVEALS_PER_WINDOW = 5, REVEALS_PER_DAY = 30 };
 
-struct user_training_reason_and_totp {
+struct sensitive_action_facts {
     struct time  now;
     struct date  trained_until; /* the day until which the user's training is valid; year 0: none */
     struct time  one_time_code_at;  /* when the session last gave a valid one-time code; 0: never */
@@ -16,8 +16,8 @@ struct user_training_reason_and_totp {
 };
 /* Checks that the user has the training, reason and one-time code that the action needs. Returns
  * the first refusal that applies: VERDICT_TRAINING, VERDICT_REASON or VERDICT_CODE. */
-enum permission_verdict action_check_prerequisites(const struct permission_request            *p,
-                                                   const struct user_training_reason_and_totp *f);
+enum permission_verdict action_check_prerequisites(const struct permission_request     *p,
+                                                   const struct sensitive_action_facts *f);
 /* Returns true if the person has exceeded the rate limit on revealing masked data (ACT_REVEAL);
  * other actions have no limit. `earlier_times` holds the n times at which the person did this
  * action. */

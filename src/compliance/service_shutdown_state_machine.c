@@ -5,14 +5,14 @@ static const struct state_machine_event_rule exit_rows[] = {
     [EXIT_PLAN] = {"plan", STEP_BIT(PROCEDURE_NEW), STEP_BIT(ROLE_CHIEF)},
     [EXIT_NOTIFY] = {"notify", SERVING, ROLES_OF_STAFF},
     [EXIT_RECEIPT] = {"receipt", SERVING, ROLES_OF_STAFF | STEP_BIT(ROLE_BORROWER)},
-    /* Any state and any role may sign off a shutdown step as far as this table is concerned.
-     * check_shutdown_sign_off checks the state and the role instead. */
+    /* This table allows signing off a shutdown step in every state and for every role, because
+     * check_shutdown_sign_off does the real check. */
     [EXIT_SIGN] = {"sign", UINT32_MAX, UINT32_MAX},
     [EXIT_ABANDON] = {"abandon", SERVING, STEP_BIT(ROLE_CHIEF)},
     {0}};
 
-int64_t shutdown_customer_agreement_end_day(const struct service_shutdown_plan *plan,
-                                            int64_t                             notice_received_on)
+int64_t shutdown_service_end_day_for_customer(const struct service_shutdown_plan *plan,
+                                              int64_t notice_received_on)
 {
     if (notice_received_on == 0) return 0;
     return notice_received_on + EXIT_NOTICE_DAYS > plan->last_day
@@ -36,7 +36,7 @@ static enum event_refusal check_shutdown_sign_off(const struct procedure       *
     if (e->by.role == ROLE_CHIEF && bytes_eq(e->by.account, x->signer)) return STEP_SAME_PERSON;
     if (step == EXIT_SHUT &&
         (x->customers.unreceived > 0 || x->last_day > today ||
-         shutdown_customer_agreement_end_day(x, x->customers.last_received_on) > today))
+         shutdown_service_end_day_for_customer(x, x->customers.last_received_on) > today))
         return STEP_CUSTOMERS;
     return e->whole_number != 0 ? STEP_UNDONE : STEP_ACCEPTED;
 }

@@ -106,9 +106,9 @@ static bool is_in_arrears(const struct settlement_offer *offer, struct money pai
     return money_fen(paid) < due_fen;
 }
 
-static enum event_refusal end_plan_as_paid_or_broken(struct loan_settlement         *s,
-                                                     const struct settlement_event  *e,
-                                                     struct settlement_side_effects *effects)
+static enum event_refusal mark_plan_as_fulfilled_or_breached(
+    struct loan_settlement *s, const struct settlement_event *e,
+    struct settlement_side_effects *effects)
 {
     if (e->kind == SETTLEMENT_FULFIL) {
         if (money_cmp(e->paid, s->plan_in_force.sum) < 0) return STEP_EARLY;
@@ -138,7 +138,7 @@ enum event_refusal settlement_handle_event(struct loan_settlement         *s,
     case SETTLEMENT_REFUSE:
     case SETTLEMENT_LAPSE: refusal = refuse_or_expire_offer(s, e, effects); break;
     case SETTLEMENT_FULFIL:
-    case SETTLEMENT_BREACH: refusal = end_plan_as_paid_or_broken(s, e, effects); break;
+    case SETTLEMENT_BREACH: refusal = mark_plan_as_fulfilled_or_breached(s, e, effects); break;
     }
     if (refusal == STEP_ACCEPTED) s->last_event_at = e->by.at;
     return refusal;

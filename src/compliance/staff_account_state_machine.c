@@ -129,7 +129,7 @@ static enum event_refusal check_account_change_approval(const struct staff_accou
     return loses_role && account_is_last_administrator(roster, a) ? STEP_LAST : STEP_ACCEPTED;
 }
 
-static enum event_refusal refusal_if(bool condition, enum event_refusal refusal)
+static enum event_refusal refuse_event_if(bool condition, enum event_refusal refusal)
 {
     return condition ? refusal : STEP_ACCEPTED;
 }
@@ -145,21 +145,23 @@ static enum event_refusal check_account_event(const struct staff_account_roster 
     case ACCOUNT_INVITE: return check_new_account(roster, e);
     case ACCOUNT_MOVE: return is_own ? STEP_SELF : check_role_allowed_in_unit(roster, &e->post);
     case ACCOUNT_RESET:
-    case ACCOUNT_UNLOCK: return refusal_if(is_own, STEP_SELF);
+    case ACCOUNT_UNLOCK: return refuse_event_if(is_own, STEP_SELF);
     case ACCOUNT_EMERGENCY_RESET: return check_emergency_reset_is_allowed(roster, a, e);
     case ACCOUNT_APPROVE: return check_account_change_approval(roster, a, e->by.account);
-    case ACCOUNT_DENY: return refusal_if(a->pending_request == REQUESTED_NOTHING, STEP_NOTHING);
+    case ACCOUNT_DENY:
+        return refuse_event_if(a->pending_request == REQUESTED_NOTHING, STEP_NOTHING);
     case ACCOUNT_ACCEPT:
-        return is_own ? refusal_if(today > a->invited_until, STEP_LATE) : STEP_OTHER;
+        return is_own ? refuse_event_if(today > a->invited_until, STEP_LATE) : STEP_OTHER;
     case ACCOUNT_SIGN_IN_FAILED:
     case ACCOUNT_SIGNED_IN:
-        return refusal_if(a->state == ACCOUNT_LOCKED && e->by.at.s < a->locked_until_s,
-                          STEP_LOCKED);
-    case ACCOUNT_TRAIN: return refusal_if(e->trained_until < today, STEP_PAST);
+        return refuse_event_if(a->state == ACCOUNT_LOCKED && e->by.at.s < a->locked_until_s,
+                               STEP_LOCKED);
+    case ACCOUNT_TRAIN: return refuse_event_if(e->trained_until < today, STEP_PAST);
     case ACCOUNT_MARK_DORMANT:
-        if (a->state == ACCOUNT_INVITED) return refusal_if(today <= a->invited_until, STEP_EARLY);
-        return refusal_if(today < a->last_used_on + DORMANT_AFTER_DAYS, STEP_EARLY);
-    case ACCOUNT_LEAVE: return refusal_if(account_is_last_administrator(roster, a), STEP_LAST);
+        if (a->state == ACCOUNT_INVITED)
+            return refuse_event_if(today <= a->invited_until, STEP_EARLY);
+        return refuse_event_if(today < a->last_used_on + DORMANT_AFTER_DAYS, STEP_EARLY);
+    case ACCOUNT_LEAVE: return refuse_event_if(account_is_last_administrator(roster, a), STEP_LAST);
     }
     return STEP_FORM;
 }

@@ -36,10 +36,11 @@ enum account_event_kind {
      * already has an account (STEP_PERSON_TWICE). */
     ACCOUNT_CREATE_FIRST,
     /* Requests a new staff account. Refused if the person already has one (STEP_PERSON_TWICE), or
-     * if a role for the whole branch is assigned to one sub-branch or court (STEP_HOUSE). */
+     * if a branch-wide role would be placed in a sub-branch or single court (STEP_HOUSE). */
     ACCOUNT_INVITE,
-    /* Requests another role or sub-branch. Refused for one's own account (STEP_SELF), or if a role
-     * for the whole branch is assigned to one sub-branch or court (STEP_HOUSE). */
+    /* Requests another role or sub-branch for the account. Refused for one's own account
+     * (STEP_SELF), or if a branch-wide role would be placed in a sub-branch or single court
+     * (STEP_HOUSE). */
     ACCOUNT_MOVE,
     ACCOUNT_RESET, /* Requests an account reset. Refused for one's own account (STEP_SELF). */
     /* Resets an administrator's or the manager's account; refused for other roles (STEP_NEEDLESS).

@@ -77,9 +77,8 @@ struct event_actor {
 /* Returns the event's date in Beijing time, as a day number (date_to_days). */
 int64_t event_beijing_day_number(const struct event_actor *by);
 
-/* Returns the bit for a state or role number in a bit mask. Each state machine has a table of
- * state_machine_event_rule, ended by {0}, whose masks give the states and roles that allow each
- * event. */
+/* Converts a state or role number to its bit. The masks in struct state_machine_event_rule, which
+ * say when and by whom an event is allowed, consist of these bits. */
 #define STEP_BIT(number) (1U << (number))
 struct state_machine_event_rule {
     const char *name;

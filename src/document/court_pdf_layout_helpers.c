@@ -170,9 +170,9 @@ static enum gz_err write_indented_paragraph(struct grid *g, struct bytes line,
     return grid_add_text(g, &p);
 }
 
-static enum gz_err write_closing_lines_of_one_position(struct grid *g, struct bytes lines,
-                                                       enum text_style                     style,
-                                                       enum position_relative_to_seal_area position)
+static enum gz_err write_closing_lines_in_area(struct grid *g, struct bytes lines,
+                                               enum text_style                     style,
+                                               enum position_relative_to_seal_area position)
 {
     static const struct grid_row_style row_styles[END_PARTS] = {
         [END_ABOVE] = {.space_above = MM_10(30), .keep_with_next = true},
@@ -203,6 +203,6 @@ static enum gz_err write_closing_lines_of_one_position(struct grid *g, struct by
 enum gz_err court_pdf_write_closing_lines(struct grid *g, struct bytes lines, enum text_style style)
 {
     for (enum position_relative_to_seal_area part = 0; part < END_PARTS; part++)
-        TRY(write_closing_lines_of_one_position(g, lines, style, part));
+        TRY(write_closing_lines_in_area(g, lines, style, part));
     return GZ_OK;
 }

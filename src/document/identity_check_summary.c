@@ -49,7 +49,7 @@ bool identity_check_is_of_person(const struct voucher *v, const struct voucher_r
            !voucher_is_replaced(v, r);
 }
 
-bool identity_check_is_first_of_its_person(const struct voucher *v, const struct voucher_record *r)
+bool identity_check_is_persons_first(const struct voucher *v, const struct voucher_record *r)
 {
     if (!bytes_eq(r->kind, BYTES_LIT("identity.check"))) return false;
     const struct bytes           number = voucher_value(v, r, "subject.id_number").text;

@@ -19,4 +19,4 @@ bool identity_check_is_of_person(const struct voucher *v, const struct voucher_r
                                  struct bytes id_number);
 /* Returns true if `r` is the first identity check of the person that it concerns. A loop over a
  * loan's records uses this to visit each person once. */
-bool identity_check_is_first_of_its_person(const struct voucher *v, const struct voucher_record *r);
+bool identity_check_is_persons_first(const struct voucher *v, const struct voucher_record *r);

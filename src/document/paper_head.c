@@ -69,7 +69,7 @@ enum gz_err write_paper_head(struct writing *w, const struct paper_head *head)
 enum gz_err write_labelled_text_row(struct writing *w, const char *label, struct bytes text)
 {
     DEFER(buf_fini) struct buf safe = {0};
-    TRY(append_user_text_made_printable(w->fonts, text, &safe));
+    TRY(append_user_text_for_pdf_table_cell(w->fonts, text, &safe));
     return write_value(w, label, buf_bytes(&safe), PAGE_BODY);
 }
 

@@ -1,8 +1,8 @@
 /* Heading and layout helpers shared by the PDFs of certificates, verification reports and receipts.
  *
- * A `directory` parameter is JSON that the court publishes: {"verify_page": URL, "member_names":
- * {organisation: name}}. It may be NULL or lack either field. It is only printed; no verification
- * depends on it. */
+ * A `directory` parameter holds display settings from the court: {"verify_page": URL,
+ * "member_names": {organisation: name}}. It may be NULL or lack either field. It is only printed;
+ * no verification depends on it. */
 #pragma once
 #include <jansson.h>
 
@@ -13,11 +13,10 @@
  * the record's hash, in Base32. */
 enum { LOOKUP_CODE_BYTES = 10 };
 
-/* Returns an organisation's display name, or its identifier if the court's published member names
- * in `directory` do not list it. */
+/* Returns an organisation's display name from the court's list in `directory`, or the
+ * organisation's identifier if it is not listed. */
 struct bytes directory_name(const json_t *directory, struct bytes organisation);
-/* Returns the URL of the court's web page for verifying evidence, or "" if the court has published
- * none. */
+/* Returns the URL of the court's web page for verifying evidence, or "" if the court has none. */
 const char  *court_verification_page_url(const json_t *directory);
 /* Returns a Chinese sentence that says whether one organisation or several nodes keep the evidence
  * ledger. */
@@ -29,9 +28,10 @@ struct paper_head {
     const char        *label; /* The label printed with `value` in the row below the subtitle. */
     struct bytes       value;
     const json_t      *directory;
-    const struct hash *fingerprint; /* The record's fingerprint; NULL for no QR code. */
-    /* The QR code's text if the court has published no verification page. If empty, the record's
-     * hash is used. */
+    /* The evidence record's hash. If NULL, no QR code is printed. */
+    const struct hash *fingerprint;
+    /* The QR code's text if the court has no web page for verifying evidence. If empty, the
+     * record's hash is used. */
     struct bytes       locator;
 };
 /* Writes the document's heading. The text may be untrusted: unprintable characters are replaced, as

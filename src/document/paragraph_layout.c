@@ -121,11 +121,11 @@ static bool is_space_rune(uint32_t rune)
     return rune == ' ' || rune == WIDE_BLANK;
 }
 
-/* Returns how far character `i` moves left, in the line that starts at character `from`. Two
- * adjacent punctuation marks share one em, and an opening mark at the start of a line is flush
- * left. */
-static int kerning_before_punctuation_mark(const struct paragraph_characters *w, size_t from,
-                                           size_t i)
+/* Returns how far to shift character `i` left, in the line that starts at character `from`. Chinese
+ * punctuation marks are half blank. That half is removed between two adjacent marks, and before an
+ * opening mark that starts a line. */
+static int left_shift_of_punctuation_mark(const struct paragraph_characters *w, size_t from,
+                                          size_t i)
 {
     const enum wide_punctuation_kind mark = w->slots[i].mark;
     const enum wide_punctuation_kind before = i == from ? MARK_OPENING : w->slots[i - 1].mark;
@@ -134,9 +134,10 @@ static int kerning_before_punctuation_mark(const struct paragraph_characters *w,
     return shares ? w->slots[i].advance / 2 : 0;
 }
 
-/* Returns the end of the line that starts at character `from` and may be `width` wide. The line
- * ends at the last boundary between form fields, or else at the last allowed break, or else where
- * it is full. The blank half of a closing punctuation mark may overhang. */
+/* Returns the end of the line that starts at character `from` and may be `width` wide. The
+ * preferred break is after an ideographic space, which separates the items of a form. Next comes
+ * the last allowed break, and then the point where the line is full. The blank half of a closing
+ * punctuation mark may exceed `width`. */
 static size_t find_end_of_line(const struct paragraph_characters *w, size_t from, int width)
 {
     size_t field = 0, best = 0;
@@ -145,7 +146,7 @@ static size_t find_end_of_line(const struct paragraph_characters *w, size_t from
         const struct measured_character *s = &w->slots[i];
         if (i > from && w->runes[i - 1] == WIDE_BLANK && w->runes[i] != WIDE_BLANK) field = i;
         if (i > from && !w->no_break_before[i - w->body_start]) best = i;
-        x += s->advance - kerning_before_punctuation_mark(w, from, i);
+        x += s->advance - left_shift_of_punctuation_mark(w, from, i);
         const int least = s->mark == MARK_CLOSING ? x - s->advance / 2 : x;
         if (is_space_rune(w->runes[i]) || least <= width) continue;
         if (field > 0) return field;
@@ -160,7 +161,7 @@ static enum gz_err place_glyphs(struct text_lines *t, const struct paragraph_cha
 {
     for (size_t i = from; i < to; i++) {
         const struct measured_character *s = &w->slots[i];
-        *x -= kerning_before_punctuation_mark(w, from, i);
+        *x -= left_shift_of_punctuation_mark(w, from, i);
         const struct text_glyph g = {
             .index = s->glyph.index, .x = *x + s->margin, .font = s->glyph.font, .bytes = s->bytes};
         TRY(buf_add(&t->placed_glyphs, (struct bytes){(const uint8_t *)&g, sizeof g}));

@@ -17,12 +17,12 @@ enum text_style {
     LINE_NOTE_TITLE,
     LINE_TITLE,
     LINE_CAUSE,
-    LINE_SECTION, /* A section title. */
-    LINE_LIST,    /* Text in a table. */
+    LINE_SECTION, /* The text style for a section title. */
+    LINE_LIST,    /* The text style for the cells of a table. */
     LINE_LIST_HEAD,
-    LINE_CODE, /* A long identifier in a table. */
+    LINE_CODE, /* The text style for a long identifier in a table. */
     LINE_LETTER,
-    LINE_PAGE, /* The page number. */
+    LINE_PAGE, /* The text style for the page number. */
     LINE_STYLES
 };
 enum line_align { LINE_LEFT, LINE_CENTER, LINE_RIGHT, LINE_JUSTIFIED };

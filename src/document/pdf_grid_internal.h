@@ -1,6 +1,5 @@
-/* Structures shared by pdf_grid_layout.c (collects rows), pdf_grid_paginate.c (paginates) and
- * pdf_grid_draw.c (draws).
- */
+/* The cells, rows and pages of a PDF table layout (grid). Only the pdf_grid_*.c files use these
+ * structures. */
 #pragma once
 #include "document/pdf_grid_layout.h"
 #include "document/page.h"

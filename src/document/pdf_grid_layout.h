@@ -13,9 +13,9 @@ enum {
 
 struct grid_row_style {
     int  space_above; /* Space above the row; omitted at the top of a page. */
-    int  min_height;  /* Minimum row height. */
-    int  pad;         /* Padding left and right of each cell's text. */
-    bool framed;      /* Draw lines around the row and between its cells. */
+    int  min_height;
+    int  pad;    /* Padding left and right of each cell's text. */
+    bool framed; /* Draw lines around the row and between its cells. */
     bool tinted;
     bool keep_with_next; /* Keep the row on the page where the next row begins. */
     bool avoid_split;    /* Do not split even a long row, unless it exceeds a page. */

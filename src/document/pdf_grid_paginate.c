@@ -1,4 +1,4 @@
-/* Pagination: assigns the rows of a grid to pages. */
+/* Assigns the rows of a PDF table layout (grid) to pages. */
 #include <string.h>
 
 #include "document/pdf_grid_internal.h"
@@ -68,8 +68,9 @@ static size_t next_cell_split_line(const struct grid *g, const struct grid_cell 
     return i < cell->lines_n ? i : cell->lines_n;
 }
 
-/* Sets to[i] so that as many lines of each cell as possible fit in `height`. Returns false if a
- * cell has lines left but none of them fits, or if no cell has lines left. */
+/* Works out how many lines of each cell of a table row fit in `height`, and stores each cell's end
+ * line in to[i]. Returns false if an unfinished cell cannot fit any line, or if all cells are
+ * finished. */
 static bool fit_row_lines_in_height(const struct grid *g, const struct grid_row *row,
                                     const size_t from[], int height, enum row_split_point split_at,
                                     size_t to[])
@@ -157,8 +158,8 @@ static bool fit_row_slice_on_page(const struct pagination_cursor *c, const struc
 {
     const int  room = c->bottom - c->y, rest = remaining_row_height(c->g, row, slice->from);
     const bool is_too_long = c->y == c->top && rest > room;
-    /* Offer less height than the rest of the table row needs, to force part of the row onto the
-     * next page. */
+    /* The caller has decided to split this table row. If all of it would fit, offer one unit less
+     * than it needs, so that a part moves to the next page. */
     const int  part = rest <= room ? rest - 1 : room;
     if ((may_split_row(c, row) || is_too_long) &&
         fit_row_lines_in_height(c->g, row, slice->from, part, BETWEEN_PARAGRAPHS, slice->to))
@@ -167,9 +168,8 @@ static bool fit_row_slice_on_page(const struct pagination_cursor *c, const struc
            fit_row_lines_in_height(c->g, row, slice->from, part, BETWEEN_LINES, slice->to);
 }
 
-/* Places as much of a table row as is allowed on the current page. The whole rest of the row is
- * placed if it fits together with the following rows that must stay on its page. Sets *is_placed to
- * false if a new page is needed first. */
+/* Places the rest of a table row on the current page, or the first part of it if it must be split.
+ * Sets *is_placed to false if nothing can be placed before a new page is started. */
 static enum gz_err place_row_slice(struct pagination_cursor *c, size_t row_index,
                                    struct grid_row_slice *slice, bool *is_placed)
 {

@@ -128,7 +128,7 @@ enum gz_err printed_text_add(const struct repertoire *r, struct bytes text,
     return is_in_run ? buf_add_str(out, "〕") : GZ_OK;
 }
 
-enum gz_err append_user_text_made_printable(struct fonts *f, struct bytes text, struct buf *out)
+enum gz_err append_user_text_for_pdf_table_cell(struct fonts *f, struct bytes text, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0};
     TRY(printed_text_add(NULL, text, PRINTED_MULTILINE, &plain));

@@ -25,13 +25,14 @@ struct repertoire court_document_font_coverage(struct glyphs *g);
 /* Maps a line end to U+000A, another separator to a space, and an invisible mark to 0. Returns any
  * other character unchanged. */
 uint32_t    printed_text_normalise_rune(uint32_t rune);
-/* Appends `text` with unprintable characters replaced. If the font check `r` is NULL, every visible
- * character is kept. */
+/* Appends `text` with unprintable characters replaced. `r` says which characters the fonts have; if
+ * it is NULL, every visible character is kept. */
 enum gz_err printed_text_add(const struct repertoire *r, struct bytes text,
                              enum line_end_printing_mode as, struct buf *out);
 /* Appends user-entered text, prepared for a table cell in a PDF: each line end becomes LF, and
  * characters that the fonts lack are replaced. */
-enum gz_err append_user_text_made_printable(struct fonts *f, struct bytes text, struct buf *out);
+enum gz_err append_user_text_for_pdf_table_cell(struct fonts *f, struct bytes text,
+                                                struct buf *out);
 /* Takes the first line and its line end off *rest. Returns false if *rest has no line end. */
 bool        take_first_terminated_line(struct bytes *rest, struct bytes *line);
 

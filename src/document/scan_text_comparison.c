@@ -126,9 +126,8 @@ static bool contains_rune_sequence(const struct normalised_text_for_comparison *
 }
 
 /* Returns the first number in `t` that has at least `digits_min` digits and is missing from
- * `other`. A short number is compared together with a neighbouring character, so that 6日 (the 6th)
- * differs from 7日. Digits mixed with letters, as in a hash, are skipped here, except for an
- * identity number that ends in X. */
+ * `other`. A short number must match together with a neighbouring character, such as 日 ("day") in
+ * 6日. Digits mixed with letters are skipped, except for an identity number that ends in X. */
 static struct code_point_span find_number_missing_from_other_text(
     const struct normalised_text_for_comparison *t,
     const struct normalised_text_for_comparison *other, size_t digits_min)
@@ -152,16 +151,16 @@ static struct code_point_span find_number_missing_from_other_text(
     return (struct code_point_span){0};
 }
 
-/* Returns true for a line end, and for a rare Chinese character outside Unicode's basic CJK block.
- * Such characters occur in names, and OCR cannot read them. */
+/* Returns true for characters that OCR cannot read: a line end, or a rare Chinese character outside
+ * Unicode's basic CJK block, as found in some names. */
 static bool is_unreadable_by_ocr(uint32_t rune)
 {
     return rune == LINE_END || (is_han_rune(rune) && (rune < 0x4e00 || rune > 0x9fff));
 }
 
-/* Returns true if the character r[at] occurs in the text `other` next to the same left or right
- * neighbour as in `r`. If OCR can read neither neighbour, the character may occur anywhere in
- * `other`. */
+/* Returns true if the text `other` also has the character r[at], together with its left or right
+ * neighbour. If both neighbours are characters that OCR cannot read, the character alone is
+ * enough. */
 static bool is_character_in_other_text(struct code_point_span r, size_t at,
                                        const struct normalised_text_for_comparison *other)
 {
@@ -202,9 +201,10 @@ static uint32_t count_occurrences_of_character_pair(const struct normalised_text
     return n;
 }
 
-/* Stores each change in printed->changed_pairs as three numbers: two adjacent characters, and how
- * often that pair occurs in the previous version. */
-enum gz_err mark_text_changed_since_previous_version(
+/* Finds the pairs of adjacent characters that occur more often than in the document's previous
+ * draft. Each is stored in printed->changed_pairs as three numbers: the two characters and their
+ * earlier count. */
+enum gz_err mark_text_changed_since_previous_draft(
     struct normalised_text_for_comparison       *printed,
     const struct normalised_text_for_comparison *previous_version)
 {

@@ -10,8 +10,8 @@ enum {
     SHEET_ALIKE = 500000,
     /* If this many consecutive printed characters are missing from the scan, the texts differ. */
     SHEET_LOST_MIN = 2,
-    /* If the scan has this many extra characters, the texts differ. A handwritten signature adds
-     * fewer. */
+    /* A scan with this many more characters than the printout counts as altered. A handwritten
+     * signature adds fewer. */
     SHEET_ADDED_MIN = 8,
     SHEET_WRITTEN_MIN = 6, /* A scanned page with fewer characters than this counts as blank. */
 };
@@ -22,7 +22,7 @@ struct normalised_text_for_comparison {
     struct buf with_markers;    /* The text, with markers for line ends and omitted characters. */
     struct buf without_markers; /* The text without markers for line ends or omissions. */
     struct buf character_pairs; /* The pairs of adjacent characters within lines, sorted. */
-    /* The character pairs that are new since the document's previous version. */
+    /* The pairs of adjacent characters that the document's previous draft did not have. */
     struct buf changed_pairs;
 };
 void comparable_text_fini(
@@ -31,10 +31,10 @@ void comparable_text_fini(
 enum gz_err normalise_text_for_comparison(struct bytes                           lines,
                                           struct normalised_text_for_comparison *out);
 bool        comparable_text_is_blank(const struct normalised_text_for_comparison *t);
-/* Records how a printed page differs from the text of all pages of the document's previous version.
- * A scan must then show the changed text exactly, so that a printout of the old version is not
+/* Records which text on a printed page is new since the document's previous draft (all of its
+ * pages). A scan must then show that text exactly, so that a printout of the old draft is not
  * accepted. */
-enum gz_err mark_text_changed_since_previous_version(
+enum gz_err mark_text_changed_since_previous_draft(
     struct normalised_text_for_comparison       *printed,
     const struct normalised_text_for_comparison *previous_version);
 /* Returns the share of character pairs that both texts have, from 0 to SHEET_SAME. */

@@ -7,7 +7,8 @@
 
 /* The path of the page's HTML template among the built web UI files. */
 #define SELF_CHECKING_TEMPLATE "/self-checking.html"
-/* The size limit is low, because a phone's browser holds several copies of the page in memory. */
+/* The most bytes of files that one HTML page may embed. A phone's browser must hold several copies
+ * of them in memory. */
 enum { SELF_CHECKING_SIZE_MAX = 128 * 1024 * 1024 };
 
 /* An HTML page under construction, which embeds certificates and verifies them offline. Initialise
@@ -23,16 +24,16 @@ void self_checking_page_fini(struct self_checking_page *s); /* Frees the page. U
 enum gz_err self_checking_page_add_cover_section(struct self_checking_page *s, const char *heading,
                                                  struct bytes text);
 
-/* The group and name under which one certificate is embedded, as GROUP/NAME.gzcert. Characters that
- * a file name cannot have are replaced. */
+/* The folder (`group`) and file name of an evidence certificate embedded in the HTML page:
+ * GROUP/NAME.gzcert. Characters that a file name cannot have are replaced. */
 struct embedded_certificate_path {
     const char *group, *name;
 };
 enum gz_err self_checking_page_add_certificate(struct self_checking_page       *s,
                                                struct embedded_certificate_path item,
                                                struct bytes                     gzcert);
-/* Embeds original document number `n` of the certificate that `item` names. Returns GZ_LIMIT, and
- * adds nothing, if the page would be too large. */
+/* Embeds a file that the evidence certificate `item` attests; `n` numbers that certificate's files.
+ * Returns GZ_LIMIT, and adds nothing, if the HTML page would be too large. */
 enum gz_err self_checking_page_add_original_file(struct self_checking_page       *s,
                                                  struct embedded_certificate_path item, unsigned n,
                                                  const char *name, struct bytes content);

@@ -132,9 +132,9 @@ static enum alarm_transition set_severity_of_alarm_cause(struct alarm *a, enum a
     return apply_alarm_event(a, (struct alarm_event){.kind = ALARM_CAUSE, .level = level});
 }
 
-/* Records that the alarm's cause is present, and clears the cause at once if `is_momentary`. Alarms
- * with the catch-all subject "others" are treated as momentary too, because no caller ever clears
- * them. */
+/* Activates the alarm. For a momentary event, the cause is at once marked as gone, unless the alarm
+ * survives restarts. The catch-all subject "others" counts as momentary, because no caller ever
+ * clears it. */
 static enum alarm_transition activate_alarm_at_level(struct alarm *a, enum alarm_level level,
                                                      bool is_momentary)
 {
@@ -232,8 +232,7 @@ void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause)
     alarm_set_level(code, subject, has_cause ? default_alarm_level(code) : ALARM_NONE);
 }
 
-void alarm_raise_for_subjects_and_clear_others(enum alarm_code code, const char *const *subjects,
-                                               size_t n)
+void alarm_raise_only_for_subjects(enum alarm_code code, const char *const *subjects, size_t n)
 {
     bool has_cause[SLOTS] = {0};
     lock_alarm_state();
@@ -378,8 +377,8 @@ void alarm_import_from_chain_node_process(const struct alarm_list *peer_alarms)
         char word[ALARM_SUBJECT_SIZE];
         sanitise_alarm_subject(b->subject, word);
         struct alarm *a = find_or_add_alarm(b->code, word);
-        /* Raise the alarm even if its cause appeared and vanished between two polls of the process
-         * that reported it. */
+        /* A new alarm from the other process is raised here even if its cause is already gone, so
+         * that a short problem between two polls is not missed. */
         const bool    is_new = a->level == ALARM_NONE;
         a->is_relayed |= is_new;
         if (is_new) log_alarm_transition(a, set_severity_of_alarm_cause(a, b->level));

@@ -14,9 +14,9 @@ enum {
 
 /* --- Raising and clearing alarms -------------------------------------------------------------- */
 
-/* Raises an alarm whose cause persists until alarm_clear. Each call logs a line, as log_line does:
- * `alarm COMPONENT TEXT subject=… code=CODE`. The level comes from the code's row in the alarm
- * table, and is orange if the row has no fixed level. */
+/* Raises an alarm that lasts until alarm_clear. Each call logs a line, as log_line does: `alarm
+ * COMPONENT TEXT subject=… code=CODE`. The severity is the one defined for the alarm's code, or
+ * orange if the code has no fixed severity. */
 [[gnu::format(printf, 4, 5)]] void alarm_raise(enum alarm_code code, const char *subject,
                                                const char *component, const char *format, ...);
 /* Raises and logs an alarm for a momentary event. Unless the event recurs, the alarm ends after a
@@ -34,8 +34,7 @@ void alarm_set_level(enum alarm_code code, const char *subject, enum alarm_level
 void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause);
 /* Raises the alarm at its code's default level for the `n` subjects, and reports its cause as gone
  * for all other subjects. */
-void alarm_raise_for_subjects_and_clear_others(enum alarm_code code, const char *const *subjects,
-                                               size_t n);
+void alarm_raise_only_for_subjects(enum alarm_code code, const char *const *subjects, size_t n);
 
 /* --- Listing and counting the active alarms --------------------------------------------------- */
 

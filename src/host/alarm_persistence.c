@@ -150,8 +150,9 @@ enum gz_err alarm_acknowledge_with_note(const struct alarm_operator_note *note)
     for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++) {
         if (a->code != note->code) continue;
         if (note->subject != NULL && strcmp(a->subject, note->subject) != 0) continue;
-        /* An operator must be able to acknowledge a full-disk alarm, when no note can be stored. So
-         * a failure to store the note is an error only if acknowledging would end the alarm. */
+        /* If the note cannot be stored, the alarm is still acknowledged, so that an operator can
+         * acknowledge a full disk. The exception is an alarm that ends when acknowledged: it needs
+         * its note. */
         const enum gz_err e = save_alarm_note(a, note);
         if (e != GZ_OK && alarm_ends_when_acknowledged(a)) return e;
         noted += alarm_mark_acknowledged(a->code, a->subject, note->operator_name) == GZ_OK;

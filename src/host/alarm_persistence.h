@@ -12,7 +12,7 @@ enum { ALARM_NOTE_MAX = 2000, ALARM_NOTES_READ_MAX = 64 * 1024 };
 /* Restores the alarms saved in the folder, and saves later changes there. An unreadable file raises
  * an alarm of its own. GZ_LIMIT: the path is too long. */
 enum gz_err alarm_persistence_start(const char *folder);
-/* Saves the alarms again if the last write failed. */
+/* Retries saving the alarms to their file if the last write failed. */
 void        alarm_persistence_retry_save(void);
 
 struct alarm_operator_note {

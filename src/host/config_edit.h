@@ -1,6 +1,6 @@
-/* Changes a loaded configuration in memory. Call these functions before any code has borrowed the
- * value. They check no bounds, and change neither the file nor config_source. config.c implements
- * them. */
+/* Functions that override settings of a loaded configuration, in memory only. Call them before any
+ * code holds a pointer to the old value. They check no bounds and do not update config_source.
+ * config.c implements them. */
 #pragma once
 #include "host/config.h"
 

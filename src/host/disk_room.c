@@ -38,7 +38,7 @@ void disk_space_unwatch_all(void)
 
 /* GUZHENG_DISK_ENOUGH_MIB sets an amount of free space that raises no alarm. The demo and the tests
  * use it, because they need little space and may run on a nearly full disk. */
-static bool exceeds_env_free_space_threshold(uint64_t free_bytes)
+static bool has_free_space_declared_enough_by_env(uint64_t free_bytes)
 {
     const char *text = getenv("GUZHENG_DISK_ENOUGH_MIB");
     uint64_t    mib = 0;
@@ -54,7 +54,7 @@ static enum alarm_level measure_disk(const char *name, const char *path)
     if (statvfs(path, &s) != 0) s = (struct statvfs){0};
     const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize,
                    total_bytes = (uint64_t)s.f_blocks * s.f_frsize;
-    const enum alarm_level level = exceeds_env_free_space_threshold(free_bytes)
+    const enum alarm_level level = has_free_space_declared_enough_by_env(free_bytes)
                                        ? ALARM_NONE
                                        : metric_disk_space_alarm_level(free_bytes, total_bytes);
     alarm_set_level(ALARM_DISK_FULL, name, level);

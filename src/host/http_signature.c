@@ -373,8 +373,8 @@ static enum gz_err parse_signature_headers(const struct http_head       *head,
     return why == NULL ? GZ_OK : refuse_request(s, HTTP_SIGNATURE_FORM, why);
 }
 
-static enum gz_err reject_wrong_signed_components(struct http_signature_result *s,
-                                                  const bool                    needed[COMPONENTS])
+static enum gz_err refuse_signature_with_wrong_coverage(struct http_signature_result *s,
+                                                        const bool needed[COMPONENTS])
 {
     TRY(buf_add_str(&s->detail, "must cover exactly:"));
     for (size_t i = 0; i < COMPONENTS; i++)
@@ -394,7 +394,7 @@ static enum gz_err check_signed_components(const struct http_head          *head
         needed[i] = c->value[i] != NULL || (brings && (i == CONTENT_DIGEST || i == CONTENT_TYPE));
         fits = fits && named[i] == needed[i] && (c->value[i] != NULL || !needed[i]);
     }
-    return fits ? GZ_OK : reject_wrong_signed_components(s, needed);
+    return fits ? GZ_OK : refuse_signature_with_wrong_coverage(s, needed);
 }
 
 static enum gz_err check_signature_created_time(const struct http_signature_verifier *j,

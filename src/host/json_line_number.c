@@ -4,7 +4,8 @@
 #include "base/text.h"
 #include "core/json_tree.h"
 
-static const struct json_node *find_child(const struct json_node *node, struct bytes name)
+static const struct json_node *find_json_child_by_key_or_index(const struct json_node *node,
+                                                               struct bytes            name)
 {
     uint64_t index = 0;
     if (node->kind != JSON_ARRAY) return json_tree_get(node, name);
@@ -37,7 +38,7 @@ unsigned json_field_line_number(struct bytes text, struct bytes member)
     if (json_tree_read_within(text, &limits, &arena, &node) != GZ_OK) return 0;
     while (member.n > 0) {
         const size_t end = bytes_find(member, '/');
-        node = find_child(node, bytes_slice(member, 0, end));
+        node = find_json_child_by_key_or_index(node, bytes_slice(member, 0, end));
         if (node == NULL) break;
         const unsigned own = line_number_of_json_node(text, node);
         if (own > 0) line = own;

@@ -30,7 +30,7 @@ struct bytes json_string_bytes(const json_t *value)
     return (struct bytes){(const uint8_t *)json_string_value(value), json_string_length(value)};
 }
 
-bool json_array_has(const json_t *array, const json_t *value)
+bool json_array_contains(const json_t *array, const json_t *value)
 {
     JSON_EACH(item, array)
         if (json_equal(item, value)) return true;

@@ -7,8 +7,8 @@
 #include "host/json_member.h"
 
 /* The json_member_* functions read a field of an object, which may be NULL. A missing or mistyped
- * field reads as 0, false, the year 0 or 0.00. To distinguish that from a real value, use the
- * type's own decoder. */
+ * field gives a zero value: 0, false, an unset date or the amount 0.00. To detect that case, use
+ * the type's own decoder. */
 json_int_t   json_member_int(const json_t *object, const char *name);
 bool         json_member_bool(const json_t *object, const char *name);
 struct date  json_member_date(const json_t *object, const char *name);
@@ -17,7 +17,7 @@ struct money json_member_money(const json_t *object, const char *name);
 /* Returns the text of a JSON string without copying it. For any other value, the result's pointer
  * is NULL. */
 struct bytes json_string_bytes(const json_t *value);
-bool         json_array_has(const json_t *array, const json_t *value);
+bool         json_array_contains(const json_t *array, const json_t *value);
 /* Parses `text` into a new reference. Returns NULL if the text is not a JSON object or array, or if
  * memory ran out. */
 json_t      *json_parse(struct bytes text);

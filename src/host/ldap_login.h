@@ -16,7 +16,7 @@ struct ldap_settings {
     /* The file with the LDAP search account's password. It is reread at every login, so a new
      * password needs no restart. */
     const char *search_password_file;
-    /* The time limit for a whole check, except the lookup of the host name. */
+    /* The time limit for checking one password, not counting the DNS lookup of the server. */
     int64_t     timeout_ms;
 };
 /* Validates the settings and the files that they name. Appends one line per error, which begins

@@ -1,4 +1,5 @@
-/* Logging internals that host/alarm.c needs in addition to log_line. Private to src/host. */
+/* Logging functions that only the alarm code needs: writing a line with trailing key=value fields,
+ * and counting suppressed lines. Private to src/host. */
 #pragma once
 #include <stdarg.h>
 #include <stdint.h>

@@ -34,7 +34,7 @@ static struct {
 } values;
 
 /* Copies a label value, replacing the characters that would need escaping. */
-static void copy_label(const char *label, char out[LABEL_SIZE])
+static void copy_sanitised_label_value(const char *label, char out[LABEL_SIZE])
 {
     (void)snprintf(out, LABEL_SIZE, "%s", label);
     out[text_utf8_front(bytes_str(out))] = 0;
@@ -42,8 +42,8 @@ static void copy_label(const char *label, char out[LABEL_SIZE])
         if ((uint8_t)*c < ' ' || *c == '"' || *c == '\\') *c = '_';
 }
 
-/* Returns true if a sliding window of the metric's recent values is kept here. Display-only metrics
- * (METRIC_FIGURE) have none; the code that measures them keeps one if it needs it. */
+/* Returns true if the registry keeps the metric's recent values, from which its alarm is decided.
+ * It keeps none for display-only metrics (METRIC_FIGURE). */
 static bool metric_keeps_sliding_window(enum metric m)
 {
     return metric_definition_of(m)->window_s > 0 && metric_definition_of(m)->type != METRIC_FIGURE;
@@ -55,8 +55,8 @@ static struct metric_series *find_or_add_series(enum metric m, const char *label
                                                 const char *second_label)
 {
     struct metric_series wanted = {0};
-    copy_label(label, wanted.labels[0]);
-    copy_label(second_label, wanted.labels[1]);
+    copy_sanitised_label_value(label, wanted.labels[0]);
+    copy_sanitised_label_value(second_label, wanted.labels[1]);
     for (size_t i = 0; i < values.metrics[m].n; i++) {
         struct metric_series *s = values.metrics[m].series[i];
         if (strcmp(s->labels[0], wanted.labels[0]) != 0) continue;
@@ -94,7 +94,7 @@ void metric_unset(enum metric m, const char *label)
     const struct metric_definition *row = metric_definition_of(m);
     char                            word[LABEL_SIZE], subject[LABELS_SIZE];
     assert(!metric_keeps_sliding_window(m));
-    copy_label(label == NULL ? "" : label, word);
+    copy_sanitised_label_value(label == NULL ? "" : label, word);
     pthread_mutex_lock(&values.lock);
     for (size_t i = values.metrics[m].n; i-- > 0;) {
         struct metric_series *s = values.metrics[m].series[i];

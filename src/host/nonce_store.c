@@ -17,8 +17,8 @@ struct nonce_set {
     /* The hash multiplier is random and odd, so that a client cannot force collisions. */
     uint64_t  multiplier;
 };
-/* The nonces of one period of NONCE_KEPT_S seconds. The file holds the period's number and then the
- * digests, each as eight big-endian bytes. */
+/* The nonces seen in one time window of NONCE_KEPT_S seconds, and the file that stores them. The
+ * file holds the window's number and then the nonces' digests, each as eight big-endian bytes. */
 struct nonces_of_time_window {
     uint64_t         period_number, file_size;
     int              fd;

@@ -44,8 +44,8 @@ static void unlock_run_step_and_relock(const struct worker_thread *h, parallel_w
 }
 
 /* The loop of one worker thread. Each piece of work has a parallel step and an optional final step,
- * and the final steps must run in the pieces' order. A thread never waits for that: it leaves its
- * final step to a thread that is still working on an earlier piece. */
+ * which must run in the pieces' order. If an earlier piece is unfinished, the thread moves on, and
+ * the thread that finishes that piece runs the waiting final steps. */
 static void *run_work_thread(void *ctx)
 {
     const struct worker_thread *h = ctx;

@@ -8,6 +8,7 @@ enum { PATH_TEXT_NAME_SIZE = 4 * 255 + 1 }; /* Enough for any converted file nam
 /* Writes the path into out as UTF-8 and returns out. A path component that is not UTF-8 is decoded
  * as GBK, and if that fails too, its invalid bytes become \xNN. The result is truncated to fit. */
 const char *path_text(const char *path, char *out, size_t size);
-/* Converts a UTF-8 file name to GBK, into out. Returns false if conversion fails or the result is
- * itself valid UTF-8, because it is then either the same name or the name of a different file. */
+/* Converts a UTF-8 file name to GBK, into out. Returns false if conversion fails. Also returns
+ * false if the GBK bytes are valid UTF-8, because they would then name the same file or an
+ * unrelated one. */
 bool        path_text_to_gbk(const char *name, char *out, size_t size);

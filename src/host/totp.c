@@ -17,7 +17,8 @@ enum gz_err totp_secret_decode(struct bytes text, struct totp_secret *out)
     return base32_decode(text, out->b, sizeof out->b);
 }
 
-static bool is_code_of_step(const struct totp_secret *secret, int64_t step, uint32_t code)
+static bool is_totp_code_valid_for_time_step(const struct totp_secret *secret, int64_t step,
+                                             uint32_t code)
 {
     uint8_t counter[8], mac[SHA_DIGEST_LENGTH];
     write_be64(counter, (uint64_t)step);
@@ -37,7 +38,7 @@ enum totp_verdict totp_check(const struct totp_secret *secret, struct bytes code
         number = number * 10 + (uint32_t)(code.p[i] - '0');
     }
     for (int64_t step = now.s / TOTP_STEP_S - 1; step <= now.s / TOTP_STEP_S + 1; step++) {
-        if (!is_code_of_step(secret, step, number)) continue;
+        if (!is_totp_code_valid_for_time_step(secret, step, number)) continue;
         verdict = TOTP_ALREADY_USED;
         if (step <= *last_step) continue;
         *last_step = step;

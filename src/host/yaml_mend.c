@@ -233,9 +233,8 @@ static struct yaml_source_line parse_yaml_source_line(struct bytes text, struct 
 
 /* --- classifying a line by its neighbouring lines --------------------------------------------- */
 
-/* For each indentation level, whether the last line and the last list item at that level looked
- * like "key: value". A level is forgotten when its YAML block ends. The file is scanned once
- * downwards and once upwards. */
+/* Remembers, for each indentation level, whether the most recently scanned YAML line and list item
+ * looked like "key: value". It is used to judge a doubtful line by its siblings. */
 struct last_yaml_line_kinds_by_indent {
     enum yaml_line_kind members[COLUMNS_MAX], items[COLUMNS_MAX];
 };

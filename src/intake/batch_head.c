@@ -21,8 +21,8 @@ struct header_search {
     struct charset_decoder     *decoder;
     /* The current and the previous row; the two slots swap roles after each row. */
     struct header_candidate_row rows[2];
-    /* True if the best candidate for the header row contains an expected column header in addition
-     * to that of the row ID column. */
+    /* True once a candidate header row has named both the row ID column and another expected
+     * column. */
     bool                        found_other_column;
 };
 
@@ -39,7 +39,7 @@ static enum gz_err split_candidate_row_into_cells(const struct header_search *s,
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
-static size_t count_stored_cells(const struct header_candidate_row *row)
+static size_t count_cells_up_to_row_capacity(const struct header_candidate_row *row)
 {
     return row->cells_n < COUNT_OF(row->cells) ? row->cells_n : COUNT_OF(row->cells);
 }
@@ -106,20 +106,21 @@ static bool is_two_line_header(const struct header_search        *s,
     struct bytes        cells[BATCH_CELLS_MAX];
     struct batch_header header;
     if (!s->m->spreadsheet || upper->cells_n == 0 || lower->cells_n == 0) return false;
-    const size_t n = batch_head_merge_two_rows(upper->cells, count_stored_cells(upper),
-                                               lower->cells, count_stored_cells(lower), cells);
+    const size_t n =
+        batch_head_merge_two_rows(upper->cells, count_cells_up_to_row_capacity(upper), lower->cells,
+                                  count_cells_up_to_row_capacity(lower), cells);
     return batch_header_has_event(s->m, cells, n) &&
            batch_header_match(s->m, cells, n, &header).what == CELL_NONE;
 }
 
-/* Remembers a row as a possible header row if it contains the header of the column with the rows'
- * unique IDs. Sets *is_found if it also contains another expected header; otherwise it is used only
- * if no better row is found. */
-static void consider_row_as_header(struct header_search *s, const struct header_candidate_row *row,
-                                   struct batch_header_location  head,
-                                   struct batch_header_location *out, bool *is_found)
+/* Remembers a row as a candidate for the header row if it names the row ID column. Sets *is_found
+ * if it also names another expected column. Otherwise the row is only a fallback. */
+static void keep_row_if_header_candidate(struct header_search              *s,
+                                         const struct header_candidate_row *row,
+                                         struct batch_header_location       head,
+                                         struct batch_header_location *out, bool *is_found)
 {
-    const size_t kept = count_stored_cells(row);
+    const size_t kept = count_cells_up_to_row_capacity(row);
     if (!batch_header_has_event(s->m, row->cells, kept)) return;
     *is_found = batch_header_has_column(s->m, row->cells, kept);
     if (*is_found && !s->found_other_column) out->line = 0;
@@ -141,7 +142,7 @@ static enum gz_err search_rows_for_header(struct header_search *s, struct bytes 
         const bool was_found = is_found;
         is_found = false;
         if (!was_found)
-            consider_row_as_header(
+            keep_row_if_header_candidate(
                 s, now,
                 (struct batch_header_location){.line = line, .rows_above = i, .header_rows = 1},
                 out, &is_found);

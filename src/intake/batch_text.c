@@ -84,11 +84,11 @@ static enum gz_err reject_wrong_charset(const struct mapping *m, enum charset_si
         is[sign], wanted[m->charset], wanted[m->charset]);
 }
 
-/* Determines the file's charset and strips any byte order mark (BOM). A file whose charset differs
- * from the mapping's is rejected, with two exceptions if the mapping has `spreadsheet: true`. A
- * BOM, which Excel writes for "CSV UTF-8" and "Unicode text", overrides the mapping. So does a
- * detected charset if the file has a header row, because a wrong guess would fail to find the
- * header. */
+/* Determines the file's charset and strips any byte order mark (BOM). A file in another charset
+ * than the mapping's is normally rejected.
+ * With `spreadsheet: true`, the file's own charset is accepted in two cases. One is a BOM, as Excel
+ * writes for "CSV UTF-8". The other is a file with a header row, where a wrong guess is noticed
+ * because no header is found. */
 static enum gz_err determine_file_charset(struct batch_text *t, struct batch_refusal *why)
 {
     enum charset_sign sign = SIGN_NONE;
@@ -175,8 +175,8 @@ static enum gz_err convert_workbook_to_csv(struct batch_text *t, struct batch_re
 /* Rejects a workbook that states a unit and also scales numbers by their cell format, such as
  * 230000 shown as 23.0 under 单位：万元 ("unit: 10,000 yuan"). It is unclear whether the unit
  * applies to the stored or the displayed number. */
-static enum gz_err reject_amounts_scaled_by_unit_and_format(const struct batch_text *t,
-                                                            struct batch_refusal    *why)
+static enum gz_err reject_workbook_with_amounts_scaled_twice(const struct batch_text *t,
+                                                             struct batch_refusal    *why)
 {
     bool is_scaled = false;
     for (size_t i = 0; i < t->mapping.columns_n; i++)
@@ -206,7 +206,7 @@ static enum gz_err detect_header_and_currency_units(struct batch_text *t, struct
     m->head = t->head;
     TRY(spreadsheet_header_apply_currency_units(m, t->rows, bytes_str(t->sheet.name), t->head,
                                                 t->columns, why));
-    return reject_amounts_scaled_by_unit_and_format(t, why);
+    return reject_workbook_with_amounts_scaled_twice(t, why);
 }
 
 static enum gz_err count_cells_in_first_row(const struct mapping *m, struct bytes rows, size_t *n)

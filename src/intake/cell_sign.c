@@ -229,7 +229,7 @@ static bool is_complete_numeric_date(struct bytes text)
 
 /* Quickly tests whether the text starts like a date, such as 12-Mar, Mar-12, 2026/3 or a Chinese
  * date. This rules out most identifiers. */
-static bool could_be_date_by_prefix(struct bytes text)
+static bool starts_like_date(struct bytes text)
 {
     size_t n = 0;
     if (text.n < 5 || text.n > DAY_MAX) return false;
@@ -241,7 +241,7 @@ static bool could_be_date_by_prefix(struct bytes text)
 
 enum made_day cell_sign_made_day(struct bytes text)
 {
-    if (!could_be_date_by_prefix(text)) return MADE_NO_DAY;
+    if (!starts_like_date(text)) return MADE_NO_DAY;
     if (is_date_with_english_month(text) || is_chinese_style_date(text)) return MADE_DAY;
     return is_complete_numeric_date(text) ? MADE_DAY_LIKELY : MADE_NO_DAY;
 }

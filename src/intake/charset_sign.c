@@ -24,11 +24,10 @@ enum {
      * Chinese text. */
     COST_FOREIGN = 30,
     COST_BROKEN = 100,
-    /* The text gets a score for rare characters when read as UTF-8, and another when read as GB
-     * 18030. A charset overrules the declared one only if its score is lower by at least its
-     * MARGIN_ value. UTF-8 text misread as GB 18030 always has more and rarer characters, so a
-     * small MARGIN_UTF8 suffices. MARGIN_GB18030 is larger, to protect foreign names such as
-     * José. */
+    /* How much more plausible a text must be in UTF-8, or in GB 18030, before that charset
+     * overrules the declared one. The unit is the rarity score of its characters. A small margin
+     * suffices for UTF-8, which misreads as very rare characters. GB 18030 needs more, so that
+     * names such as José are not taken for Chinese. */
     MARGIN_UTF8 = 7,
     MARGIN_GB18030 = 12,
     /* Text counts as ordinary Chinese if its characters' average rarity score (the COST_ values) is
@@ -45,8 +44,8 @@ struct decoding_plausibility_score {
 static size_t score_two_byte_char_rarity(uint8_t first_byte, uint8_t second_byte)
 {
     if (second_byte < 0xa1) return COST_RARE; /* Outside GB 2312. */
-    /* Tests for common Chinese punctuation, such as the full stop and quotation marks. Higher codes
-     * in this range are rarer symbols such as ÷. */
+    /* Tests for the GB 2312 codes of common Chinese punctuation, such as the full stop and
+     * quotation marks. The other codes that start with 0xa1 are rare symbols such as ÷. */
     const bool is_mark =
         first_byte == 0xa1 && second_byte <= 0xbf && (second_byte < 0xa5 || second_byte > 0xa7);
     if ((first_byte >= 0xb0 && first_byte <= 0xd7) || is_mark || first_byte == 0xa3)

@@ -242,8 +242,8 @@ static enum gz_err append_allowed_values_comment(struct buf *out, const struct k
     return buf_add_byte(out, '\n');
 }
 
-static enum gz_err write_template_for_mapping_enum_codes(struct mapping_draft_writer *d,
-                                                         size_t                       column)
+static enum gz_err write_code_translation_stub_for_column(struct mapping_draft_writer *d,
+                                                          size_t                       column)
 {
     struct bytes seen[CODES_SHOWN];
     size_t       n = 0;
@@ -287,7 +287,7 @@ static enum gz_err write_warnings_about_guessed_column(struct mapping_draft_writ
             TEXT(header_as_spelled_in_mapping_file(d, c->alternative_column)),
             TEXT(c->field->label)));
     if (fit->ambiguity == FIT_UNKNOWN_CODES)
-        return write_template_for_mapping_enum_codes(d, column);
+        return write_code_translation_stub_for_column(d, column);
     if (fit->ambiguity != FIT_SURE)
         return add_comment_asking_user_to_check(d, "  ", "%s", sentences[fit->ambiguity]);
     if (column_values_mostly_fit_field(fit)) return GZ_OK;
@@ -395,7 +395,7 @@ static enum gz_err write_ignored_columns(struct mapping_draft_writer *d)
     return has_unplaced ? write_comment_listing_unmapped_fields(d) : GZ_OK;
 }
 
-static enum gz_err write_headerless_column_list(struct mapping_draft_writer *d)
+static enum gz_err write_column_names_if_file_has_no_header(struct mapping_draft_writer *d)
 {
     if (d->s->has_header) return GZ_OK;
     TRY(buf_add_str(d->out, "without_header: ["));
@@ -445,7 +445,7 @@ enum gz_err mapping_draft_write(const struct sample *s, const struct guessed_col
     struct mapping_draft_writer d = {.s = s, .g = g, .o = o, .out = out};
     d.fit_options = choose_options_for_parsing_sample_cells(&d);
     TRY(write_top_level_settings(&d));
-    TRY(write_headerless_column_list(&d));
+    TRY(write_column_names_if_file_has_no_header(&d));
     TRY(write_control_total_settings(&d));
     TRY(write_column_mappings(&d));
     TRY(write_ignored_columns(&d));

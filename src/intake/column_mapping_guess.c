@@ -252,12 +252,11 @@ static enum gz_err map_timestamp_field_to_date_and_time_columns(
 
 /* --- finding other columns that could hold the same field ------------------------------------- */
 
-/* Field `f` has been assigned to `column`. Returns true if the header of `other_column` could also
- * mean that field. For an amount or a date, it also returns true if the other header has a prefix
- * such as "actual" and the assigned header does not. */
-static bool other_column_header_also_matches_field(const struct column_guess_context *t,
-                                                   size_t column, size_t other_column,
-                                                   const struct kind_field *f)
+/* Returns true if `other_column` could also hold field `f`, which was assigned to `column`. That is
+ * so if its header matches the field too. For an amount or a date, it is also so if only the other
+ * header says "actual", as opposed to scheduled. */
+static bool could_other_column_hold_same_field(const struct column_guess_context *t, size_t column,
+                                               size_t other_column, const struct kind_field *f)
 {
     const struct bytes header = t->sample->headers[other_column];
     const bool         may_be_due =
@@ -278,7 +277,7 @@ static enum gz_err find_second_candidate_column_for_field(const struct column_gu
     struct field_guess_for_column *own = &t->guess->columns[column];
     for (size_t i = 0; i < t->sample->columns_n && !own->has_alternative; i++) {
         struct column_value_test_result fit;
-        if (!is_unassigned_column(t, i) || !other_column_header_also_matches_field(t, column, i, f))
+        if (!is_unassigned_column(t, i) || !could_other_column_hold_same_field(t, column, i, f))
             continue;
         TRY(test_column_values_with_lenient_parsing(t, i, f, &fit));
         own->has_alternative =
@@ -325,8 +324,8 @@ enum gz_err guess_record_kind(const struct sample *s, const struct catalog *c, s
     *out = next;
     for (size_t i = 0; i < catalog_count_kinds(c) && s->has_header; i++) {
         const struct kind *kind = catalog_kind_at(c, i);
-        /* Skip the record type of completeness markers, which count a loan's records. Only this
-         * program writes them, so no imported file may contain them. */
+        /* Skip the record type that states how many records a loan has. Only this program writes
+         * such records, so no imported file can contain them. */
         if (bytes_eq(kind->name, BYTES_LIT(LOAN_TALLY_KIND))) continue;
         TRY(guess_fields_of_columns(s, kind, now, &other));
         if (other.weight > next.weight) next = other.weight > out->weight ? *out : other;

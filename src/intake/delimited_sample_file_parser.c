@@ -57,11 +57,11 @@ static struct mapping make_mapping_with_delimiter(const char *delimiter, struct 
                             .spreadsheet = true};
 }
 
-/* Splits the sample's lines with a candidate delimiter. Stores the most common number of cells per
- * line in *cell_count, and returns how many lines have that number. For the candidate ||, a line
- * whose cells still contain | is not counted, because its real delimiter is |. */
-static size_t count_lines_with_usual_cell_count(const struct mapping *m, const struct sample *s,
-                                                size_t *cell_count)
+/* Tests a candidate delimiter on the sample's lines. Stores the most common number of cells per
+ * line in *cell_count, and returns how many lines have that number. A line does not count if its
+ * cells contain part of the delimiter, such as | when testing ||. */
+static size_t count_lines_with_most_common_cell_count(const struct mapping *m,
+                                                      const struct sample *s, size_t *cell_count)
 {
     size_t             lines[CATALOG_COLUMNS_MAX + 1] = {0};
     struct bytes       rest = buf_bytes(&s->text);
@@ -92,7 +92,7 @@ static struct mapping choose_delimiter(const struct sample *s, size_t *width)
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         const struct mapping m = make_mapping_with_delimiter(all[i], buf_bytes(&s->text));
         size_t               n = 0;
-        const size_t         lines = count_lines_with_usual_cell_count(&m, s, &n);
+        const size_t         lines = count_lines_with_most_common_cell_count(&m, s, &n);
         if (lines == 0 || (best.delimiter.n > 1 ? lines <= 2 * most : lines * n <= most * *width))
             continue;
         best = m;

@@ -1,5 +1,4 @@
-/* The validation errors of cell_defect.h that concern a whole batch file or a whole row: X(name,
- * code, message). */
+/* The import errors that reject a whole batch file or a whole row, as X(name, code, message). */
 #pragma once
 
 /* clang-format off */

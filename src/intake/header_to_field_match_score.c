@@ -209,7 +209,7 @@ static bool next_space_separated_word(struct bytes *list, struct bytes *word)
 }
 
 /* Looks up `key` in a list of key=value pairs. Returns empty if it is absent. */
-static struct bytes look_up_in_pair_list(const char *pairs, struct bytes key)
+static struct bytes look_up_in_key_value_string(const char *pairs, struct bytes key)
 {
     for (struct bytes rest = bytes_str(pairs), pair; next_space_separated_word(&rest, &pair);)
         if (bytes_starts(pair, key) && pair.n > key.n && pair.p[key.n] == '=')
@@ -236,7 +236,7 @@ static struct normalised_header normalise_column_header(struct bytes header)
             end++;
         append_lowercased(&word, bytes_slice(header, at, end));
         const struct bytes meant =
-            look_up_in_pair_list(abbreviations, normalised_header_bytes(&word));
+            look_up_in_key_value_string(abbreviations, normalised_header_bytes(&word));
         append_lowercased(&whole, meant.n > 0 ? meant : normalised_header_bytes(&word));
     }
     return whole;
@@ -250,7 +250,7 @@ static unsigned score_header_as_pinyin(struct bytes name, struct bytes header)
     for (size_t at = 0, before = 0; at < name.n; before = at) {
         (void)text_next_rune(name, &at);
         const struct bytes syllable =
-            look_up_in_pair_list(syllables, bytes_slice(name, before, at));
+            look_up_in_key_value_string(syllables, bytes_slice(name, before, at));
         if (syllable.n == 0) return NAME_NONE;
         append_lowercased(&full, syllable);
         append_lowercased(&initials, bytes_slice(syllable, 0, 1));

@@ -59,7 +59,7 @@ static bool choice_list_contains(struct bytes choices, struct bytes choice)
 /* Handles a new allowed value of a field on which other fields' requirements depend. For example,
  * when "passport" becomes an allowed ID type, the ID number becomes required for passports too. No
  * record with the new value was accepted before, so existing submitters are unaffected. */
-static enum gz_err require_dependent_fields_for_new_choice(struct kind_file  *k,
+static enum gz_err make_fields_required_for_new_enum_value(struct kind_file  *k,
                                                            const struct kind *built_in_kind,
                                                            int field, struct bytes new_choice)
 {
@@ -111,7 +111,7 @@ static enum gz_err upgrade_field_to_built_in_definition(struct kind_file  *k,
     for (size_t i = 0; i < its->choices_n; i++) {
         if (kind_field_has_choice(own, its->choices[i])) continue;
         TRY(add_allowed_value_to_field(k, own, its->choices[i]));
-        TRY(require_dependent_fields_for_new_choice(k, built_in_kind, at, its->choices[i]));
+        TRY(make_fields_required_for_new_enum_value(k, built_in_kind, at, its->choices[i]));
     }
     return GZ_OK;
 }
@@ -168,9 +168,9 @@ static enum gz_err add_missing_built_in_field(struct kind_file *k, const struct 
         find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.not_before);
     field.document =
         find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.document);
-    /* If another field already has this label, use the new field's name as its label, because
-     * stored corrections may refer to a field by label. The fields that all record types share are
-     * exempt, because they come last; for them `built_in_kind` has no name. */
+    /* Stored corrections may refer to a field by its label. So if the label is already taken, the
+     * new field gets its own name as label. This is skipped for the fields common to all record
+     * types (`built_in_kind` has no name), which come last. */
     if (built_in_kind->name.n > 0 && record_kind_has_field_labelled(&k->kind, field.label))
         field.label = field.name;
     return insert_field(k, before < 0 ? k->kind.fields_n : (size_t)before + 1, &field);

@@ -90,8 +90,8 @@ static bool has_wrong_stream_length(struct original_reader *r, uint64_t end_offs
     for (uint64_t from = 0;
          left > ORIGINAL_PIECE && original_file_find_bytes(r, from, end_offset, word, &at);
          from = at + word.n) {
-        /* The search for wrong stream lengths may read only a limited number of bytes. Checking
-         * this stream may reload the read buffer, so count the buffer's size against that limit. */
+        /* Checking one stream may reload the read buffer. Charge a full buffer to `left`, the
+         * number of bytes that this search may still read. */
         left -= ORIGINAL_PIECE;
         const struct bytes around = original_bytes(r, at - 1, word.n + 3);
         if (around.n < word.n + 3 || around.p[0] == 'd') continue; /* Skip "endstream". */
@@ -135,13 +135,13 @@ static bool byte_range_gap_is_hex_string(struct original_reader            *r,
            bytes_eq(original_bytes(r, s->second_offset - 1, 1), BYTES_LIT(">"));
 }
 
-static bool is_signature_offset_wrong(struct original_reader *r)
+static bool is_signature_outside_byte_range_gap(struct original_reader *r)
 {
     struct signature_byte_range s;
     return read_signature_byte_range(r, &s) && !byte_range_gap_is_hex_string(r, &s);
 }
 
-static bool is_shorter_than_signed_range(struct original_reader *r)
+static bool is_pdf_cut_off_inside_signed_range(struct original_reader *r)
 {
     struct signature_byte_range s;
     return read_signature_byte_range(r, &s) && byte_range_gap_is_hex_string(r, &s) &&
@@ -192,8 +192,8 @@ static bool was_damaged_by_text_transfer(struct original_reader *r, uint64_t eof
     const bool                   is_text =
         n.crlf == 0 || n.crlf == n.lf ||
         original_file_find_bytes(r, 0, eof_marker_offset, BYTES_LIT("\xef\xbf\xbd"), &at);
-    return is_text &&
-           (is_signature_offset_wrong(r) || has_wrong_stream_length(r, eof_marker_offset));
+    return is_text && (is_signature_outside_byte_range_gap(r) ||
+                       has_wrong_stream_length(r, eof_marker_offset));
 }
 
 enum cell_defect pdf_end_check(struct original_reader *r)
@@ -209,5 +209,5 @@ enum cell_defect pdf_end_check(struct original_reader *r)
         return CELL_FILE_CUT;
     if (was_damaged_by_text_transfer(r, end)) return CELL_FILE_AS_TEXT;
     const bool is_short = read_linearised_pdf_length(r, &length) && length > size;
-    return is_short || is_shorter_than_signed_range(r) ? CELL_FILE_CUT : CELL_NONE;
+    return is_short || is_pdf_cut_off_inside_signed_range(r) ? CELL_FILE_CUT : CELL_NONE;
 }

@@ -25,12 +25,11 @@ static enum gz_err read_sample_workbook(struct bytes content, struct sample *s, 
     const struct workbook_read_options wish = {.mapping = &any};
     enum cell_defect                   defect = CELL_NONE;
     enum gz_err                        e = workbook_read(content, &wish, &s->text, &defect);
-    /* Expect a column header that no sheet has. If the workbook is read again below, this turns off
-     * the rejection of cells merged across rows. */
+    /* Prepare the retry below: "\x01" is a column header that no sheet has. */
     any.event_header = BYTES_LIT("\x01");
     /* A two-line header with merged cells can be mistaken for merged data rows, which are rejected.
-     * In that case, read the workbook again while expecting a header that no sheet has, which turns
-     * that check off. */
+     * Read the workbook again without finding a header row, because merged cells are only checked
+     * below one. */
     if (e == GZ_MALFORMED && defect == CELL_WORKBOOK_MERGED)
         e = workbook_read(content, &wish, &s->text, &defect);
     s->is_saved = true;

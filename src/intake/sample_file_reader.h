@@ -17,8 +17,8 @@ struct sample {
     enum row_format format;
     enum charset    charset;
     bool            is_ascii; /* The file is pure ASCII, so its charset is unknown. */
-    /* The file needs the mapping setting `spreadsheet: true`, because it is a workbook, is in
-     * UTF-16, or has title rows. */
+    /* True if the file is a workbook, is in UTF-16, or has title rows. Its column mapping then
+     * needs the setting `spreadsheet: true`. */
     bool            is_saved;
     bool            has_header; /* If false, the columns are named 第1列, 第2列 and so on. */
     struct bytes    delimiter;

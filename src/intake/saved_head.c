@@ -141,8 +141,8 @@ struct stated_currency_unit {
     char              unknown_text[48];
 };
 
-static void merge_stated_currency_unit(struct stated_currency_unit *stated, struct sheet_unit unit,
-                                       struct bytes text, unsigned row)
+static void combine_with_units_found_so_far(struct stated_currency_unit *stated,
+                                            struct sheet_unit unit, struct bytes text, unsigned row)
 {
     const struct sheet_unit both = sheet_unit_join(stated->unit, unit);
     if (both.says == stated->unit.says && both.power == stated->unit.power) return;
@@ -156,7 +156,7 @@ static void find_currency_unit_in_text(struct stated_currency_unit *stated, stru
                                        enum currency_unit_parse_status min_kind, unsigned row)
 {
     const struct sheet_unit one = sheet_unit_stated(text);
-    if (one.says >= min_kind) merge_stated_currency_unit(stated, one, text, row);
+    if (one.says >= min_kind) combine_with_units_found_so_far(stated, one, text, row);
 }
 
 /* Finds a currency unit in a table's title, such as "March repayments (10,000 yuan)". A cell counts
@@ -167,7 +167,7 @@ static void find_currency_unit_in_title(struct stated_currency_unit *combined, s
     const struct sheet_unit unit = header_text_read(text).unit;
     struct sheet_unit       stated = sheet_unit_stated(text);
     if (stated.says == UNIT_UNCLEAR && unit.says > UNIT_UNCLEAR) stated = unit;
-    merge_stated_currency_unit(combined, stated, text, row);
+    combine_with_units_found_so_far(combined, stated, text, row);
 }
 
 static size_t count_filled_row_cells(const struct spreadsheet_row_reader *r)

@@ -170,9 +170,9 @@ static struct sheet_unit consume_amount_unit(struct bytes *text, bool *has_curre
                                               (coin == NULL ? 0 : coin->power_of_ten)};
 }
 
-/* Returns true if the currency unit has a standard Chinese name, such as 万元 (10,000 yuan). Other
- * units are not accepted, because rejected rows are shown to the user with the unit's name appended
- * to their column headers. */
+/* Returns true if the currency unit has a standard Chinese name, such as 万元 (10,000 yuan). Only
+ * such units are accepted, because the name must be shown in the column headers of rejected
+ * rows. */
 static bool has_standard_unit_name(struct sheet_unit unit)
 {
     return unit.says != UNIT_YUAN || unit.power == 0 || strcmp(sheet_unit_name(unit), "元") != 0;
@@ -192,7 +192,7 @@ struct sheet_unit sheet_unit_parse(struct bytes text)
     return text.n == 0 && has_standard_unit_name(unit) ? unit : (struct sheet_unit){0};
 }
 
-static struct bytes skip_separators_after_word_for_unit(struct bytes text)
+static struct bytes skip_separator_after_unit_label(struct bytes text)
 {
     skip_punctuation(&text);
     if (consume_term_from_list(&text, joints) != NULL) skip_punctuation(&text);
@@ -210,11 +210,12 @@ static struct bytes find_leading_currency_word(struct bytes text)
         {"铢", 0}, {"镑", 0}, {"块", 0}, {"RMB", 0}, {"CNY", 0}, {NULL, 0}};
     size_t end = 0, letters = 0;
     for (size_t at = 0; at < text.n; end = at) {
-        /* Stop at another word for "unit" or "currency". In 货币单位 ("currency unit"), the second
-         * word is still part of the label and not the name of a currency. */
+        /* Stop at another word for "unit" or "currency", so that the second word of a label such as
+         * 货币单位 ("currency unit") is not taken for the name of a currency. */
         if (consume_word_for_unit_or_currency(&(struct bytes){text.p + at, text.n - at})) break;
         const uint32_t r = text_next_rune(text, &at);
-        /* Before the first letter, digits and symbols are treated as one number, such as 10⁴. */
+        /* A number may precede the currency word, as in 10⁴元. Its digits and symbols do not end
+         * the word. */
         const bool     is_in_number = letters == 0 && (is_numeral(r) || !is_alnum_or_chinese(r));
         if (!is_in_number && !is_alnum_or_chinese(r)) break;
         letters += !is_in_number;
@@ -233,7 +234,7 @@ static struct bytes find_leading_currency_word(struct bytes text)
  * understood is never assumed to be yuan. */
 static struct sheet_unit parse_currency_unit_after_label(struct bytes before, struct bytes *text)
 {
-    const struct bytes after_label = skip_separators_after_word_for_unit(*text);
+    const struct bytes after_label = skip_separator_after_unit_label(*text);
     const bool         is_of_amounts = !is_alnum_or_chinese(last_code_point(before)) ||
                                ends_with_term_from_list(before, of_amounts);
     struct bytes rest = after_label;
@@ -268,7 +269,7 @@ struct bytes sheet_unit_find_unrecognised(struct bytes text)
         struct bytes rest = bytes_slice(text, at, text.n);
         if (consume_word_for_unit_or_currency(&rest) &&
             sheet_unit_labelled(rest).says == UNIT_UNKNOWN)
-            return find_leading_currency_word(skip_separators_after_word_for_unit(rest));
+            return find_leading_currency_word(skip_separator_after_unit_label(rest));
     }
     return (struct bytes){0};
 }
@@ -287,8 +288,8 @@ static struct sheet_unit parse_unlabelled_currency_unit(struct bytes before, str
     if (unit.says == UNIT_UNSAID || !is_whole || !is_scaled) return (struct sheet_unit){0};
     *text = rest;
     if (is_numeral(last)) return (struct sheet_unit){0};
-    const bool is_used = last == 0x4ee5 /* 以, as in "in 10,000 yuan" */ &&
-                         consume_term_from_list(&rest, uses) != NULL;
+    const bool is_used =
+        last == 0x4ee5 /* the character 以 ("in") */ && consume_term_from_list(&rest, uses) != NULL;
     (void)consume_term_from_list(&rest, uses);
     if (is_used && !is_alnum_or_chinese(first_code_point(rest))) return unit;
     const bool is_apart = !is_alnum_or_chinese(last);

@@ -68,7 +68,7 @@ static bool scan_format_literal(struct number_format_scanner *s)
 
 /* Scans a keyword such as General or E+, which acts as a digit placeholder and not as date
  * letters. */
-static bool scan_format_keyword(struct number_format_scanner *s)
+static bool scan_general_or_exponent_token(struct number_format_scanner *s)
 {
     static const char *const keywords[] = {"General",    "general", "GENERAL",
                                            "G/通用格式", "E+",      "E-"};
@@ -88,7 +88,7 @@ static bool scan_format_keyword(struct number_format_scanner *s)
 static bool scan_format_token(struct number_format_scanner *s)
 {
     if (s->at == s->code.n || s->code.p[s->at] == ';') return false;
-    if (scan_format_keyword(s) || scan_format_literal(s)) return true;
+    if (scan_general_or_exponent_token(s) || scan_format_literal(s)) return true;
     const uint8_t c = s->code.p[s->at];
     s->repeat_count = 0;
     while (s->at < s->code.n && s->code.p[s->at] == c) s->at++, s->repeat_count++;
@@ -163,8 +163,8 @@ static void apply_digit_placeholders(const struct number_format_scanner *s,
 
 /* Handles commas. Each comma after the digits divides by 1000; between digits it is a thousands
  * separator. */
-static void apply_comma_scaling_by_thousands(const struct number_format_scanner *s,
-                                             struct number_format_section       *f)
+static void apply_format_commas_that_divide_by_1000(const struct number_format_scanner *s,
+                                                    struct number_format_section       *f)
 {
     const bool parts = s->at < s->code.n && is_digit_placeholder((char)s->code.p[s->at]);
     if (f->has_digits && !parts) f->power += 3 * (unsigned)s->repeat_count;
@@ -188,7 +188,7 @@ static void apply_format_token(const struct number_format_scanner *s,
         f->is_past_escaped_point = false;
         f->is_past_decimal_point = true;
         break;
-    case ',': apply_comma_scaling_by_thousands(s, f); break;
+    case ',': apply_format_commas_that_divide_by_1000(s, f); break;
     case '0':
     case '#':
     case '?':
@@ -239,7 +239,8 @@ static struct sheet_number_format parse_format_section(struct number_format_scan
     while (scan_format_token(s)) {
         apply_format_token(s, &f);
         if (s->letter >= 'a' && s->letter <= 'z') f.previous_letter = s->letter;
-        /* After the A or P of an AM/PM marker, treat the previous format letter as h (hour). */
+        /* An AM/PM marker counts as an hour in the Excel format, so that an "m" after it means
+         * minutes. */
         if (s->repeat_count == 1 && (f.previous_letter == 'a' || f.previous_letter == 'p'))
             f.previous_letter = 'h';
     }
@@ -405,8 +406,8 @@ static void round_amount_as_displayed(const struct sheet_number_format *f, struc
     if (digits < 0 || d->digits_n == 0) *d = (struct decimal_digits){0};
 }
 
-static size_t write_trailing_zeros(const struct decimal_digits      *d,
-                                   const struct sheet_number_format *f, char *out)
+static size_t pad_decimals_with_zeros(const struct decimal_digits      *d,
+                                      const struct sheet_number_format *f, char *out)
 {
     const int places = (int)d->digits_n - d->point_position;
     size_t    n = 0;
@@ -430,7 +431,7 @@ static struct bytes format_number_as_displayed(struct decimal_digits            
     d.negative = false;
     n += (size_t)sprintf(out + n, "%s", f->prefix);
     n += format_decimal_without_exponent(&d, is_code ? f->zero_padded_width : 0, out + n);
-    if (conversion == SHEET_AS_TEXT) n += write_trailing_zeros(&d, f, out + n);
+    if (conversion == SHEET_AS_TEXT) n += pad_decimals_with_zeros(&d, f, out + n);
     n += (size_t)sprintf(out + n, "%s%s", f->percent ? "%" : "", f->suffix);
     return (struct bytes){(const uint8_t *)out, n};
 }

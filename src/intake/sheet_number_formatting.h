@@ -13,7 +13,7 @@ enum {
  * the stored value. */
 enum number_to_text_mode {
     SHEET_AS_VALUE,
-    SHEET_AS_TEXT,   /* Keeps displayed zeros (2026.10); integers get no decimals. */
+    SHEET_AS_TEXT,   /* For text fields: a displayed 2026.10 keeps its zero, but 5.00 becomes 5. */
     SHEET_AS_AMOUNT, /* Rounds as displayed: a stored 37.4583 gives 37.46. */
 };
 /* A parsed number format. If all members are zero, the number is shown as it is. */

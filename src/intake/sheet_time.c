@@ -39,7 +39,7 @@ static const struct {
     {BYTES_LIT("\t"), ' '},   {BYTES_LIT("\u3000"), ' '}, {BYTES_LIT("\u00a0"), ' '},
 };
 
-static char consume_date_word_as_letter_code(struct bytes *text)
+static char consume_chinese_date_word_as_letter(struct bytes *text)
 {
     for (size_t i = 0; i < COUNT_OF(date_terms); i++)
         if (bytes_starts(*text, date_terms[i].word)) {
@@ -127,7 +127,7 @@ static bool normalise_date_to_ascii(struct bytes text, struct ascii_date_text_sc
         char   digits[CHINESE_DIGITS];
         char   c = consume_digit_as_ascii(&text);
         size_t n = 1;
-        if (c == 0) c = consume_date_word_as_letter_code(&text);
+        if (c == 0) c = consume_chinese_date_word_as_letter(&text);
         if (c == 0) n = parse_chinese_number(&text, digits);
         if (n == 0) return false;
         if (c != 0) append_date_char(out, c);
@@ -154,7 +154,7 @@ static bool consume_expected_char(struct ascii_date_text_scanner *s, char c)
     return true;
 }
 
-static size_t count_digits(const struct ascii_date_text_scanner *s)
+static size_t count_digits_at_scan_position(const struct ascii_date_text_scanner *s)
 {
     size_t n = 0;
     while (ascii_is_digit((uint8_t)s->p[s->at + n])) n++;
@@ -165,7 +165,8 @@ static size_t count_digits(const struct ascii_date_text_scanner *s)
 static bool parse_digits(struct ascii_date_text_scanner *s, size_t min_digits, size_t max_digits,
                          int *out)
 {
-    const size_t there = count_digits(s), n = there < max_digits ? there : max_digits;
+    const size_t there = count_digits_at_scan_position(s),
+                 n = there < max_digits ? there : max_digits;
     if (there < min_digits) return false;
     *out = 0;
     for (size_t i = 0; i < n; i++) *out = *out * 10 + (s->p[s->at++] - '0');
@@ -204,7 +205,7 @@ static bool parse_and_check_weekday(struct ascii_date_text_scanner *s, struct da
 static bool parse_second_fraction(struct ascii_date_text_scanner *s, struct parsed_date_time *m)
 {
     if (!consume_expected_char(s, '.')) return true;
-    const size_t n = count_digits(s);
+    const size_t n = count_digits_at_scan_position(s);
     if (n == 0 || n > FRACTION_MAX) return false;
     memcpy(m->fraction, s->p + s->at, n);
     if (strspn(m->fraction, "0") == n) m->fraction[0] = 0;
@@ -216,7 +217,7 @@ static bool parse_second_fraction(struct ascii_date_text_scanner *s, struct pars
 static bool parse_time_without_separators(struct ascii_date_text_scanner *s,
                                           struct parsed_date_time        *m)
 {
-    m->has_seconds = count_digits(s) == 6;
+    m->has_seconds = count_digits_at_scan_position(s) == 6;
     return parse_digits(s, 2, 2, &m->hour) && parse_digits(s, 2, 2, &m->minute) &&
            (!m->has_seconds || parse_digits(s, 2, 2, &m->second));
 }
@@ -227,9 +228,9 @@ static bool parse_chinese_time(struct ascii_date_text_scanner *s, struct parsed_
 {
     enum { HALF = 30 };
     if (consume_expected_char(s, 'H')) m->minute = HALF;
-    else if (count_digits(s) > 0 && parse_digits(s, 1, 2, &m->minute) &&
+    else if (count_digits_at_scan_position(s) > 0 && parse_digits(s, 1, 2, &m->minute) &&
              consume_expected_char(s, 'm')) {
-        m->has_seconds = count_digits(s) > 0;
+        m->has_seconds = count_digits_at_scan_position(s) > 0;
         if (m->has_seconds &&
             (!parse_digits(s, 1, 2, &m->second) || !consume_expected_char(s, 's')))
             return false;
@@ -241,7 +242,7 @@ static bool parse_chinese_time(struct ascii_date_text_scanner *s, struct parsed_
 /* Parses a time in any supported format, such as 9:30, 9:30:15, 09:30:15.000 or 09.30.15. */
 static bool parse_time_of_day(struct ascii_date_text_scanner *s, struct parsed_date_time *m)
 {
-    const size_t run = count_digits(s);
+    const size_t run = count_digits_at_scan_position(s);
     m->has_time = true;
     if (run == 4 || run == 6)
         return parse_time_without_separators(s, m) && parse_second_fraction(s, m);
@@ -256,9 +257,8 @@ static bool parse_time_of_day(struct ascii_date_text_scanner *s, struct parsed_d
     return parse_digits(s, 2, 2, &m->second) && parse_second_fraction(s, m);
 }
 
-/* For each word such as 下午 (afternoon): the hours that may follow the word, and the hour below
- * which 12 is added to get the 24-hour clock. Ambiguous times, such as "12:30 in the morning", are
- * not accepted. */
+/* Which hours may follow a word such as 下午 (afternoon), and which of them need 12 added: 3 in the
+ * afternoon is 15:00. Ambiguous times, such as "12:30 in the morning", are not accepted. */
 static const struct part_of_day_hour_range {
     char letter;
     int  first_hour, last_hour, add_12_below_hour;
@@ -287,7 +287,7 @@ static bool convert_hour_to_24h_clock(char day_period_letter, int *hour)
     return false;
 }
 
-static char consume_part_of_day_letter_code(struct ascii_date_text_scanner *s, const char *letters)
+static char consume_time_of_day_marker(struct ascii_date_text_scanner *s, const char *letters)
 {
     const char c = s->p[s->at];
     if (c == 0 || strchr(letters, c) == NULL) return 0;
@@ -305,9 +305,9 @@ static bool parse_date_and_time(struct bytes text, struct parsed_date_time *m)
     if (s.p[s.at] == 0) return true;
     (void)(consume_expected_char(&s, ' ') || consume_expected_char(&s, 'T') ||
            consume_expected_char(&s, '-'));
-    char part = consume_part_of_day_letter_code(&s, "zbanpeAP");
+    char part = consume_time_of_day_marker(&s, "zbanpeAP");
     if (!parse_time_of_day(&s, m)) return false;
-    if (part == 0) part = consume_part_of_day_letter_code(&s, "AP");
+    if (part == 0) part = consume_time_of_day_marker(&s, "AP");
     return s.p[s.at] == 0 && convert_hour_to_24h_clock(part, &m->hour);
 }
 

@@ -1,5 +1,4 @@
-/* The validation errors and warnings about a single cell's value. The table of all import errors in
- * intake/cell_defect.h includes this list. */
+/* The import errors and warnings about a single cell's value, as X(name, code, message). */
 #pragma once
 
 /* clang-format off */

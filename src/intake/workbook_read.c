@@ -167,7 +167,7 @@ static bool read_relationship_target(struct workbook_reader *w, const char *from
     return true;
 }
 
-static enum gz_err read_workbook_path_from_rels(struct workbook_reader *w)
+static enum gz_err find_main_workbook_part_path(struct workbook_reader *w)
 {
     char type[PATH_SIZE], path[PATH_SIZE];
     if (read_relationship_target(w, "", type, path) && strcmp(type, "officeDocument") == 0)
@@ -198,7 +198,8 @@ static struct sheet_number_format find_number_format_by_id(const struct workbook
     return sheet_format_of_built_in_id(id);
 }
 
-/* Collects the number formats of styles.xml. Custom formats precede the styles that use them. */
+/* Reads one XML node of a workbook's styles.xml, and stores any number format that it defines. The
+ * file lists custom formats before the styles that use them. */
 static enum gz_err read_style_node(struct workbook_reader *w)
 {
     char code[256];
@@ -305,7 +306,7 @@ static enum gz_err format_numeric_cell(struct workbook_reader *w, const char *ce
                                        uint64_t style, struct buf *cell)
 {
     const enum number_to_text_mode conversion =
-        worksheet_csv_number_to_text_mode_of_cell(&w->rows, cell_reference);
+        worksheet_csv_get_cell_number_mode(&w->rows, cell_reference);
     char                              text[SHEET_NUMBER_SIZE];
     const struct sheet_number_format *format = format_of_style(w, style);
     const struct bytes                formatted =
@@ -408,7 +409,7 @@ static enum gz_err read_sheet_list_and_styles(struct workbook_reader *w)
 {
     char relations[PATH_SIZE];
     (void)snprintf(w->main, PATH_SIZE, "xl/workbook.xml");
-    TRY(visit_xml_nodes_if_part_exists(w, "_rels/.rels", read_workbook_path_from_rels));
+    TRY(visit_xml_nodes_if_part_exists(w, "_rels/.rels", find_main_workbook_part_path));
     workbook_part_build_rels_path(w->main, relations);
     const enum gz_err e = visit_xml_nodes_of_part(w, w->main, read_sheet_list_node);
     if (e == GZ_OK) TRY(visit_xml_nodes_of_part(w, relations, read_relationship_node));

@@ -29,8 +29,8 @@ static size_t column_of_cell_reference(const char *reference, size_t next)
     return n == 0 ? next : n - 1;
 }
 
-enum number_to_text_mode worksheet_csv_number_to_text_mode_of_cell(
-    const struct worksheet_csv_writer *r, const char *cell_reference)
+enum number_to_text_mode worksheet_csv_get_cell_number_mode(const struct worksheet_csv_writer *r,
+                                                            const char *cell_reference)
 {
     const size_t at = column_of_cell_reference(cell_reference, r->cells_n);
     const bool   is_below = r->match >= SHEET_HEADER && at < r->columns;
@@ -63,7 +63,8 @@ static enum gz_err append_quoted_csv_cell(struct buf *csv, struct bytes text)
     return buf_add_byte(csv, '"');
 }
 
-static enum sheet_table_match_level rate_current_row_as_header(const struct worksheet_csv_writer *r)
+static enum sheet_table_match_level match_current_row_to_expected_header(
+    const struct worksheet_csv_writer *r)
 {
     const struct mapping *m = r->options.mapping;
     struct bytes          cells[WORKBOOK_COLUMNS_MAX];
@@ -110,7 +111,7 @@ static bool title_may_state_amount_multiplier(struct bytes title)
  * the mapping expects no header row, the first row takes that role. */
 static void adopt_row_if_better_header(struct worksheet_csv_writer *r)
 {
-    const enum sheet_table_match_level row_match = rate_current_row_as_header(r);
+    const enum sheet_table_match_level row_match = match_current_row_to_expected_header(r);
     const bool                         is_first =
         r->options.mapping->positions_n > 0 && r->header_line == 0 && r->cells_n > 0;
     for (size_t i = 0; i < r->cells_n && row_match < SHEET_HEADER; i++)

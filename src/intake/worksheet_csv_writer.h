@@ -31,8 +31,8 @@ struct worksheet_csv_writer {
 void                     worksheet_csv_begin_sheet(struct worksheet_csv_writer *r, struct buf *csv);
 /* Returns how to convert a number to text in the cell at `cell_reference`, a reference such as
  * "AB12". */
-enum number_to_text_mode worksheet_csv_number_to_text_mode_of_cell(
-    const struct worksheet_csv_writer *r, const char *cell_reference);
+enum number_to_text_mode worksheet_csv_get_cell_number_mode(const struct worksheet_csv_writer *r,
+                                                            const char *cell_reference);
 /* Adds a cell at `cell_reference`, such as "AB12". An empty `cell_reference` means the next column.
  */
 enum gz_err worksheet_csv_add_cell(struct worksheet_csv_writer *r, const char *cell_reference,

@@ -54,7 +54,7 @@ struct audit_verification_job_state {
     int64_t retry_at_ms;
 };
 
-static int64_t day_of_latest_nightly_audit_log_check(struct time t)
+static int64_t day_audit_log_check_was_last_due(struct time t)
 {
     return date_to_days(date_in_beijing(time_add_s(t, -AUDIT_NIGHT_S)));
 }
@@ -63,8 +63,7 @@ static void verify_audit_log_if_due(struct audit_integrity_monitor      *watch,
                                     struct audit_verification_job_state *w)
 {
     const struct time last = audit_monitor_latest_integrity(watch).compared_at;
-    if (day_of_latest_nightly_audit_log_check(last) ==
-        day_of_latest_nightly_audit_log_check(clock_now())) {
+    if (day_audit_log_check_was_last_due(last) == day_audit_log_check_was_last_due(clock_now())) {
         alarm_clear(ALARM_COMPARE_FAILED, "audit_log");
         return;
     }

@@ -42,8 +42,8 @@ struct case_upload_job_options {
     const struct case_system_config *system;
 };
 
-/* The job that plays the court's part on a sandbox (test) platform, by giving each filing its
- * scripted outcome (app/court/filing/scripted_sandbox_outcomes.h). */
+/* The job that simulates a court on a sandbox (test) platform, by giving each filing a
+ * predetermined outcome. */
 extern const struct background_job_definition sandbox_job;
 struct sandbox_job_options {
     const struct court *court;

@@ -82,7 +82,7 @@ static enum gz_err poll_next_website_filing(const struct court_website_job_optio
     return db_commit(o->office.db);
 }
 
-static int64_t track_court_website_filings(struct job *job)
+static int64_t update_and_poll_court_website_filings(struct job *job)
 {
     struct court_website_job_options *o = job->options;
     enum gz_err                       e;
@@ -99,6 +99,6 @@ static int64_t track_court_website_filings(struct job *job)
 }
 
 const struct background_job_definition court_website_job = {
-    .run_once = track_court_website_filings,
+    .run_once = update_and_poll_court_website_filings,
     .options_size = sizeof(struct court_website_job_options),
 };

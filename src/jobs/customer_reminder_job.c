@@ -23,7 +23,7 @@ static enum gz_err is_customer_message_due(void *job, const struct customer_mess
                                            struct time now, bool *out)
 {
     const struct litigation_context l = litigation_context_of_job(job);
-    return customer_message_is_due(&l, m, now, out);
+    return is_queued_customer_message_still_needed(&l, m, now, out);
 }
 
 static enum gz_err queue_reminders_for_next_loan(struct job *job)

@@ -15,21 +15,21 @@
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
 struct filing_maintenance_state {
-    int64_t                        last_file_expiry_ms;
-    /* The number of entries in the court's copy of the chain when the job last rechecked the
-     * evidence that was not yet on it. */
-    uint64_t                       checked_log_size;
+    int64_t                               last_file_expiry_ms;
+    /* How many entries the court's copy of the chain had at the last search for evidence that
+     * filings cite but the chain still lacked. */
+    uint64_t                              checked_log_size;
     /* Every change to a filing gets the next sequence number. Suits changed up to this number have
      * been checked against their evidence. */
-    uint64_t                       compared_change_number;
-    /* Each change to a filing gets a sequence number. For suits changed up to this number, today's
-     * row in the court clerks' suit lists is already cached. */
-    uint64_t                       listed_change_number;
-    int64_t                        listed_day;
-    struct repayment_review_cursor repayment_review;
+    uint64_t                              compared_change_number;
+    /* Changes to filings are numbered in sequence. The clerks' suit lists are already cached for
+     * all suits changed up to this number. */
+    uint64_t                              listed_change_number;
+    int64_t                               listed_day;
+    struct repayment_recheck_job_progress repayment_review;
 };
 
-static int64_t log_failure_and_choose_delay(enum gz_err e, int64_t wait_ms, const char *task_name)
+static int64_t log_error_and_get_sleep_ms(enum gz_err e, int64_t wait_ms, const char *task_name)
 {
     if (e == GZ_OK) return wait_ms < 0 || wait_ms > IDLE_MS ? IDLE_MS : wait_ms;
     if (outage_explains(e) || (e == GZ_BUSY && object_store_trouble() != NULL)) return AGAIN_MS;
@@ -42,7 +42,7 @@ static int64_t send_filing_status_callbacks(struct job *job)
     struct callback_job_options *o = job->options;
     int64_t                      wait_ms = 0;
     const enum gz_err            e = filer_callbacks_send(&o->teller, job->db, &wait_ms);
-    return log_failure_and_choose_delay(e, wait_ms, "telling filers");
+    return log_error_and_get_sleep_ms(e, wait_ms, "telling filers");
 }
 
 static enum gz_err open_callback_sender(struct job *job)
@@ -51,7 +51,7 @@ static enum gz_err open_callback_sender(struct job *job)
     return http_multi_new(&o->teller.http);
 }
 
-static void wake_callback_sender(struct job *job)
+static void wake_filing_status_callback_job(struct job *job)
 {
     const struct callback_job_options *o = job->options;
     http_multi_wake(o->teller.http);
@@ -67,7 +67,7 @@ const struct background_job_definition callback_job = {
     .run_once = send_filing_status_callbacks,
     .options_size = sizeof(struct callback_job_options),
     .prepare = open_callback_sender,
-    .wake = wake_callback_sender,
+    .wake = wake_filing_status_callback_job,
     .release = close_callback_sender,
 };
 
@@ -112,15 +112,15 @@ static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
     const struct filing_upkeep_job_options *o = job->options;
     struct filing_maintenance_state        *k = job->state;
     const enum gz_err kept = delete_expired_files_and_recheck_evidence(o->court, job->db, k);
-    if (kept != GZ_OK) return log_failure_and_choose_delay(kept, IDLE_MS, "looking after filings");
+    if (kept != GZ_OK) return log_error_and_get_sleep_ms(kept, IDLE_MS, "looking after filings");
     enum gz_err e =
-        suit_compare_next_changed_with_evidence(o->court, job->db, &k->compared_change_number);
+        compare_next_changed_suit_to_evidence(o->court, job->db, &k->compared_change_number);
     if (e == GZ_MISSING) e = cache_suit_lists_for_court_clerks(o->court, job->db, k);
     if (e == GZ_MISSING)
         e = repayment_review_update_next_suit(o->court, job->db, &k->repayment_review);
-    if (e != GZ_MISSING) return log_failure_and_choose_delay(e, 0, "comparing suits");
-    return log_failure_and_choose_delay(forward_pending_exhibit_certificates(o->court, job->db),
-                                        IDLE_MS, "sending defendants' certificates");
+    if (e != GZ_MISSING) return log_error_and_get_sleep_ms(e, 0, "comparing suits");
+    return log_error_and_get_sleep_ms(forward_pending_exhibit_certificates(o->court, job->db),
+                                      IDLE_MS, "sending defendants' certificates");
 }
 
 const struct background_job_definition filing_upkeep_job = {
@@ -129,9 +129,8 @@ const struct background_job_definition filing_upkeep_job = {
     .state_size = sizeof(struct filing_maintenance_state),
 };
 
-/* Generating the PDFs of case files would take CPU time from registering suits. So the job waits
- * until no filing has changed for QUIET_MS, but at most HOLD_MS. It then updates all outdated lists
- * of case documents. */
+/* Updating the lists of case documents generates PDFs, which would slow down the registration of
+ * suits. So the job waits until no filing has changed for QUIET_MS, but no longer than HOLD_MS. */
 enum { QUIET_MS = 400, HOLD_MS = 60 * 1000 };
 
 struct case_file_list_job_state {
@@ -142,8 +141,8 @@ struct case_file_list_job_state {
     int64_t last_change_ms, first_change_ms;
 };
 
-static bool should_wait_for_filing_changes_to_end(struct case_file_list_job_state *l,
-                                                  uint64_t                         change_number)
+static bool should_wait_for_pause_in_filing_changes(struct case_file_list_job_state *l,
+                                                    uint64_t                         change_number)
 {
     const int64_t now_ms = clock_monotonic_ms();
     if (change_number != l->change_number)
@@ -158,9 +157,9 @@ static int64_t refresh_next_outdated_case_file_list(struct job *job)
     struct case_file_list_job_state    *l = job->state;
     uint64_t                            place = 0;
     enum gz_err                         e = filing_row_max_change_number(job->db, &place);
-    if (e == GZ_OK && should_wait_for_filing_changes_to_end(l, place)) return QUIET_MS;
+    if (e == GZ_OK && should_wait_for_pause_in_filing_changes(l, place)) return QUIET_MS;
     if (e == GZ_OK) e = case_file_list_update_next_outdated(o->court, job->db);
-    if (e != GZ_MISSING) return log_failure_and_choose_delay(e, 0, "filling file lists");
+    if (e != GZ_MISSING) return log_error_and_get_sleep_ms(e, 0, "filling file lists");
     l->first_change_ms = 0;
     return IDLE_MS;
 }

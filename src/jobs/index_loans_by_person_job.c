@@ -16,7 +16,7 @@ static int64_t index_loans_by_person_and_bank_branch(struct job *job)
     bool        did_work = false, did_branches = false;
     enum gz_err e = merge_next_loans_with_same_contract_no(job->bank, job->db, &did_work);
     if (e == GZ_OK && !did_work)
-        e = person_to_loan_index_update_next_loan(job->bank, job->db, &did_work);
+        e = loan_reindex_parties_of_next_changed_loan(job->bank, job->db, &did_work);
     if (e == GZ_OK) e = loan_branch_cache_update(job->bank, job->db, &did_branches);
     if (e == GZ_OK) return did_work || did_branches ? PAUSE_MS : POLL_MS;
     if (e != GZ_BUSY) log_line(LOG_ERROR, "people", "index of loans waits: %s", err_name(e));

@@ -10,7 +10,7 @@ static int64_t merge_robot_results_for_next_loan(struct job *job)
 {
     struct robot_results_job_options *o = job->options;
     bool                              did_work = false;
-    const enum gz_err e = gather_next_loan_task_results(&o->gathering, clock_now(), &did_work);
+    const enum gz_err e = merge_robot_results_of_next_loan(&o->gathering, clock_now(), &did_work);
     if (!did_work) ocr_reader_close(&o->reader); /* Free the large OCR models while idle. */
     if (e == GZ_OK) return did_work ? 0 : POLL_MS;
     if (e != GZ_BUSY) log_line(LOG_ERROR, "robot", "collected results wait: %s", err_name(e));

@@ -105,11 +105,11 @@ static enum gz_err record_due_periodic_reports(struct job *job, struct periodic_
     DB_SESSION(db, job->bank->pool);
     enum gz_err e = GZ_MISSING;
     while (!job->is_ending &&
-           (e = daily_report_record_oldest_due_on_chain(&r->report, db, clock_now())) == GZ_OK)
+           (e = daily_report_store_next_as_evidence(&r->report, db, clock_now())) == GZ_OK)
         o->recorded(o->ctx);
     if (e != GZ_MISSING) return e;
     while (!job->is_ending &&
-           (e = monthly_report_record_next_due_on_chain(job->bank, db, clock_now())) == GZ_OK)
+           (e = monthly_report_store_next_as_evidence(job->bank, db, clock_now())) == GZ_OK)
         o->recorded(o->ctx);
     return e == GZ_MISSING ? GZ_OK : e;
 }

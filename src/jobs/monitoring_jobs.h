@@ -7,7 +7,8 @@
 /* The job that measures the bank's operating metrics, which alarms are based on. */
 extern const struct background_job_definition indicator_job;
 struct indicator_job_options {
-    struct deadline_cache *days; /* NULL if suits are not configured. */
+    /* The cache of litigation deadlines; NULL if suits are not configured. */
+    struct deadline_cache *days;
     int64_t                fund_least_yuan;
     void                  *ctx;
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);

@@ -34,14 +34,13 @@ struct pre_suit_screening_state {
     /* When all suits are next checked for outdated summaries, on the monotonic clock. */
     int64_t                          next_sweep_ms;
     int64_t next_settlement_check_ms; /* When the open settlement offers are next refreshed. */
-    /* When the job next checks which loans need a completeness marker, a record that states how
-     * many records the loan has. */
+    /* When the job next looks for loans whose number of records must be recorded as evidence. */
     int64_t next_marker_check_ms;
 };
 
 /* Rebuilds the outdated cached summaries that the suit list shows. Checking all suits is costly, so
- * it normally happens only every SWEEP_MS. If loan screening has postponed updating some summaries,
- * the check runs as soon as that postponement ends. */
+ * it happens only every SWEEP_MS, or when loan screening has finished and left summaries
+ * outdated. */
 static enum gz_err rebuild_cached_suit_summaries_if_due(
     struct litigation_context *l, struct pre_suit_screening_state *s,
     const struct loan_screening_run_result *screened, size_t *suits_left)
@@ -65,17 +64,17 @@ static enum gz_err refresh_settlement_offers_if_due(struct litigation_context   
     return settlement_refresh_open_offers(l);
 }
 
-/* Records one batch of completeness markers, which state how many records a loan has so that a
- * court can detect missing ones. Returns whether more may be due. A failure delays only the
- * markers, not the job's other work. */
-static bool record_loan_record_counts_if_due(const struct litigation_context *l,
-                                             struct pre_suit_screening_state *s)
+/* For one batch of loans, writes a record that states how many records the loan has, so that a
+ * court can detect missing ones. Returns whether more loans may be due. A failure does not delay
+ * the job's other work. */
+static bool write_due_completeness_markers(const struct litigation_context *l,
+                                           struct pre_suit_screening_state *s)
 {
     struct completeness_marker_batch_result r;
     if (clock_monotonic_ms() < s->next_marker_check_ms ||
         !completeness_marker_is_allowed_now(l->bank))
         return false;
-    const enum gz_err e = completeness_markers_record_all_due(l->bank, l->db, &r);
+    const enum gz_err e = add_completeness_markers_to_due_loans(l->bank, l->db, &r);
     if (e == GZ_OK) {
         alarm_clear(ALARM_SCREENING_FAILED, "tallies");
         if (r.recorded > 0 && l->on_new_records != NULL) l->on_new_records(l->ctx);
@@ -105,10 +104,9 @@ static enum gz_err screen_loans_and_refresh_caches(struct screening_job_options 
     TRY(screen_next_batch_of_loans(l, s->settings_hashes, &r));
     TRY(rebuild_cached_suit_summaries_if_due(l, s, &r, &suits));
     TRY(deadline_cache_refresh(o->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
-    /* Completeness markers (records that state how many records a loan has) are written only after
-     * all new records have been checked, because a new record may show that the loan is no longer
-     * in default. */
-    const bool has_tallies = !r.has_more && record_loan_record_counts_if_due(l, s);
+    /* Each loan's number of records is recorded as evidence only after all new records have been
+     * checked, because a new record may show that the loan is no longer in default. */
+    const bool has_tallies = !r.has_more && write_due_completeness_markers(l, s);
     const bool has_work = r.loans_due_n + suits > 0 || has_days || has_tallies;
     *wait_ms = r.has_more || (has_work && r.new_records_n < STREAM_RECORDS) ? 0 : POLL_MS;
     if (o->suit_list == NULL) return GZ_OK;
@@ -117,7 +115,7 @@ static enum gz_err screen_loans_and_refresh_caches(struct screening_job_options 
     return suit_list_cache_refresh(o->suit_list);
 }
 
-static int64_t screen_loans_and_report_failure(struct job *job)
+static int64_t screen_loans_and_alarm_on_failure(struct job *job)
 {
     int64_t           wait_ms = 0;
     const enum gz_err e = screen_loans_and_refresh_caches(job->options, job->state, &wait_ms);
@@ -137,7 +135,7 @@ static enum gz_err give_db_session_to_screening_job(struct job *job)
 }
 
 const struct background_job_definition screening_job = {
-    .run_once = screen_loans_and_report_failure,
+    .run_once = screen_loans_and_alarm_on_failure,
     .options_size = sizeof(struct screening_job_options),
     .state_size = sizeof(struct pre_suit_screening_state),
     .prepare = give_db_session_to_screening_job,

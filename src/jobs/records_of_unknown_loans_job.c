@@ -4,14 +4,14 @@
 #include "app/loan/find_unmatched_loan_records.h"
 #include "host/host.h"
 
-/* The job works slowly, because records that match no loan are only reported the next morning.
- * While new records keep arriving, it checks only records older than BEHIND_MS. */
+/* The job need not hurry, because records that match no loan are only reported the next morning.
+ * While an import is running, it leaves records younger than BEHIND_MS for later. */
 enum { PAUSE_MS = 200, POLL_MS = 1000, AGAIN_MS = 30 * 1000, BEHIND_MS = 10 * 60 * 1000 };
 
 struct unknown_loan_records_job_state {
     int64_t newest_record_id; /* The ID of the newest record at the previous poll. */
-    /* The last CSV report of records that match no loan covered the records up to this time. 0
-     * means that the report must be rewritten. */
+    /* The time up to which the last CSV report listed the records that match no loan. 0 forces a
+     * new report. */
     int64_t report_cutoff_ms;
 };
 

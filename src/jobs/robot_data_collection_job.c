@@ -14,7 +14,7 @@ struct loans_lacking_robot_data {
     json_t                          *contract_numbers;
 };
 
-static enum gz_err add_loan_contract_number(void *ctx, const struct cached_list_entry *o)
+static enum gz_err collect_contract_number_of_loan(void *ctx, const struct cached_list_entry *o)
 {
     const struct loans_lacking_robot_data *l = ctx;
     DEFER(json_unref) json_t              *row = NULL;
@@ -34,8 +34,8 @@ static enum gz_err order_robots_to_collect_loan_data(const struct robot_collect_
 {
     DEFER(json_unref) json_t       *contracts = json_array(), *answer = NULL;
     struct loans_lacking_robot_data l = {&o->office, contracts};
-    TRY(list_cache_visit_loans_without_rpa_data(o->office.db, LOANS_MAX, add_loan_contract_number,
-                                                &l));
+    TRY(list_cache_visit_loans_needing_robot_data(o->office.db, LOANS_MAX,
+                                                  collect_contract_number_of_loan, &l));
     const struct data_collection_request wish = {contracts, o->from};
     TRY(robot_queue_data_collection(&o->office, &the_bank, &wish, clock_now(), &answer));
     *loans_requested = json_member_int(answer, "asked");

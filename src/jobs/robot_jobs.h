@@ -19,8 +19,7 @@ struct robot_collect_job_options {
  * ended. */
 extern const struct background_job_definition robot_results_job;
 struct robot_results_job_options {
-    /* The settings for merging the robots' results. Leave its OCR reader unset; the job points it
-     * at the member `reader`. */
+    /* The settings for merging the robots' results. The job itself sets the OCR reader in them. */
     struct robot_result_gathering_context gathering;
     /* The OCR reader for scanned documents, which is passed in unopened. */
     struct document_ocr_reader            reader;

@@ -51,8 +51,8 @@ static enum gz_err open_ocr_engine_if_closed(const struct recognition_job_option
 
 /* Stores the reason why OCR has stalled, for display to staff. It raises no alarm, because clock,
  * disk and memory problems either go away or raise their own alarms. */
-static void publish_ocr_stall_reason(struct ocr_stall_reason *stall_reason, enum gz_err e,
-                                     struct buf *why)
+static void store_ocr_stall_reason_for_staff(struct ocr_stall_reason *stall_reason, enum gz_err e,
+                                             struct buf *why)
 {
     if (e != GZ_OK && why->n == 0)
         (void)buf_add_str(why, e == GZ_BUSY ? "本机时间尚未完成核对，或数据库繁忙"
@@ -94,7 +94,7 @@ static int64_t run_ocr_on_next_scan(struct job *job)
     if (e == GZ_OK && waits)
         e = scan_run_ocr_on_next_waiting(&o->litigation, r->engine, clock_now(), &waits, &why);
     if (outage_explains(e)) return POLL_MS;
-    publish_ocr_stall_reason(o->halt, e, &why);
+    store_ocr_stall_reason_for_staff(o->halt, e, &why);
     if (e != GZ_OK) return AGAIN_MS;
     if (waits) {
         r->last_used_ms = clock_monotonic_ms();

@@ -12,7 +12,7 @@ struct record_delivery_job_options {
     /* How often the bank polls the court for the status of its filings. */
     int64_t                 read_every_ms;
     void                   *ctx;
-    /* Called when the job has written new completeness markers (records that state how many records
-     * a loan has), which must now be published. */
+    /* Called when the job has stored new records, each stating how many records a loan has, which
+     * must now be put on the chain. */
     void (*recorded)(void *ctx);
 };

@@ -38,7 +38,7 @@ static enum gz_err send_filings_and_poll_court(const struct filing_job_options *
     return GZ_OK;
 }
 
-static int64_t send_filings_and_report_failure(struct job *job)
+static int64_t send_filings_and_alarm_on_failure(struct job *job)
 {
     struct filing_job_state *f = job->state;
     int64_t                  due_s = 0;
@@ -82,7 +82,7 @@ static void close_filing_sender(struct job *job)
 }
 
 const struct background_job_definition filing_job = {
-    .run_once = send_filings_and_report_failure,
+    .run_once = send_filings_and_alarm_on_failure,
     .options_size = sizeof(struct filing_job_options),
     .state_size = sizeof(struct filing_job_state),
     .prepare = open_filing_sender,

@@ -32,9 +32,9 @@ struct backup_probe_job_options {
     struct backup_runner *desk;
 };
 
-/* The job that runs once and deletes old evidence files that no record refers to. It runs in the
- * background, because it queries the database for every file. Do not start it if the database lacks
- * records that are already on the chain. */
+/* The job that runs once and deletes old evidence files that no record refers to. Do not start it
+ * if the database lacks records that are already on the chain, because their files would be deleted
+ * too. */
 extern const struct background_job_definition sweep_job;
 struct sweep_job_options {
     /* Sets *holds if a database row outside the evidence records refers to the stored file `blob`,

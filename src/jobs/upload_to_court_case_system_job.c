@@ -27,7 +27,7 @@ static enum gz_err requeue_case_uploads(const struct file_exchange_job *c)
 }
 
 /* Logs an unexpected error `e` of the step `step_name`. Returns true if the step succeeded. */
-static bool log_if_failed_and_return_success(enum gz_err e, const char *step_name)
+static bool check_step_succeeded_or_log_error(enum gz_err e, const char *step_name)
 {
     if (e != GZ_OK && e != GZ_MISSING && e != GZ_BUSY && !outage_explains(e))
         log_line(LOG_ERROR, "court", "%s: %s; tried again", step_name, err_name(e));
@@ -42,7 +42,7 @@ static bool send_next_case_file(struct case_upload_job_state *s)
     const enum gz_err e = case_files_send_next_to_case_system(&s->transfer);
     if (e == GZ_MISSING) s->upload_throttle_ms = 0;
     else if (e != GZ_OK) s->paused_until_ms = clock_monotonic_ms() + IDLE_MS;
-    return log_if_failed_and_return_success(e, "sending a file");
+    return check_step_succeeded_or_log_error(e, "sending a file");
 }
 
 static int64_t exchange_files_with_court_case_system(struct job *job)
@@ -50,13 +50,13 @@ static int64_t exchange_files_with_court_case_system(struct job *job)
     struct case_upload_job_state *s = job->state;
     s->transfer.db = job->db;
     if (!s->has_requeued_uploads)
-        s->has_requeued_uploads = log_if_failed_and_return_success(
+        s->has_requeued_uploads = check_step_succeeded_or_log_error(
             requeue_case_uploads(&s->transfer), "reading the mapping");
     if (!s->has_requeued_uploads) return IDLE_MS;
-    bool did_work = log_if_failed_and_return_success(
+    bool did_work = check_step_succeeded_or_log_error(
         suit_correction_send_next_to_case_system(&s->transfer), "sending a correction");
-    did_work |= log_if_failed_and_return_success(missing_documents_fetch_next(&s->transfer),
-                                                 "fetching a paper");
+    did_work |= check_step_succeeded_or_log_error(missing_documents_fetch_next(&s->transfer),
+                                                  "fetching a paper");
     did_work |= send_next_case_file(s);
     return did_work ? 0 : IDLE_MS;
 }

@@ -1,4 +1,4 @@
-/* Applies payments to the balances of one loan note's account (claim_interest_account.h). */
+/* Applies payments to the interest and principal balances of one loan note. */
 #include "litigation/claim_interest_account.h"
 
 static int64_t min_amount(int64_t a, int64_t b)

@@ -113,9 +113,8 @@ static void mark_entries_void(struct docket_entry *begin, const struct docket_en
     for (; begin < end; begin++) begin->is_void |= docket_entry_has_code(begin, code_mask);
 }
 
-/* Marks the docket entries that a transfer to another court makes obsolete. A transfer order voids
- * only the hearings recorded since the previous transfer. So an order that is entered after the
- * case has moved leaves the new court's hearings intact. */
+/* An order to transfer the case voids only the hearings that were recorded before it and since the
+ * previous transfer. The new court's hearings therefore survive an order that is entered late. */
 void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, size_t n)
 {
     struct docket_entry *first_here = entries;
@@ -206,7 +205,7 @@ static int rank_in_usual_trial_order(const struct docket_entry *e)
     return 0;
 }
 
-static bool entry_is_trial_step_in_mask(const struct docket_entry *e, uint64_t code_mask)
+static bool is_entry_code_in_trial_step_set(const struct docket_entry *e, uint64_t code_mask)
 {
     return (code_mask >> entry_code_treating_dismissal_as_decision(e) & 1) != 0;
 }
@@ -218,14 +217,14 @@ static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
                                                   uint64_t                   earlier_codes)
 {
     if (e->code == DOCKET_HEARING) return (earlier_codes & DOCKET_BIT(DECISION)) != 0;
-    return entry_is_trial_step_in_mask(e, earlier_codes &
-                                              (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT)));
+    return is_entry_code_in_trial_step_set(e, earlier_codes &
+                                                  (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT)));
 }
 
-/* Returns true if the new docket entry `added` must be sorted before `existing`. earlier_codes
- * holds the codes of the trial steps before `existing`. If both entries have the same date, `added`
- * goes last if its code is in that set. But a hearing always goes before a decision of the same
- * day. */
+/* Returns true if the new docket entry `added` must be sorted before `existing`. `earlier_codes`
+ * holds the kinds of step that precede `existing`.
+ * On the same day, a hearing goes before a decision. Any other step stays last if a step of its
+ * kind has already occurred. */
 static bool should_insert_entry_before(const struct docket_entry *existing,
                                        const struct docket_entry *added, uint64_t earlier_codes)
 {
@@ -235,7 +234,7 @@ static bool should_insert_entry_before(const struct docket_entry *existing,
     if (is_hearing && docket_entry_decides_claim(existing)) return lead >= 0;
     if (entry_starts_new_trial_or_enforcement(existing, earlier_codes)) return lead > 0;
     return rank_in_usual_trial_order(added) < rank_in_usual_trial_order(existing) &&
-           (lead > 0 || (lead == 0 && !entry_is_trial_step_in_mask(added, earlier_codes)));
+           (lead > 0 || (lead == 0 && !is_entry_code_in_trial_step_set(added, earlier_codes)));
 }
 
 #define APPEAL_STEPS                                                                               \
@@ -297,10 +296,10 @@ static void insert_entry_in_trial_order(struct docket *d, const struct docket_en
         const bool                 is_ranked = rank_in_usual_trial_order(other) != 0;
         if (is_ranked && should_insert_entry_before(other, e, before)) break;
         if (is_duplicate_decision_report(e, other)) continue;
-        /* Add this entry's code to the set of earlier steps. If the new entry is a decision, also
-         * add a procedural ruling of the same day. Otherwise the entry on the service of that
-         * ruling would be mistaken for the service of the decision, and be sorted behind the
-         * decision. */
+        /* `before` collects the kinds of step that precede the insertion point. When a decision is
+         * inserted, a procedural ruling of the same day also counts as an earlier decision.
+         * Otherwise that ruling's service would be taken for the new decision's service, and sorted
+         * after it. */
         if (is_ranked || (other->code == DOCKET_DECISION && e->code == DOCKET_DECISION &&
                           date_to_days(other->recorded_on) == date_to_days(e->recorded_on)))
             before |= UINT64_C(1) << entry_code_treating_dismissal_as_decision(other);
@@ -319,7 +318,8 @@ void docket_insert_entry(struct docket *d, const struct docket_entry *e)
     insert_entry_in_trial_order(d, &marked);
 }
 
-bool docket_hearing_replaces(const struct docket_entry *later, const struct docket_entry *earlier)
+bool docket_hearing_reschedules_earlier(const struct docket_entry *later,
+                                        const struct docket_entry *earlier)
 {
     return later->recorded_on.year != 0 && earlier->occurs_on.year != 0 &&
            date_to_days(later->recorded_on) <= date_to_days(earlier->occurs_on);

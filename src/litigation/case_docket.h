@@ -19,8 +19,8 @@ struct docket_entry {
     /* The Beijing dates on which the entry was recorded and on which its step happens. They are set
      * even if no time of day was stored. */
     struct date               recorded_on, occurs_on;
-    /* The day from which legal periods run: the earlier of `recorded_on` and `occurs_on`, as a
-     * court may postdate a step. Absent if `recorded_on` is absent or after INPUT_YEAR_LAST. */
+    /* The day from which legal periods run. It is the earlier of `recorded_on` and `occurs_on`, as
+     * a court may postdate a step. It is absent if `recorded_on` is absent or implausibly late. */
     struct date               on;
     struct date               until; /* a deadline that the court has set */
     /* The due date of a settlement's first instalment. `until` then holds that of the last one. */
@@ -87,17 +87,18 @@ const struct docket_entry *docket_newest_entry_on_party_domicile(const struct do
 
 /* Whether the entry is a judgment of either instance or a settlement. A ruling, such as one on a
  * preservation, decides nothing about the claim. */
-bool docket_entry_decides_claim(const struct docket_entry *e);
+bool        docket_entry_decides_claim(const struct docket_entry *e);
 /* Whether the entry is a ruling of either instance that sends the case to another court. False if e
  * is NULL. */
-bool docket_entry_orders_transfer(const struct docket_entry *e);
+bool        docket_entry_orders_transfer(const struct docket_entry *e);
 /* Whether the entry shows that the court has registered an enforcement. The plaintiff's mere
  * application for one has the same code, and does not count. */
-bool docket_entry_starts_enforcement(const struct docket_entry *e);
+bool        docket_entry_starts_enforcement(const struct docket_entry *e);
 /* Whether the hearing `later` reschedules `earlier`, because it was recorded on or before the
  * earlier hearing's day. */
-bool docket_hearing_replaces(const struct docket_entry *later, const struct docket_entry *earlier);
-bool docket_is_small_claim(const struct docket *d);
+bool        docket_hearing_reschedules_earlier(const struct docket_entry *later,
+                                               const struct docket_entry *earlier);
+bool        docket_is_small_claim(const struct docket *d);
 /* Returns the hash of the entry's first file, or "" if it has none or `e` is NULL. */
 const char *docket_entry_file_hash(const struct docket_entry *e);
 /* Counts the entries that are not cancelled and have one of these codes. */
@@ -115,8 +116,8 @@ struct docket_entries_of_court_decision {
 };
 struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d);
 
-/* Returns the payment deadline from `in_force_entry`, the docket entry which says that a decision
- * has become final. The year is 0 if that entry has no deadline. It is also 0 if the judgment
- * orders instalments, or if a payment period was recorded later. */
+/* Returns the payment deadline stated in `in_force_entry`, the docket entry that declares a
+ * decision final. Returns an unset date (year 0) if it states none, or if instalments or a payment
+ * period recorded later replace that deadline. */
 struct date docket_stated_payment_deadline(const struct docket       *d,
                                            const struct docket_entry *in_force_entry);

@@ -11,6 +11,6 @@
 #define DISMISSED_CODE  "dismissed"
 #define DISMISSED_WORDS "裁定驳回起诉"
 
-/* Returns the display text of a correction or dismissal entry, or NULL for any other entry. Either
- * argument may be NULL. */
+/* Returns the display text of a docket entry that corrects a case's registration or dismisses the
+ * case, or NULL for any other entry. Either argument may be NULL. */
 const char *registration_correction_label(const char *docket_code, const char *docket_result);

@@ -16,9 +16,9 @@ static enum gz_err reject_claim_field(const struct claim_validation_context *c, 
     return json_input_errors_add(c->refusals, &here, code, detail);
 }
 
-static enum gz_err reject_claim_list_item(const struct claim_validation_context *c,
-                                          const char *list, size_t i, const char *member,
-                                          const char *detail)
+static enum gz_err report_order_error_in_list_item(const struct claim_validation_context *c,
+                                                   const char *list, size_t i, const char *member,
+                                                   const char *detail)
 {
     const struct json_location whole = {.parent = c->at, .name = bytes_str(list)};
     const struct json_location entry = {.parent = &whole, .index = i};
@@ -58,8 +58,8 @@ static enum gz_err check_rate_change_order(const struct claim_validation_context
 {
     for (size_t i = 1; i < c->note->rate_steps_n; i++)
         if (!is_before(c->note->rate_steps[i - 1].from, c->note->rate_steps[i].from))
-            TRY(reject_claim_list_item(c, "rate_steps", i, "from",
-                                       "不晚于前一次调整：请按日期先后排列"));
+            TRY(report_order_error_in_list_item(c, "rate_steps", i, "from",
+                                                "不晚于前一次调整：请按日期先后排列"));
     return GZ_OK;
 }
 
@@ -68,11 +68,11 @@ static enum gz_err check_posting_date_order(const struct claim_validation_contex
     const struct interest_posting_date *days = c->note->pay_days;
     for (size_t i = 0; i < c->note->pay_days_n; i++) {
         if (i > 0 && !is_before(days[i - 1].to, days[i].to))
-            TRY(reject_claim_list_item(c, "pay_days", i, "to",
-                                       "不晚于前一个付息日：请按日期先后排列"));
+            TRY(report_order_error_in_list_item(c, "pay_days", i, "to",
+                                                "不晚于前一个付息日：请按日期先后排列"));
         if (days[i].due.year != 0 && is_before(days[i].due, days[i].to))
-            TRY(reject_claim_list_item(c, "pay_days", i, "due",
-                                       "早于它的付息日：请核对，或者删去"));
+            TRY(report_order_error_in_list_item(c, "pay_days", i, "due",
+                                                "早于它的付息日：请核对，或者删去"));
     }
     return GZ_OK;
 }
@@ -86,8 +86,8 @@ static enum gz_err check_instalment_schedule(const struct claim_validation_conte
         sum += money_fen(n->schedule[i].principal);
         if ((i > 0 && !is_before(n->schedule[i - 1].due, due)) ||
             is_before(due, n->interest_from) || is_before(n->maturity, due))
-            TRY(reject_claim_list_item(c, "schedule", i, "due",
-                                       "各期请按日期先后排列，并在起息日与到期日之间"));
+            TRY(report_order_error_in_list_item(c, "schedule", i, "due",
+                                                "各期请按日期先后排列，并在起息日与到期日之间"));
     }
     if (sum <= money_fen(n->principal)) return GZ_OK;
     return reject_claim_field(c, "schedule", REFUSAL_SUM,
@@ -101,11 +101,11 @@ static enum gz_err check_payment_dates(const struct claim_validation_context *c,
 {
     for (size_t i = 0; i < n; i++) {
         if (is_before(payments[i].date, earliest))
-            TRY(reject_claim_list_item(c, "payments", i, "date",
-                                       "还款早于起息日：请用更早的起息日，或者删去这一笔"));
+            TRY(report_order_error_in_list_item(
+                c, "payments", i, "date", "还款早于起息日：请用更早的起息日，或者删去这一笔"));
         else if (!is_before(payments[i].date, cutoff))
-            TRY(reject_claim_list_item(c, "payments", i, "date",
-                                       "还款不在截止日之前：请改用较晚的截止日"));
+            TRY(report_order_error_in_list_item(c, "payments", i, "date",
+                                                "还款不在截止日之前：请改用较晚的截止日"));
     }
     return GZ_OK;
 }

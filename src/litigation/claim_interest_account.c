@@ -37,8 +37,8 @@ static int32_t next_periodic_interest_posting_day(struct claim_interest_account 
 }
 
 /* Returns the next day on which interest is posted, from the loan note's explicit list of such
- * days. *overdue_from receives the date from which that interest is overdue, even if the day is the
- * note's last posting day. */
+ * days. If that day is listed, *overdue_from receives the date from which its interest is
+ * overdue. */
 static int32_t next_listed_interest_posting_day(struct claim_interest_account *a,
                                                 struct date                   *overdue_from)
 {
@@ -83,9 +83,9 @@ static bool is_contractual_posting_day(const struct claim_loan_note *note, int32
     return interest_due_day_in_month(note, month) == day;
 }
 
-/* Returns the unpaid interest that is not yet payable on the last day of the calculation. That
- * includes the interest of a period that the calculation cuts short, unless the contract makes
- * interest payable on that day anyway. */
+/* Returns the unpaid interest that is not yet payable on the calculation's last day (the cutoff).
+ * It includes the interest of the period that is still running then, unless the contract makes
+ * interest payable on that very day. */
 int64_t claim_account_interest_not_due(const struct claim_interest_account *a)
 {
     int64_t sum = 0;

@@ -17,8 +17,8 @@ struct claim_interest_period {
     int64_t interest;      /* the period's interest, rounded */
     /* The period's interest less any prepaid part, and how much of that is unpaid */
     int64_t posted, unpaid;
-    /* The running sum of daily compound interest rates when `unrounded_compound` was last
-     * updated */
+    /* The account's `compound_rate_sum` when `unrounded_compound` was last updated. The difference
+     * gives the compound interest since then. */
     int64_t rate_sum_at_update;
     exact   unrounded_compound; /* unrounded compound interest on this period's interest */
     /* The start index and count of this period's payments in the account's array period_payments */
@@ -65,18 +65,18 @@ struct claim_interest_account {
     int     period_year_days;
     exact   interest_sum, penalty_sum; /* unrounded interest not yet posted */
     int64_t interest_prepaid;          /* prepaid interest of the current period */
-    int64_t interest_unpaid;           /* the posted interest that is unpaid */
+    int64_t interest_unpaid;           /* interest of ended periods that is still unpaid */
     int64_t compounding_interest;      /* the unpaid interest that is due, and so compounds */
     int64_t penalty_unpaid;
-    int64_t compound_rate_sum; /* the sum of each past day's compound interest rate */
+    int64_t compound_rate_sum; /* the compound interest rate, summed over all days so far */
     /* The rounded compound interest on those periods whose interest is fully paid */
     int64_t compound_closed;
     int64_t compound_paid;
     exact   interest_above_cap; /* the sum of each day's interest above the cap of 24% a year */
-    exact   principal_days;     /* the sum of each past day's unpaid principal */
+    exact   principal_days;     /* the unpaid principal summed over all days so far (fen × days) */
 
     size_t periods_n, first_unpaid_period;
-    size_t first_undue_period; /* interest periods before this index are due */
+    size_t first_undue_period; /* index of the first interest period that is not due yet */
     struct claim_interest_period *periods;
     struct value_timeline_period *period_payments;
     size_t                        period_payments_n;

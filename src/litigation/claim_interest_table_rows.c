@@ -12,8 +12,8 @@ const char *claim_table_row_kind_name(enum claim_table_row_kind kind)
 
 /* --- splitting a period into spans with a constant balance and rate --------------------------- */
 
-/* Advances *next through a list of dated values up to `day`, and stores the value in force in
- * *value. Returns the day of the next change. */
+/* Moves *next through a timeline of interest rates or balances up to `day`, and stores the value
+ * that applies on that day in *value. Returns the day on which it changes next. */
 static int32_t advance_timeline_to_day(const struct value_timeline_period **next,
                                        const struct value_timeline_period *end, int32_t day,
                                        int64_t *value)
@@ -86,9 +86,9 @@ static void set_row_dates_from_spans(struct claim_table_row *out)
 
 /* Fills in row number `row_index` of this kind in a loan note's interest calculation table. Returns
  * false if there is no such row. */
-static bool fill_calculation_row(const struct claim_interest_account *a,
-                                 enum claim_table_row_kind kind, size_t row_index,
-                                 struct claim_table_row *out)
+static bool fill_row_of_interest_table(const struct claim_interest_account *a,
+                                       enum claim_table_row_kind kind, size_t row_index,
+                                       struct claim_table_row *out)
 {
     const size_t counts[] = {1, a->periods_n, a->penalty_spans_n, a->periods_n};
     if (row_index == counts[kind]) return false;
@@ -118,7 +118,7 @@ static bool next_loan_note_row(struct claim_table_row_iterator *s, struct claim_
         const struct claim_interest_account *a = &s->result->accounts[s->note_index];
         *out = (struct claim_table_row){
             .kind = s->kind, .note_number = s->note_index + 1, .year_days = a->note->day_base};
-        if (fill_calculation_row(a, s->kind, s->row_index, out)) {
+        if (fill_row_of_interest_table(a, s->kind, s->row_index, out)) {
             s->row_index++;
             if (out->amount == 0) continue;
             set_row_dates_from_spans(out);

@@ -7,8 +7,8 @@
 enum claim_table_row_kind {
     STEP_PRINCIPAL, /* the full principal; payments are subtracted in later rows */
     STEP_INTEREST,  /* the interest of one period */
-    STEP_PENALTY,   /* the penalty interest between two payments */
-    STEP_COMPOUND,  /* the compound interest on one period's interest */
+    STEP_PENALTY,   /* a row for the penalty interest between two payments */
+    STEP_COMPOUND,  /* a row for the compound interest on one period's interest */
     STEP_COST,      /* the full amount of one cost of recovering the debt */
     STEP_PAYMENT,   /* the part of a payment that went to one loan note */
     STEP_KINDS,
@@ -27,7 +27,7 @@ struct interest_base_and_rate_for_date_range {
 /* An iterator over the spans of equal amount and rate that make up one row of the interest
  * calculation table. */
 struct interest_span_iterator {
-    /* the remaining changes of the interest-bearing amount and of the rate */
+    /* The unread parts of two timelines: the amount that bears interest, and the rate. */
     const struct value_timeline_period *base, *base_end, *rate, *rate_end;
     int64_t                             base_now, rate_now;
     int32_t                             day, end;

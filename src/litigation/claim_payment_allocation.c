@@ -8,7 +8,7 @@ enum { LATE_DAYS = 90 };
 
 /* --- the order in which a payment covers costs, interest and principal ------------------------ */
 
-enum payment_balance_category {
+enum debt_component_to_pay {
     COSTS,
     INTEREST_GROUP,
     OVERDUE,
@@ -17,22 +17,22 @@ enum payment_balance_category {
     TARGETS_OF_PASS = 3
 };
 struct ordered_balances_to_pay {
-    size_t                        n;
-    enum payment_balance_category targets[TARGETS_OF_PASS];
+    size_t                     n;
+    enum debt_component_to_pay targets[TARGETS_OF_PASS];
 };
 /* A payment is allocated in two passes: first to due amounts, then to amounts that are not due. */
-struct due_and_not_due_payment_order {
+struct order_of_paying_debt_components {
     struct ordered_balances_to_pay due, not_due;
 };
 /* The statutory order is costs, then interest, then principal. LAW 民法典#561 */
-static const struct due_and_not_due_payment_order costs_interest_principal = {
+static const struct order_of_paying_debt_components costs_interest_principal = {
     {3, {COSTS, INTEREST_GROUP, OVERDUE}}, {2, {ACCRUED, NOT_DUE}}};
-static const struct due_and_not_due_payment_order principal_first = {
+static const struct order_of_paying_debt_components principal_first = {
     {3, {OVERDUE, COSTS, INTEREST_GROUP}}, {2, {NOT_DUE, ACCRUED}}};
-static const struct due_and_not_due_payment_order principal_after_costs = {
+static const struct order_of_paying_debt_components principal_after_costs = {
     {3, {COSTS, OVERDUE, INTEREST_GROUP}}, {2, {NOT_DUE, ACCRUED}}};
 
-static const struct due_and_not_due_payment_order *allocation_order_of_note(
+static const struct order_of_paying_debt_components *allocation_order_of_note(
     const struct claim_interest_account *a)
 {
     if (a->note->allocation == ALLOCATION_PRINCIPAL_FIRST) return &principal_first;
@@ -52,9 +52,9 @@ struct payment_being_allocated {
 /* How much of one payment goes to each balance of one loan note. `order` stays NULL until the
  * allocation gets to this note. */
 struct payment_allocation_to_loan_note {
-    struct claim_interest_account              *account;
-    const struct due_and_not_due_payment_order *order;
-    struct claim_payment_split                  split;
+    struct claim_interest_account                *account;
+    const struct order_of_paying_debt_components *order;
+    struct claim_payment_split                    split;
 };
 
 static int64_t apply_payment_to_recovery_costs(struct payment_being_allocated *p)
@@ -83,8 +83,8 @@ static int64_t apply_payment_to_balance(struct payment_being_allocated *p,
     return part;
 }
 
-static void pay_all_interest_kinds(struct payment_being_allocated         *p,
-                                   struct payment_allocation_to_loan_note *v)
+static void pay_contract_penalty_compound_interest(struct payment_being_allocated         *p,
+                                                   struct payment_allocation_to_loan_note *v)
 {
     struct claim_interest_account *a = v->account;
     for (size_t i = 0; i < CLAIM_INTEREST_KINDS; i++) {
@@ -108,7 +108,7 @@ static void pay_balances_in_order(struct payment_being_allocated         *p,
     for (size_t i = 0; i < order->n; i++) {
         switch (order->targets[i]) {
         case COSTS: v->split.costs += apply_payment_to_recovery_costs(p); break;
-        case INTEREST_GROUP: pay_all_interest_kinds(p, v); break;
+        case INTEREST_GROUP: pay_contract_penalty_compound_interest(p, v); break;
         case OVERDUE:
             v->split.principal += apply_payment_to_balance(p, a, CLAIM_BALANCE_OVERDUE);
             break;
@@ -146,8 +146,8 @@ static struct claim_interest_account *next_account_to_repay(
     return best;
 }
 
-/* Records a payment_share_of_note for each loan note that received part of the payment, in note
- * order. */
+/* Records how much of a payment went to each loan note, in the notes' order. Notes that received
+ * nothing are skipped. */
 static enum gz_err record_payment_share_per_loan_note(
     struct claim_loan_note_accounts *b, const struct payment_allocation_to_loan_note *allocations,
     struct date date)

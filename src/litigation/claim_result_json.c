@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "core/json.h"
 #include "litigation/claim_input_json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 enum { PIECE_SIZE = 64 * 1024 };
 
@@ -121,7 +121,7 @@ static enum gz_err append_claim_totals(const struct claim_result *r, struct buf 
                                              out));
     TRY(append_amount_field("costs", r->costs, out));
     TRY(append_amount_field("total", r->total, out));
-    /* The rate has two decimals, so it is formatted like an amount. */
+    /* `effective_rate` has two decimals, so it is formatted like an amount of money. */
     TRY(append_amount_field("effective_rate", r->effective_rate, out));
     TRY(buf_add_all(out, ",\"limit_24\":{\"cut\":\"",
                     fen_format_as_yuan(r->cap_24_percent.cut, text), "\""));

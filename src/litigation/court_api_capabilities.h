@@ -8,13 +8,13 @@
 #include "base/bytes.h"
 
 enum court_capability {
-    /* The court platform can tell that evidence was recorded late even if a record has only an
-     * event date (occurred_on) and no time of day. */
+    /* The court platform can check whether evidence was recorded long after the event, even if the
+     * record gives only the event's date and not its time. */
     COURT_CAN_READ_DAY_FIELDS,
     /* The court accepts filings that respond to the defendants' documents. */
     COURT_CAN_TAKE_RESPONSES,
-    /* A request for a court-approved settlement (调解书) may include a payment plan, and replaces
-     * an earlier request. */
+    /* The court accepts a payment plan in a request for a court-approved settlement (调解书), and
+     * lets a new request replace an earlier one. */
     COURT_CAN_TAKE_PLANS,
     COURT_CAPABILITIES,
 };

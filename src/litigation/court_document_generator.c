@@ -97,7 +97,7 @@ struct document_build_state {
     size_t                     row_number;
     struct buf                 rows, evidence_text;
     /* The positions of the suit's values in the current row, as an array of struct
-     * cell_text_range_with_source_fields. */
+     * suit_value_location_in_cell. */
     struct buf                 spans;
 };
 
@@ -169,10 +169,10 @@ static enum gz_err find_evidence_numbers_for_row(struct document_build_state *bu
     return copy_text_to_arena(build, buf_bytes(&build->renderer.out), numbers);
 }
 
-static enum gz_err copy_value_source_ranges_to_row(struct document_build_state *m,
-                                                   struct court_document_row   *row)
+static enum gz_err store_suit_value_locations_in_row(struct document_build_state *m,
+                                                     struct court_document_row   *row)
 {
-    struct cell_text_range_with_source_fields *marks = arena_alloc(m->arena, m->spans.n);
+    struct suit_value_location_in_cell *marks = arena_alloc(m->arena, m->spans.n);
     if (marks == NULL) return GZ_MEMORY;
     if (m->spans.n > 0) memcpy(marks, m->spans.p, m->spans.n);
     row->value_origins = marks;
@@ -195,7 +195,7 @@ static enum gz_err render_document_row(void *ctx, const struct template_scope *s
     m->renderer.first_cell = row.cells[0];
     for (size_t i = 1; i < line->cells_n; i++)
         TRY(render_document_cell(m, scope, i, line->cells[i], &row.cells[i]));
-    TRY(copy_value_source_ranges_to_row(m, &row));
+    TRY(store_suit_value_locations_in_row(m, &row));
     TRY(copy_text_to_arena(m, buf_bytes(&m->renderer.sources), &row.source_json_pointers));
     if (m->rows.n / sizeof row == PAPER_ROWS_MAX) return GZ_LIMIT;
     return buf_add(&m->rows, (struct bytes){(const uint8_t *)&row, sizeof row});

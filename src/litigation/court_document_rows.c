@@ -44,11 +44,11 @@ static enum gz_err append_cells_as_json_array(const char                      *j
     return buf_add_byte(out, ']');
 }
 
-static enum gz_err append_source_fields_of_cells_as_json(const struct court_document_row *row,
-                                                         struct buf                      *out)
+static enum gz_err append_suit_value_locations_as_json(const struct court_document_row *row,
+                                                       struct buf                      *out)
 {
     for (size_t i = 0; i < row->value_origins_n; i++) {
-        const struct cell_text_range_with_source_fields *m = &row->value_origins[i];
+        const struct suit_value_location_in_cell *m = &row->value_origins[i];
         TRY(buf_addf(out, "%s{\"cell\":%zu,\"from\":%zu,\"to\":%zu,\"sources\":", i > 0 ? "," : "",
                      m->cell_index, m->from, m->to));
         TRY(json_add_string(m->json_pointers, out));
@@ -71,7 +71,7 @@ static enum gz_err append_document_row_json(const struct court_document_row *row
     TRY(buf_add_str(out, "],\"evidence\":["));
     TRY(buf_add(out, row->evidence_numbers));
     TRY(buf_add_str(out, "],\"marks\":["));
-    TRY(append_source_fields_of_cells_as_json(row, out));
+    TRY(append_suit_value_locations_as_json(row, out));
     return buf_add_str(out, "]}");
 }
 

@@ -35,25 +35,26 @@ enum court_document_kind {
 
 /* Where a value taken from the suit's data appears in a document's cell, and which fields it came
  * from. */
-struct cell_text_range_with_source_fields {
+struct suit_value_location_in_cell {
     /* The cell's index and a range of characters in it; `to` is exclusive */
     size_t       cell_index, from, to;
     struct bytes json_pointers; /* JSON pointers to the suit's fields, separated by spaces */
 };
 struct court_document_row {
-    size_t                                           cells_n;
-    struct bytes                                     cells[PAPER_CELLS_MAX];
+    size_t                                    cells_n;
+    struct bytes                              cells[PAPER_CELLS_MAX];
     /* JSON pointers to the suit's fields that the row uses, one per line; may be empty */
-    struct bytes                                     source_json_pointers;
+    struct bytes                              source_json_pointers;
     /* The numbers of the exhibits that prove what the row states, separated by commas. */
-    struct bytes                                     evidence_numbers;
-    size_t                                           value_origins_n;
+    struct bytes                              evidence_numbers;
+    size_t                                    value_origins_n;
     /* Where the suit's values appear in the cells, in order */
-    const struct cell_text_range_with_source_fields *value_origins;
+    const struct suit_value_location_in_cell *value_origins;
 };
 struct paper {
     enum court_document_kind         kind;
-    struct bytes                     title; /* empty if the title is in the rows */
+    /* The document's title; empty if one of its rows holds the title */
+    struct bytes                     title;
     /* the lines between title and table; in a complaint, its instructions */
     struct bytes                     head;
     struct bytes                     foot; /* the lines below the table, for signature and seal */

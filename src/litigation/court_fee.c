@@ -1,7 +1,7 @@
 #include "litigation/court_fee.h"
 
 #include "litigation/json_to_struct_reader.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 enum { FEN_A_YUAN = 100 };
 #define COURT_FEE_NO_END (INT64_MAX / FEN_A_YUAN)

@@ -122,7 +122,7 @@ enum filing_field_type {
     NUMBER, /* an integer from 1 to the field's maximum, stored as uint64_t */
     FLAG,   /* true or false, stored as bool */
     WORD,   /* one of a fixed list of strings, stored as its position (uint64_t, from 1) */
-    NAMED,  /* a JSON object of the complaint's facts by name; kept as an undecoded node */
+    NAMED,  /* an object of the complaint's facts, keyed by name; left as JSON */
     LIST,   /* an array of limited length, stored as a pointer and a size_t count */
     OBJECT, /* a nested object, stored as a struct that begins with the bool is_given */
 };
@@ -252,13 +252,13 @@ static const struct filing_object_schema assets = {asset_fields, COUNT_OF(asset_
                                                    F(filing_asset_to_freeze, list_index)};
 
 static const struct filing_field_schema reply_fields[] = {
-    TEXT_ROW("code", true, F(supplement_request_reply, reason_code), FILING_CODE_MAX, CODE_HINT,
-             is_lowercase_identifier),
-    TEXT_ROW("text", true, F(supplement_request_reply, text), 2000, LENGTH_HINT, NULL),
+    TEXT_ROW("code", true, F(reply_to_missing_material_request, reason_code), FILING_CODE_MAX,
+             CODE_HINT, is_lowercase_identifier),
+    TEXT_ROW("text", true, F(reply_to_missing_material_request, text), 2000, LENGTH_HINT, NULL),
 };
-static const struct filing_object_schema replies = {reply_fields, COUNT_OF(reply_fields),
-                                                    sizeof(struct supplement_request_reply),
-                                                    F(supplement_request_reply, list_index)};
+static const struct filing_object_schema replies = {
+    reply_fields, COUNT_OF(reply_fields), sizeof(struct reply_to_missing_material_request),
+    F(reply_to_missing_material_request, list_index)};
 
 #define SEQUENCE_HINT "请写流程记录所载的序号"
 #define RESPONSE_NUMBER_ROW(member)                                                                \

@@ -38,7 +38,7 @@ struct filing_text_list_item {
     size_t       list_index;
 };
 struct filing_party {
-    /* role: an enum filing_party_role; type: 1 person, 2 organisation */
+    /* `role` is an enum filing_party_role. `type` is 1 for a person, 2 for an organisation. */
     uint64_t                role, type;
     struct bytes            name, id_number, address, phone;
     const struct json_node *elements;
@@ -73,10 +73,9 @@ struct filing_asset_to_freeze {
     bool         is_renewal;
     size_t       list_index;
 };
-struct supplement_request_reply {
-    struct bytes reason_code,
-        text; /* `reason_code` says which of the court's requests `text` answers */
-    size_t list_index;
+struct reply_to_missing_material_request {
+    struct bytes reason_code, text; /* the filer's answer to the court's request `reason_code` */
+    size_t       list_index;
 };
 enum opinion_on_opposing_evidence { FILING_ADMITTED = 1, FILING_DENIED, FILING_UNCONFIRMED };
 /* The plaintiff's response to a defendant's document that the court has forwarded. */
@@ -91,14 +90,14 @@ struct filing_response_to_defence {
 struct filing {
     struct bytes reference, kind, court, about, batch, cause, earlier_suit, amount;
     size_t       subjects_n, parties_n, documents_n, evidence_n, assets_n, replies_n;
-    const struct filing_text_list_item      *subjects;
-    const struct filing_party               *parties;
-    const struct filing_attached_document   *documents;
-    const struct filing_evidence            *evidence;
-    const struct filing_asset_to_freeze     *assets;
-    const struct supplement_request_reply   *replies;
-    const struct filing_response_to_defence *responses;
-    size_t                                   responses_n;
+    const struct filing_text_list_item             *subjects;
+    const struct filing_party                      *parties;
+    const struct filing_attached_document          *documents;
+    const struct filing_evidence                   *evidence;
+    const struct filing_asset_to_freeze            *assets;
+    const struct reply_to_missing_material_request *replies;
+    const struct filing_response_to_defence        *responses;
+    size_t                                          responses_n;
     struct filing_settlement_plan plan; /* the proposed settlement: the JSON field `settlement` */
     const struct json_node       *elements, *root;
 };

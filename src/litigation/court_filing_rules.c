@@ -180,8 +180,9 @@ bool filing_rules_accept_media_type(const struct court_filing_rules *p, struct b
         bytes_str(media_type));
 }
 
-bool filing_rules_find_reason_for_correction(const struct court_filing_rules *p, struct bytes code,
-                                             struct supplement_request_reason *out)
+bool filing_rules_find_missing_material_reason(const struct court_filing_rules  *p,
+                                               struct bytes                      code,
+                                               struct supplement_request_reason *out)
 {
     const struct json_node *n = find_rules_row_by_field(p, "reasons", "code", code);
     if (n == NULL || code.n == 0) return false;
@@ -203,10 +204,10 @@ static enum gz_err add_filing_field_error(struct filing_validation_errors *d,
 /* Reports each field of a filing's standard table of facts (要素) that the filing rules do not
  * list. With several loan notes or assets, fields are numbered (principal.2, principal.3 …), and
  * the rules list only the part before the dot. */
-static enum gz_err report_complaint_fields_not_in_rules(const struct court_filing_rules *p,
-                                                        const struct json_node          *elements,
-                                                        const struct json_location      *parent,
-                                                        struct filing_validation_errors *d)
+static enum gz_err report_facts_unknown_to_court_rules(const struct court_filing_rules *p,
+                                                       const struct json_node          *elements,
+                                                       const struct json_location      *parent,
+                                                       struct filing_validation_errors *d)
 {
     const struct json_location at = {.parent = parent, .name = BYTES_LIT("elements")};
     for (const struct json_node *m = elements == NULL ? NULL : elements->first; m != NULL;
@@ -221,15 +222,15 @@ static enum gz_err report_complaint_fields_not_in_rules(const struct court_filin
     return GZ_OK;
 }
 
-static enum gz_err report_unlisted_complaint_fields_in_filing(const struct court_filing_rules *p,
-                                                              const struct filing             *f,
-                                                              struct filing_validation_errors *d)
+static enum gz_err report_unknown_facts_in_whole_filing(const struct court_filing_rules *p,
+                                                        const struct filing             *f,
+                                                        struct filing_validation_errors *d)
 {
     const struct json_location at = {.name = BYTES_LIT("participants")};
-    TRY(report_complaint_fields_not_in_rules(p, f->elements, NULL, d));
+    TRY(report_facts_unknown_to_court_rules(p, f->elements, NULL, d));
     for (size_t i = 0; i < f->parties_n; i++) {
         const struct json_location here = {.parent = &at, .index = i};
-        TRY(report_complaint_fields_not_in_rules(p, f->parties[i].elements, &here, d));
+        TRY(report_facts_unknown_to_court_rules(p, f->parties[i].elements, &here, d));
     }
     return GZ_OK;
 }
@@ -268,14 +269,13 @@ static enum gz_err check_required_documents(const struct json_node          *kin
     return GZ_OK;
 }
 
-struct duplicate_number_tracker {
+struct seen_list_item_numbers {
     const char *list_name, *error_message;
     uint8_t     seen[NUMBERS_END / 8];
 };
 
-static enum gz_err check_item_number_is_unique(struct duplicate_number_tracker *tracker,
-                                               size_t index, uint64_t number,
-                                               struct filing_validation_errors *d)
+static enum gz_err check_item_number_is_unique(struct seen_list_item_numbers *tracker, size_t index,
+                                               uint64_t number, struct filing_validation_errors *d)
 {
     const struct json_location at = {.name = bytes_str(tracker->list_name)},
                                entry = {.parent = &at, .index = index};
@@ -289,9 +289,9 @@ static enum gz_err check_item_number_is_unique(struct duplicate_number_tracker *
 static enum gz_err check_evidence_and_asset_numbers_unique(const struct filing             *f,
                                                            struct filing_validation_errors *d)
 {
-    struct duplicate_number_tracker evidence = {
+    struct seen_list_item_numbers evidence = {
         "evidence", "序号重复：每件证据须使用不同的序号", {0}};
-    struct duplicate_number_tracker assets = {"things", "序号重复：每项财产须使用不同的序号", {0}};
+    struct seen_list_item_numbers assets = {"things", "序号重复：每项财产须使用不同的序号", {0}};
     for (size_t i = 0; i < f->evidence_n; i++)
         TRY(check_item_number_is_unique(&evidence, i, f->evidence[i].number, d));
     for (size_t i = 0; i < f->assets_n; i++)
@@ -315,7 +315,7 @@ enum gz_err filing_rules_check_filing(const struct court_filing_rules *p, const 
         TRY(add_filing_field_error(d, "kind", "kind_unknown", "目前不受理这一种类的申请"));
     if (f->cause.n > 0 && !filing_rules_allow_cause_of_action(p, f->cause))
         TRY(add_filing_field_error(d, "cause", "cause_unknown", "受理规则中没有这个案由名称"));
-    TRY(report_unlisted_complaint_fields_in_filing(p, f, d));
+    TRY(report_unknown_facts_in_whole_filing(p, f, d));
     TRY(check_evidence_and_asset_numbers_unique(f, d));
     if (kind == NULL) return GZ_OK;
     TRY(check_required_filing_fields(kind, f, d));

@@ -1,6 +1,6 @@
-/* One version of the courts' rules on which filings they accept (受理规则). Lawyers maintain the
- * rules as a JSON document in data/court/, which is published unchanged. Adding a kind of filing, a
- * court or a cause of action needs only a new row there. Pure. */
+/* The courts' rules on which filings they accept (受理规则), as of one edition. Lawyers maintain
+ * them as a JSON document in data/court/, which filers receive unchanged. Adding a kind of filing,
+ * a court or a cause of action needs only a new row there. Pure. */
 #pragma once
 #include "base/date.h"
 #include "litigation/court_filing_json.h"
@@ -10,7 +10,7 @@ struct court_limits {
         requests_per_second;
 };
 struct court_filing_rules {
-    struct bytes            text; /* the JSON exactly as published */
+    struct bytes            text; /* the rules' JSON text, unchanged */
     const struct json_node *root;
     uint64_t                version;
     struct date             effective_from; /* the day on which this version takes effect */
@@ -51,8 +51,9 @@ bool filing_rules_allow_cause_of_action(const struct court_filing_rules *p, stru
 struct supplement_request_reason {
     struct bytes json_pointer, detail;
 };
-bool filing_rules_find_reason_for_correction(const struct court_filing_rules *p, struct bytes code,
-                                             struct supplement_request_reason *out);
+bool        filing_rules_find_missing_material_reason(const struct court_filing_rules  *p,
+                                                      struct bytes                      code,
+                                                      struct supplement_request_reason *out);
 /* Checks a decoded filing against the courts' rules: its court, kind, required fields, cause of
  * action, names of facts, required documents and duplicate numbers. Appends every violation to
  * `defects`, and fails only with GZ_MEMORY. */

@@ -2,8 +2,8 @@
 
 #include "base/ascii.h"
 
-/* YEAR_SHORT and YEAR_WHOLE are the two allowed numbers of interest days in a year. PLACES is the
- * most decimals in a percentage, as rates are stored as integers in which 1% is 10¹⁰. */
+/* Interest is calculated with 360 or 365 days per year. A percentage may have up to PLACES
+ * decimals, because rates are stored as integers in which 1% is 10¹⁰. */
 enum { YEAR_SHORT = 360, YEAR_WHOLE = 365, PLACES = 10 };
 
 enum gz_err rate_parse_percent(struct bytes text, int64_t *out)

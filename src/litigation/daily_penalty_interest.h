@@ -9,8 +9,8 @@ enum gz_err rate_parse_percent(struct bytes text, int64_t *out);
 
 /* A running sum of one day's penalty interest over several loan notes. Start with {0}. */
 struct daily_penalty_interest_sum {
-    /* The unrounded sum, scaled by 360 × 365 so that notes with either length of year add up
-     * exactly. Each note adds overdue fen × annual rate × (360 × 365 ÷ its days per year). */
+    /* The unrounded daily interest, multiplied by 360 × 365. That lets loan notes with 360-day and
+     * 365-day years be added exactly. */
     exact sum;
 };
 /* Adds one day's penalty interest on a loan note's overdue principal. `annual_percent` is a text

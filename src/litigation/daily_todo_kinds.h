@@ -10,9 +10,10 @@
 /* bit flags for the roles that can do a task */
 enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
 
-/* The kinds of to-do task, the most important first. Columns: constant, API name and roles. Then
- * come three texts for the summary page: title, consequence of not acting, and button. The last
- * five columns fill struct todo_next_step, which describes one task on the to-do list. */
+/* The kinds of to-do task, the most important first. The columns are:
+ * - constant, API name, and the staff roles that get the task;
+ * - for the summary page: title, consequence of not acting, and button text;
+ * - five values that describe a single task on the list (struct todo_next_step). */
 #define DAY_TASKS(X)                                                                               \
     X(FEE, "fee", DAY_OFFICER, "件案件待缴诉讼费", "未缴纳将按撤诉处理，保证人可能因此免责。",     \
       "查看缴款码", "法院尚未收到诉讼费。", "查看缴款码", PLACE_CASE, "/filings?stage=fee",        \

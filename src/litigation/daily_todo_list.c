@@ -186,8 +186,8 @@ void daily_todo_add_loans_ready_to_sue(const struct loans_ready_to_sue_summary *
                                  .due = l->earliest_right_expiry};
     if (l->loans_n == 0) return;
     t.urgency = urgency_of_due_date(t.due, today);
-    /* Loans that can be sued should not wait for a distant deadline. So the task is listed with the
-     * undated tasks, which rank higher. */
+    /* A task to sue should not sink to the bottom just because its deadline is distant. It is
+     * listed with the undated tasks instead, which come before those due later. */
     if (t.urgency == DAY_LATER) t.urgency = DAY_UNDATED;
     insert_or_merge_todo(out, &t);
 }

@@ -46,8 +46,8 @@ struct daily_todo_group {
     enum daily_todo_kind    kind;
     enum daily_todo_urgency urgency;
     size_t                  tasks_n;
-    /* `due` is the earliest due date of the tasks in this group. If they have none, `waiting_since`
-     * is the day on which the oldest of them arose. */
+    /* The earliest due date of this group's tasks and, for tasks without one, the day on which the
+     * oldest arose. */
     struct date             due, waiting_since;
     struct money            amount; /* the sum of the amounts of the tasks in this group */
     /* The reference number of the suit in this group that is due first or has waited longest. */

@@ -46,8 +46,8 @@ enum reminder_reason reminder_reason_for_deadline(const struct reminder_deadline
     return (is_office_time || is_urgent) && !d->is_seen_by_staff ? REMINDER_UNSEEN : REMINDER_NONE;
 }
 
-int64_t unix_time_deadline_is_unseen_since(const struct reminder_deadline *d,
-                                           struct reminder_time_settings   times)
+int64_t reminder_get_unseen_since_time(const struct reminder_deadline *d,
+                                       struct reminder_time_settings   times)
 {
     if (d->is_seen_by_staff) return 0;
     return d->unseen_since_s != 0 ? d->unseen_since_s : times.now_s;
@@ -61,7 +61,7 @@ static bool should_remind_recipient(const struct reminder_deadline  *d,
         (r->can_draft && d->responsible_account == 0))
         return true;
     if (!r->can_review) return false;
-    const int64_t since_s = unix_time_deadline_is_unseen_since(d, times);
+    const int64_t since_s = reminder_get_unseen_since_time(d, times);
     return reason == REMINDER_LAST_CALL ||
            (since_s != 0 && times.now_s - since_s >= reminder_levels[d->urgency].reviewer_s);
 }

@@ -47,11 +47,11 @@ enum reminder_reason {
 };
 enum reminder_reason reminder_reason_for_deadline(const struct reminder_deadline *d,
                                                   struct reminder_time_settings   times);
-/* Returns the Unix time since which no staff member has seen the deadline, or 0 if it has been
- * seen. The caller stores this time even if no message could be sent, so that the deadline still
- * escalates to the reviewers. */
-int64_t              unix_time_deadline_is_unseen_since(const struct reminder_deadline *d,
-                                                        struct reminder_time_settings   times);
+/* Returns the Unix time since which the deadline has been waiting for staff to see it, or 0 if they
+ * have. The caller stores this time even if no reminder could be sent, so that reviewers are still
+ * alerted later. */
+int64_t              reminder_get_unseen_since_time(const struct reminder_deadline *d,
+                                                    struct reminder_time_settings   times);
 
 enum reminder_send_decision {
     REMINDER_SILENT,

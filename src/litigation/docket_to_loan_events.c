@@ -57,9 +57,8 @@ static void add_loan_event_for_suit(struct docket_conversion_state *c, struct lo
 }
 #define ADD_EVENT(c, ...) add_loan_event_for_suit((c), (struct loan_event){.kind = __VA_ARGS__})
 
-/* Adds a loan event about a party. It also removes the party from the list of unserved defendants,
- * because the court has evidently reached or dropped that party. If the party is a defendant, a
- * failed service that names nobody is removed from that list too. */
+/* Adds a loan event about a party, and removes that party from the list of defendants who could not
+ * be served. An event about any defendant also removes the list's entries that name nobody. */
 static void add_loan_event_for_party(struct docket_conversion_state *c, enum loan_event_kind kind,
                                      struct bytes party_id)
 {
@@ -112,9 +111,9 @@ static struct bytes party_id_of_docket_entry(const struct docket_conversion_stat
 }
 
 /* Adds loan events for a docket entry that records the service of a document but not its recipient.
- * The rules differ for the bank's and a defendant's deadlines (enum
- * side_that_deadlines_are_calculated_for). The bank counts as served with a decision on the day of
- * the first such entry, the earliest possible day. */
+ * Who counts as served depends on whether the bank's or a defendant's deadlines are being
+ * calculated. For a decision, the bank is assumed to be served first, which gives it the earliest
+ * deadline. */
 static void add_events_for_service_without_recipient(struct docket_conversion_state *c,
                                                      enum loan_event_kind            kind)
 {
@@ -147,8 +146,8 @@ static void add_events_for_service_without_recipient(struct docket_conversion_st
 
 /* --- converting single docket entries; each function returns false for an invalid one --------- */
 
-static bool convert_entry_to_event_without_details(struct docket_conversion_state *c,
-                                                   enum loan_event_kind            kind)
+static bool convert_entry_to_plain_event(struct docket_conversion_state *c,
+                                         enum loan_event_kind            kind)
 {
     ADD_EVENT(c, kind);
     return true;
@@ -197,9 +196,9 @@ static bool add_events_for_served_decision(struct docket_conversion_state *c,
     return (has_other && !has_judgment) || add_events_for_served_document(c, kind);
 }
 
-/* Converts the service of an appeal court's decision to loan events. If a first-instance judgment
- * follows, the case must have been sent back for retrial. Then only the service on the bank adds an
- * event, which ends the appeal without making any judgment final. */
+/* Converts the service of an appeal court's decision to loan events. If a new first-instance
+ * judgment follows, the case was sent back for retrial. In that case only the service on the bank
+ * is converted, to end the appeal. */
 static bool add_events_for_served_appeal_decision(struct docket_conversion_state *c,
                                                   enum loan_event_kind            kind)
 {
@@ -213,9 +212,9 @@ static bool add_events_for_served_appeal_decision(struct docket_conversion_state
     return add_events_for_served_document(c, kind);
 }
 
-/* Handles the service of a ruling on jurisdiction. The resulting loan event starts an appeal
- * period, so no event is added for a party who cannot appeal. The exception for small claims is not
- * handled here, but by the deadline rules. */
+/* Handles the service of a ruling on jurisdiction. It adds a loan event, which starts the appeal
+ * period, only if the party may appeal. The deadline rules separately exclude appeals in small
+ * claims cases. */
 static bool add_event_for_served_jurisdiction_ruling(struct docket_conversion_state *c,
                                                      enum loan_event_kind            kind)
 {
@@ -308,7 +307,7 @@ static bool convert_end_of_suit_to_event(struct docket_conversion_state *c,
     c->has_ended = true;
     c->is_supplement_due = false;
     c->acceptance_index = c->summary.unserved.n = 0;
-    return convert_entry_to_event_without_details(c, kind);
+    return convert_entry_to_plain_event(c, kind);
 }
 
 /* Handles a ruling that refuses or dismisses the suit. The bank's time to appeal runs from the day
@@ -348,7 +347,7 @@ static bool add_event_for_missing_material_request(struct docket_conversion_stat
     return true;
 }
 
-static bool add_event_for_supplied_missing_material(struct docket_conversion_state *c,
+static bool add_event_for_missing_material_supplied(struct docket_conversion_state *c,
                                                     enum loan_event_kind            kind)
 {
     if (c->is_supplement_due) ADD_EVENT(c, kind);
@@ -395,7 +394,7 @@ static bool convert_court_fee_payment_to_event(struct docket_conversion_state *c
     const struct suit_as_recorded_by_court *held = c->suit;
     if (held->fee_paid.is_known && money_cmp(held->fee_paid.sum, held->fee.sum) < 0) return true;
     c->has_fee_paid = true;
-    return convert_entry_to_event_without_details(c, kind);
+    return convert_entry_to_plain_event(c, kind);
 }
 
 static bool convert_evidence_deadline_to_event(struct docket_conversion_state *c,
@@ -540,9 +539,9 @@ static void record_failure_to_serve_defendant(struct docket_conversion_state *c)
     POOL_APPEND(c->pool, c->summary.unserved, &party);
 }
 
-/* Handles the docket entries that update the docket's summary but add no loan event. An amendment
- * by the plaintiff only ends the reminder about a failed service, because the docket does not say
- * what was amended. */
+/* Handles the docket entries that update the docket's summary but add no loan event. If the
+ * plaintiff amends the suit, the only effect is to stop reminding staff of a failed service, since
+ * the docket does not say what was amended. */
 static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
                                              enum loan_event_kind            kind)
 {
@@ -562,7 +561,7 @@ static const struct docket_entry_converter {
     bool (*convert)(struct docket_conversion_state *c, enum loan_event_kind kind);
     enum loan_event_kind kind;
 } readings[DOCKET_CODES_N] = {
-    [DOCKET_RECEIVED] = {add_event_for_supplied_missing_material, EVENT_SUPPLEMENTED},
+    [DOCKET_RECEIVED] = {add_event_for_missing_material_supplied, EVENT_SUPPLEMENTED},
     SAME(SUPPLEMENT_DUE, add_event_for_missing_material_request),
     SAME(ACCEPTED, convert_case_acceptance_to_events),
     SAME(RETURNED, convert_end_of_suit_to_event),
@@ -587,10 +586,10 @@ static const struct docket_entry_converter {
     [DOCKET_APPEAL] = {convert_appeal_entry_to_event, EVENT_APPEALED},
     SAME(APPEAL_SERVED, add_event_for_served_appeal),
     [DOCKET_APPEAL_ANSWERED] = {convert_appeal_answer_to_event, EVENT_ANSWERED},
-    SAME(APPEAL_ACCEPTED, convert_entry_to_event_without_details),
+    SAME(APPEAL_ACCEPTED, convert_entry_to_plain_event),
     SAME(FINAL_SERVED, add_events_for_served_appeal_decision),
     SAME(EFFECTIVE, convert_judgment_in_force_to_event),
-    SAME(ENFORCEMENT, convert_entry_to_event_without_details),
+    SAME(ENFORCEMENT, convert_entry_to_plain_event),
     SAME(ENFORCEMENT_ENDED, convert_enforcement_end_to_event),
     SAME(PRESERVED, convert_asset_freeze_to_event),
     SAME(RELEASED, convert_asset_release_to_event),
@@ -603,9 +602,9 @@ static const struct docket_entry_converter {
 
 /* --- converting a whole docket to loan events ------------------------------------------------- */
 
-/* Sets the date that the next loan events will get, or returns false if `d` is unusable. A date
- * before the suit's filing or acceptance is moved to that day, because an earlier event would not
- * end the deadlines that began then. Only an asset freeze or its release may be earlier. */
+/* Sets the date for the next loan events to `d`, or returns false if `d` is unusable. A date before
+ * the suit's filing or acceptance is moved up to that day, because an event cannot end a deadline
+ * that has not begun. An asset freeze or release keeps its earlier date. */
 static bool set_date_for_next_loan_events(struct docket_conversion_state *c, struct date d,
                                           enum docket_entry_code code)
 {

@@ -16,8 +16,8 @@ enum {
 /* Whether deadlines are calculated for the bank or for a defendant. It matters because older court
  * platforms record a service without naming the party who was served. */
 enum side_that_deadlines_are_calculated_for {
-    /* For the bank's deadlines. Some docket entries record a service but not its recipient. Once
-     * there is one for each defendant, all count as served on the last entry's date. */
+    /* For the bank's deadlines. If documents were served without a recorded recipient, all
+     * defendants count as served once there are as many such services as defendants. */
     VIEWPOINT_OF_BANK,
     /* For a defendant's deadlines. A service whose recipient is not recorded counts only if the
      * suit has one defendant, because it might otherwise concern a co-defendant. */

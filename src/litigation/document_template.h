@@ -36,8 +36,8 @@ struct template_error {
     const char  *message;
 };
 
-/* In a rendered line, this marker byte precedes a hidden date by which the lines are sorted. No
- * template value contains this byte. */
+/* This byte marks a hidden date in a line of generated text. The date serves only to sort the
+ * lines. No value in a template contains this byte. */
 enum { FORM_DATED = 0x01 };
 
 /* Parses a template file, and adds its snippets and table rows to *tmpl, in the arena.

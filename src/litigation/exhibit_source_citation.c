@@ -6,15 +6,15 @@
 #define CLOSING BYTES_LIT(" 条")
 #define BETWEEN BYTES_LIT("、")
 
-/* In an exhibit's list of source records, this many bytes are reserved for ranges of sequence
- * numbers. */
+/* An exhibit cites its source records partly as ranges, such as 3-200. This many bytes of the
+ * citation are kept free for those ranges. */
 enum { PLACES_ROOM = 600 };
 
-/* Appends the evidence numbers of the cited records that cannot be cited by sequence number. These
- * records are numbered in a different sequence from the exhibit that cites them. */
-static enum gz_err cite_remaining_records_by_evidence_number(const struct cited_record *records,
-                                                             size_t n, size_t size_limit,
-                                                             struct buf *out)
+/* Appends the evidence numbers of those source records of an exhibit that have no usable sequence
+ * number (`seq` is 0), as long as they fit in `size_limit`. */
+static enum gz_err cite_records_lacking_sequence_number(const struct cited_record *records,
+                                                        size_t n, size_t size_limit,
+                                                        struct buf *out)
 {
     for (size_t i = 0; i < n && out->n + PLACES_ROOM <= size_limit; i++) {
         if (records[i].seq != 0) continue;
@@ -28,7 +28,7 @@ static enum gz_err cite_records_by_sequence_number_ranges(const struct cited_rec
                                                           size_t n, struct buf *out)
 {
     const size_t full = out->n + CITATION_SIZE_MAX - 2 * TEXT_U64_SIZE - BETWEEN.n - CLOSING.n;
-    TRY(cite_remaining_records_by_evidence_number(records, n, full, out));
+    TRY(cite_records_lacking_sequence_number(records, n, full, out));
     TRY(buf_add(out, OPENING));
     const size_t begin = out->n;
     for (size_t first = 0, last = 0; first < n && out->n <= full; first = ++last) {

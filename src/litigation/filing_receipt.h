@@ -10,8 +10,8 @@
 enum {
     FILING_RECEIPT_SIZE_MAX = 4096,
     FILING_RECEIPT_WORD_MAX = 128, /* the most bytes in a name, code or reference */
-    /* The court promises to publish a receipt on the chain within this many seconds of receiving
-     * the filing. */
+    /* The court promises to record a receipt on the chain within this many seconds of receiving the
+     * filing. */
     FILING_RECEIPT_PUBLISH_WITHIN_S = 3600,
 };
 
@@ -24,8 +24,8 @@ struct filing_receipt {
     /* The hash of the filed JSON line without its line feed. It is SM3 even if the chain uses
      * another hash function. */
     struct hash  filing_sm3;
-    /* `received_at` is when the court received the filing. `publish_by` is the later time by which
-     * it must publish the receipt on the chain. Both are in whole milliseconds. */
+    /* When the court received the filing, and the deadline by which it must record the receipt on
+     * the chain. Both are in whole milliseconds. */
     struct time  received_at, publish_by;
     /* The UUIDv7 under which the court records the receipt on the chain */
     struct bytes evidence_number;

@@ -203,8 +203,9 @@ static void apply_transition_effect(enum filing_transition_effect effect,
     }
 }
 
-static bool in_flight_condition_holds(enum in_flight_request_condition    condition,
-                                      const struct filing_delivery_state *delivery, int64_t now_s)
+static bool is_pending_request_condition_met(enum in_flight_request_condition    condition,
+                                             const struct filing_delivery_state *delivery,
+                                             int64_t                             now_s)
 {
     const bool is_fenced = delivery->in_flight_until_s != 0;
     switch (condition) {
@@ -228,7 +229,7 @@ void filing_state_apply_event(struct filing_delivery_state *delivery, const stru
     for (size_t i = 0; i < COUNT_OF(moves); i++) {
         const struct filing_transition *m = &moves[i];
         if (m->from != from || m->event != e->kind ||
-            !in_flight_condition_holds(m->in_flight, delivery, e->at_s))
+            !is_pending_request_condition_met(m->in_flight, delivery, e->at_s))
             continue;
         delivery->state = m->to;
         add_staff_task_action(out, m->staff_task);

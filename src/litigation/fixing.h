@@ -1,7 +1,6 @@
-/* Calculates the delay between an event and the recording of its evidence, which some names here
- * call "fixing". Also describes that delay in Chinese, in the same words for bank, court and
- * borrower. web/src/common/recording-time.ts does the same in the browser, and
- * tests/vectors/fixing.jsonl tests both. Pure. */
+/* Calculates the delay between an event and its recording as evidence ("fixing" in some names).
+ * Also words that delay in Chinese, identically for bank, court and borrower. The browser's copy is
+ * web/src/common/recording-time.ts; tests/vectors/fixing.jsonl tests both. Pure. */
 #pragma once
 #include "base/buf.h"
 #include "base/date.h"

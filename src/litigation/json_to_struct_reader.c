@@ -91,7 +91,7 @@ static enum gz_err read_integer_field(const struct json_field_read_state *r)
 
 /* --- reading JSON fields that hold an array --------------------------------------------------- */
 
-static enum gz_err read_ordering_of_all_choices(const struct json_field_read_state *r)
+static enum gz_err read_priority_order_field(const struct json_field_read_state *r)
 {
     unsigned seen = 0, all = 0;
     int     *out = r->out;
@@ -137,7 +137,7 @@ static enum gz_err read_field_by_type(const struct json_field_read_state *r, voi
     case FORM_NUMBER: return read_integer_field(r);
     case FORM_TRUTH: return read_boolean_field(r);
     case FORM_CHOICE: return read_enum_choice(r);
-    case FORM_ORDER: return read_ordering_of_all_choices(r);
+    case FORM_ORDER: return read_priority_order_field(r);
     case FORM_TEXT: return read_string_field(r);
     case FORM_LIST: return read_object_list_field(r, object);
     case FORM_NODE: *(const struct json_node **)r->out = r->value; return GZ_OK;

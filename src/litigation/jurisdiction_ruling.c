@@ -170,8 +170,8 @@ struct jurisdiction_challenge jurisdiction_challenge_from_entry(
 }
 
 /* Whether the docket entry `e` ends this challenge to jurisdiction. A ruling that rejects one
- * party's challenge does not end another party's. A challenge that a defendant submitted in writing
- * may be entered after the ruling on it, and is ended all the same. */
+ * party's challenge does not end another party's. A ruling also ends a written challenge that was
+ * entered in the docket only after the ruling. */
 static bool entry_resolves_challenge(const struct docket *d, const struct docket_entry *e,
                                      struct jurisdiction_challenge challenge)
 {

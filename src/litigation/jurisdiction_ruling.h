@@ -1,8 +1,8 @@
 /* Finds challenges to the court's jurisdiction (管辖权异议), and the rulings on them, in a docket.
- * A ruling has the docket code `jurisdiction_decided`, or `jurisdiction_final` on appeal. The code
- * `jurisdiction_ruled` records that a ruling was served on one party. If only such services are
- * recorded, the first counts as a ruling with an unknown outcome. Returned entries point into the
- * docket. Pure. */
+ * A ruling has the docket code `jurisdiction_decided`, or `jurisdiction_final` on appeal. Its
+ * delivery to a party has the code `jurisdiction_ruled`. If the docket shows deliveries but no
+ * ruling, the first delivery stands for a ruling with an unknown outcome. Returned entries point
+ * into the docket. Pure. */
 #pragma once
 #include "litigation/case_docket.h"
 

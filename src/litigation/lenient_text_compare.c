@@ -16,7 +16,8 @@ static uint32_t normalise_rune_for_compare(uint32_t rune)
     return rune;
 }
 
-/* Returns the next character that is not ignored, or 0 at the end. The text must be valid UTF-8. */
+/* Returns the next character that counts in a comparison, or 0 at the end. The text must be valid
+ * UTF-8. */
 static uint32_t next_significant_rune(struct bytes text, size_t *offset)
 {
     while (*offset < text.n) {

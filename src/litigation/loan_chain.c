@@ -64,7 +64,7 @@ enum gz_err completeness_verdict_decode(struct bytes                            
     return GZ_MALFORMED;
 }
 
-bool record_check_verdict_counts_against_bank(enum loan_records_completeness_verdict verdict)
+bool verdict_says_loan_records_are_faulty(enum loan_records_completeness_verdict verdict)
 {
     return verdict == CHAIN_CONTRADICTED || verdict == CHAIN_GAP || verdict == CHAIN_WITHHELD;
 }
@@ -74,8 +74,8 @@ bool verdict_says_loan_records_have_no_gap(enum loan_records_completeness_verdic
     return r == CHAIN_STALE || r == CHAIN_COMPLETE;
 }
 
-void extend_record_gaps_back_to_default_date(struct loan_records_completeness *s,
-                                             struct date                       default_on)
+void extend_unverified_period_to_default_date(struct loan_records_completeness *s,
+                                              struct date                       default_on)
 {
     if (s->default_on.year == 0) return;
     struct date to =

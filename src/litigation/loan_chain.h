@@ -1,7 +1,7 @@
-/* Describes whether a court holds all records of a sued loan (还款记录完整性). The records are
- * numbered consecutively, so a gap reveals a missing one. Records that were merged into the loan
- * later form groups with their own numbering. Dropping the newest records would leave no gap, so
- * the bank regularly records a list of each group's last record (记录清点). Pure. */
+/* Describes whether a court holds all records of a sued loan (还款记录完整性). Records are numbered
+ * consecutively, so a gap reveals a missing one. Records attached to the loan later have their own
+ * number sequences. Omitting the newest records would leave no gap, so the bank regularly records
+ * the last number of each sequence as evidence (记录清点). Pure. */
 #pragma once
 #include "base/date.h"
 #include "core/verify_set.h"
@@ -11,18 +11,19 @@
 enum {
     CHAIN_ENTRIES_MAX = 20000, /* the most records of one loan */
     CHAIN_ZIP_FILES_MAX = 4096,
-    /* If a loan has no new record for more days than this, omitted records cannot be ruled out. */
+    /* If a loan has no record for more days than this, the court cannot rule out that the bank
+     * omitted some. */
     CHAIN_QUIET_DAYS_MAX = 8,
     CHAIN_SPANS_MAX = 10,
     CHAIN_PERIODS_MAX = 128,
 };
 
-/* Whether this is one of the eight kinds of record from which a claim is calculated. Correction
- * records do not count. */
+/* Whether records of this kind, such as drawdowns or repayments, are input to the claim
+ * calculation. False for correction records. */
 bool record_kind_affects_claim(struct bytes kind);
 
-/* Identifies the newest record in one separately numbered group of a loan's records. The bank
- * regularly records a list of these, so that the court can tell if the newest ones are missing. */
+/* Identifies the last record of one numbered sequence of a loan's records. The bank regularly
+ * records these as evidence, so that a court can tell if the newest records are missing. */
 struct newest_loan_record_id_and_hash {
     char        group_id[ENTRY_MATTER_SIZE + 1];
     uint64_t    seq;
@@ -42,13 +43,13 @@ enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                
 enum loan_records_completeness_verdict {
     CHAIN_NONE,         /* the bank has delivered none of the loan's records */
     CHAIN_CONTRADICTED, /* two of the loan's records contradict each other */
-    /* A record is missing from the numbered sequence, or the bank has never recorded which of the
-     * loan's records are the newest. */
+    /* A record number is missing, or the bank never stated which of the loan's records are the
+     * newest. */
     CHAIN_GAP,
     /* A record hides a field that is needed to calculate the claim or to check completeness. */
     CHAIN_WITHHELD,
-    /* The bank's latest list of the loan's newest records is too old, or the court has not received
-     * a correction. */
+    /* The court's records may be out of date: the bank last confirmed its newest records too long
+     * ago, or the court lacks a correction. */
     CHAIN_STALE,
     CHAIN_COMPLETE,
     CHAIN_RESULTS,
@@ -60,28 +61,29 @@ enum gz_err completeness_verdict_decode(struct bytes                            
                                         enum loan_records_completeness_verdict *out);
 /* Whether the verdict counts against the plaintiff: the loan's records contradict each other, are
  * missing, or hide a required field. */
-bool record_check_verdict_counts_against_bank(enum loan_records_completeness_verdict verdict);
+bool        verdict_says_loan_records_are_faulty(enum loan_records_completeness_verdict verdict);
 /* Whether the verdict is that the loan's records have no gaps (CHAIN_COMPLETE or CHAIN_STALE), so
  * that the claim can be recalculated from them. */
-bool verdict_says_loan_records_have_no_gap(enum loan_records_completeness_verdict r);
+bool        verdict_says_loan_records_have_no_gap(enum loan_records_completeness_verdict r);
 
 /* A range of consecutive sequence numbers of a loan's records. A loan's records may form several
  * groups, each numbered separately. */
 struct record_number_range {
-    /* Records that were merged into the loan later form separately numbered groups. This is the
-     * range's group, counted from 1, or 0 for the loan's own records. */
+    /* Which number sequence the range belongs to: 0 for the loan's own records, or 1 and up for
+     * sets of records that were attached to the loan later. */
     size_t   group_number;
     uint64_t from, to;
 };
-/* A period after the borrower's default in which the loan has no record, apart from those merged
- * into it later. The court cannot rule out that records were omitted in this period. */
+/* A period after the borrower's default for which the loan has no record, so that the court cannot
+ * rule out omissions. Records that were attached to the loan only later do not count. */
 struct period_without_records {
     struct date from, to;
     int         length_days;
 };
 struct loan_records_completeness {
     enum loan_records_completeness_verdict verdict;
-    /* The proven date on which the bank last listed the loan's newest records; year 0: never. */
+    /* The proven date of the bank's latest statement of which records are the loan's newest; year
+     * 0: none. */
     struct date                            as_of;
     size_t                                 entries_n;
     /* How many of the loan's records play no part in calculating the claim. */
@@ -99,11 +101,11 @@ struct loan_records_completeness {
     size_t                                 periods_n;
     struct period_without_records          periods_without_records[CHAIN_PERIODS_MAX];
 };
-/* Moves the loan's date of default back to `default_on`. The time between the new and the old date
- * was never checked for records. So if it exceeds eight days, it is added as a period in which
- * omitted records cannot be ruled out. */
-void        extend_record_gaps_back_to_default_date(struct loan_records_completeness *s,
-                                                    struct date                       default_on);
+/* Moves the loan's date of default back to `default_on`. The days in between were never checked for
+ * missing records. If there are more than eight, they are added to the list of periods for which
+ * the bank may have omitted records. */
+void        extend_unverified_period_to_default_date(struct loan_records_completeness *s,
+                                                     struct date                       default_on);
 /* Whether the court has all records, and there is no period in which some may have been omitted. */
 bool        loan_records_are_proved_complete(const struct loan_records_completeness *completeness);
 /* Appends the completeness verdict as Chinese text, such as 缺少第28条记录 (record 28 is

@@ -11,8 +11,9 @@ enum {
 
 /* Sums of interest and principal over all loan notes, used while a claim is calculated. */
 struct claim_interest_totals {
-    fen   interest;       /* all accrued interest, penalty and compound interest, paid or not */
-    exact principal_days; /* sum of unpaid principal × years outstanding, scaled by DAYS_OF_BOTH */
+    fen   interest; /* all accrued interest, penalty and compound interest, paid or not */
+    /* Unpaid principal × years outstanding, summed, in units of 1/DAYS_OF_BOTH */
+    exact principal_days;
 };
 
 static fen min_fen(fen a, fen b)

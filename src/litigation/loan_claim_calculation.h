@@ -51,9 +51,9 @@ enum claim_warning {
     WARNING_UNDATED_COST_PAID = 1 << 5, /* a payment went to a cost that has no date */
 };
 
-/* What is still owed on one loan note on the claim's cutoff day. `overdue_principal` keeps bearing
- * penalty interest after that day. The complaint quotes it and the annual rates (in units of 10⁻¹²)
- * when it demands further interest until the debt is paid (自…起至实际清偿之日止). */
+/* What is still owed on one loan note on the claim's cutoff day. `overdue_principal` and the annual
+ * rates (in units of 10⁻¹²) are for the complaint's demand for further interest until payment
+ * (自…起至实际清偿之日止). */
 struct loan_note_outstanding {
     fen     principal, interest, penalty, compound;
     fen     overdue_principal;
@@ -91,8 +91,8 @@ struct claim_result {
      * applied. */
     const struct payment_share_of_note *payment_shares;
 
-    /* The calculation's input and each loan note's interest account. They are kept so that the rows
-     * of the interest table can be listed later. */
+    /* The input and each loan note's running interest figures, kept so that the interest table can
+     * be printed later. */
     const struct claim_input            *input;
     const struct claim_interest_account *accounts;
 };

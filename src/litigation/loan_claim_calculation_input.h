@@ -28,8 +28,8 @@ struct claim_rate_change {
     struct date from;
     int32_t     annual_rate_ppm;
 };
-/* One date on which interest is posted. The interest up to the date `to` is posted on that date. It
- * bears compound interest from the date `due`, or from `to` if `due` is absent (year 0). */
+/* One date on which interest is charged. The interest accrued up to `to` is charged on that date.
+ * Compound interest on it starts on `due`, or on `to` if `due` is absent (year 0). */
 struct interest_posting_date {
     struct date to, due;
 };
@@ -93,8 +93,9 @@ struct claim_input {
     struct date                       cutoff, bankruptcy_on;
 };
 
-/* Returns the days per year to use in a period's interest formula. That is `day_base` (360 or 365),
- * or twelve times `period_days` if the period counts as exactly one month. */
+/* Returns the days per year for a period's interest formula: normally `day_base` (360 or 365). With
+ * monthly interest (`by_months`), a period of 28 to 31 days gives 12 × `period_days`, so that it
+ * earns exactly a twelfth of a year's interest. */
 int         claim_days_per_year(int day_base, bool by_months, int32_t period_days);
 /* Each returns the loan note's own cutoff or bankruptcy date, or else the whole claim's. */
 struct date claim_cutoff_date(const struct claim_input *in, const struct claim_loan_note *note);

@@ -9,8 +9,8 @@
 enum { EVENT_NUMBER_LIMIT = 1200 }; /* the most days or months that a loan event may state */
 
 struct identifier_list {
-    /* The identifiers, or NULL if the loan event has no such list. An event without a list of loan
-     * notes or assets applies to all of them. */
+    /* The identifiers of parties, loan notes or assets; NULL if the event has no such list. An
+     * event that lists no notes or assets applies to all of them. */
     struct bytes *all;
     size_t        n;
 };
@@ -45,12 +45,12 @@ struct loan_event {
 extern const struct loan_event_kind_schema {
     const char *name;
     unsigned    required_field_mask,
-        optional_field_mask; /* the event's JSON fields, as bits of loan_event_json_field */
+        optional_field_mask; /* the JSON fields that the event may have, as a bit mask */
     bool party_may_be_bank;
 } event_shapes[EVENT_UNKNOWN + 1];
 extern const struct json_field_and_value_of_event_choice {
-    /* The JSON field and value that encode one multiple-choice value of a loan event, such as "way"
-     * and "small" for the small-claims procedure. Both are "" for CHOICE_NONE. */
+    /* How one multiple-choice value of a loan event is written in JSON. For example, the
+     * small-claims procedure is written {"way":"small"}. Both texts are "" for CHOICE_NONE. */
     const char *json_field, *json_value;
 } event_choices[EVENT_CHOICES];
 enum loan_event_kind loan_event_kind_from_name(struct bytes name);
@@ -61,7 +61,7 @@ bool loan_event_is_valid(const struct loan_event *e);
 bool loan_events_are_equal(const struct loan_event *a, const struct loan_event *b);
 bool identifier_list_contains(struct identifier_list list, struct bytes name);
 
-/* Days since 1970; 0 for an absent date. */
+/* Converts a date to days since 1970. An absent date gives 0. */
 static inline int32_t days_since_1970_or_zero(struct date d)
 {
     return d.year == 0 ? 0 : (int32_t)date_to_days(d);

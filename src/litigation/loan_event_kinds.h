@@ -4,8 +4,9 @@
 #include <assert.h>
 #include <stdint.h>
 
-/* The kinds of loan event. Columns: constant, name, required JSON fields (besides `event` and
- * `on`), optional ones, and whether the party may be the bank. M(field) must give a field's bit. */
+/* The kinds of loan event. Columns: constant, name, required and optional JSON fields (besides
+ * `event` and `on`), and whether the party may be the bank. Users define M(field) as a field's
+ * bit. */
 #define LOAN_EVENTS(X)                                                                             \
     X(LENT, "lent", M(NOTE), M(UNTIL), false)                                                      \
     X(EXTENDED, "extended", M(NOTE) | M(UNTIL), M(AGREED), false)                                  \
@@ -64,7 +65,7 @@ enum loan_event_kind {
 #undef LOAN_EVENT_ENUM
         EVENT_KINDS, /* the number of event kinds above, which are the input for deadlines */
     EVENT_IN_FORCE = EVENT_KINDS, /* a judgment takes effect; derived from other events */
-    /* Staff have asked a court about a deadline; this moves no deadline */
+    /* Staff sent the court an inquiry about a deadline. The event changes no deadline. */
     EVENT_ASKED,
     /* This event and the next two only inform, and change no deadline: an enforcement got its case
      * number, or the court took or lifted an enforcement measure. */

@@ -13,8 +13,8 @@ struct list_item_in_motion_template {
 /* The values for a motion's template, which uses these field names. An unknown value is empty,
  * zero, or a date in the year 0. */
 struct motion_template_values {
-    /* Always empty. The template engine needs every struct of values to begin with a JSON pointer,
-     * but a motion's values come from no JSON document. */
+    /* Always empty. The template engine expects the struct's first member to say where in a JSON
+     * document the values came from, but a motion's values have no such source. */
     struct bytes             at;
     struct bytes             case_number, reason, words, decision, debtors, above;
     struct bytes             enforcement_number, instance, awarded, rates;
@@ -24,9 +24,9 @@ struct motion_template_values {
     struct suit_struct_array requests, reasons, things, renewed,
         changed; /* each item is a list_item_in_motion_template */
     struct suit_struct_array instalments, payments,
-        /* Each item is a list_item_in_motion_template */
+        /* The names of the documents attached to the motion. */
         attachments;
-    /* Parties named in the motion (suit_party) */
+    /* The parties that the motion adds, drops or is directed against, as arrays of suit_party. */
     struct suit_struct_array joined, dropped, respondents;
 };
 enum { MOTION_FACTS_N = 34 };

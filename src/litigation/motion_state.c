@@ -12,9 +12,9 @@ static const struct {
 #define TO_GO       (FROM(APPROVED) | FROM(UNTAKEN))
 #define UNSENT      (FROM(DRAFT) | FROM(REVIEW) | FROM(RETURNED) | TO_GO)
 
-/* The states in which each action on a motion is allowed. While a motion is being sent, the
- * filing's state machine decides whether it can still be dropped. Staff may then also hand it in at
- * the court's counter, in case the online platform is unreachable on the day of the deadline. */
+/* For each action on a motion, the states that allow it. A motion that is being sent online may
+ * still be handed in at the court's counter, in case the platform is down on the deadline day.
+ * Whether it can still be abandoned then depends on the state of its filing. */
 static const unsigned allowed_from[] = {
     [MOTION_ACTION_DRAFT] = UNSENT,
     [MOTION_ACTION_SUBMIT] = FROM(DRAFT),

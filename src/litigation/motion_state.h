@@ -5,8 +5,8 @@
 #include "litigation/filing_state_machine.h"
 
 /* The states of a motion. Columns: number, constant, API name, Chinese label. The numbers are
- * stored, so only append rows. The states from UNTAKEN (rejected on delivery) onwards are not
- * stored, but derived from the status of the motion's filing at the court. */
+ * stored, so only append rows. What happens at the court (the rows from UNTAKEN on) is the
+ * exception: those states are derived from the court's replies instead of being stored. */
 #define MOTION_STATES(X)                                                                           \
     X(1, DRAFT, "draft", "草稿")                                                                   \
     X(2, REVIEW, "review", "待复核")                                                               \

@@ -21,9 +21,9 @@ bool file_name_suggests_personal_document(struct bytes name)
 }
 
 /* Whether the record is a personal document that other parties must not download. A company's
- * letter of authorisation counts, because it shows the signer's identity number. A business licence
- * is public and does not count. Licences share their upload title with identity cards, so they are
- * recognised by their name in the evidence list. */
+ * letter of authorisation is one, because it shows the signer's identity number. A business licence
+ * is public. It is uploaded under the same title as identity cards, so only its name in the
+ * evidence list tells it apart. */
 static bool is_personal_document(const struct personal_document_attributes *record)
 {
     const struct bytes kinds =

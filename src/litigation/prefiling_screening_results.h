@@ -33,8 +33,8 @@ enum who_can_resolve_screening_problem {
     SCREENING_BY_REVIEWER, /* the problem is only a warning, which the reviewer acknowledges */
     SCREENING_BY_NOBODY,   /* the result is only information, and needs no action */
 };
-/* Identifies the pre-filing rule that produces a screening finding. Findings of GROUP_PROOF concern
- * the suit's evidence, so they apply only once that has been attached. */
+/* The pre-filing rules, each of which can report problems with a suit. The rule GROUP_PROOF checks
+ * the suit's evidence, so it applies only once evidence has been attached. */
 enum rule_that_raises_screening_finding {
     GROUP_NONE,
     GROUP_PROOF,

@@ -3,11 +3,11 @@
 #pragma once
 #include "litigation/prefiling_screening_results.h"
 
-/* The inputs of the screening rules. If one is missing, the rules that need it report nothing,
- * which does not mean that the loan passed. */
+/* The kinds of data that the pre-filing checks need. A check whose data is missing reports nothing,
+ * which does not mean that the loan passed it. */
 enum input_required_by_screening_rule {
     BASIS_SUIT = 1 << 0, /* the data needed for a complaint; every rule needs this input */
-    /* The courts have countersigned all of the loan's records on the chain */
+    /* All of the loan's records are on the blockchain, in blocks that the courts have cosigned. */
     BASIS_RECORDS = 1 << 1,
     BASIS_BALANCES = 1 << 2,  /* the bank's own balance for each loan note in the suit */
     BASIS_NOTICE = 1 << 3,    /* a delivered reminder or acceleration notice */

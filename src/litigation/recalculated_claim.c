@@ -2,7 +2,7 @@
 
 #include "litigation/claim_interest_account.h"
 #include "litigation/claim_input_json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 struct claim_recalculation_state {
     const struct claimed_sums           *claimed;
@@ -183,8 +183,8 @@ static struct claim_payment_split sum_amounts_not_yet_due(const struct claim_res
 
 /* Limits each item of the debt to the amount claimed for it, because a judgment must not exceed the
  * claim. LAW 民事诉讼法#211 */
-static struct claim_payment_split cap_amounts_at_claimed(const struct claim_recalculation_state *r,
-                                                         struct claim_payment_split due)
+static struct claim_payment_split limit_amounts_to_those_claimed(
+    const struct claim_recalculation_state *r, struct claim_payment_split due)
 {
     const struct claim_payment_split limit = r->claimed->parts;
     struct claim_payment_split out = {.principal = min_fen_amount(due.principal, limit.principal),
@@ -221,7 +221,7 @@ static enum gz_err calculate_award_as_of_complaint(const struct claim_recalculat
     out->not_due = sum_amounts_not_yet_due(&out->calculated);
     const struct claim_payment_split due =
         subtract_claim_amounts(claim_result_amounts_by_component(&out->calculated), out->not_due);
-    out->awarded = cap_amounts_at_claimed(r, due);
+    out->awarded = limit_amounts_to_those_claimed(r, due);
     out->excess = subtract_claim_amounts(due, out->awarded);
     out->total = claim_payment_split_total(out->awarded);
     set_award_total_as_of_complaint(out, out->awarded);
@@ -244,7 +244,7 @@ static enum gz_err calculate_award_with_post_claim_interest(
         .interest = not_due.principal == 0 ? 0 : out->not_due.interest};
     const struct claim_payment_split due =
         subtract_claim_amounts(claim_result_amounts_by_component(&out->calculated), not_awarded);
-    const struct claim_payment_split awarded = cap_amounts_at_claimed(r, due);
+    const struct claim_payment_split awarded = limit_amounts_to_those_claimed(r, due);
     if (!r->claimed->claims_interest_until_paid) out->obstacle = OBSTACLE_NO_LATER_INTEREST;
     else if (claim_payment_split_total(due) - claim_payment_split_total(awarded) >
              (fen)r->facts->repayments_n)

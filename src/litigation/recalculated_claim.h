@@ -13,17 +13,17 @@ enum loan_acceleration_ruling {
 /* The judge's findings of fact that change a claim; {0} changes nothing. A rate that the judge has
  * found applies to every loan note from its first day of unpaid interest. */
 struct judge_findings_of_fact {
-    /* The repayments that the complaint has not deducted. First come those that the judge typed in,
-     * and then adopted_n that the judge accepted from the loan's records. */
+    /* The repayments that the complaint has not deducted. The last adopted_n come from the loan's
+     * records and were accepted by the judge. The others were typed in by the judge. */
     struct claim_payment          repayments[FOUND_REPAYMENTS_MAX];
     size_t                        repayments_n, adopted_n;
     bool                          has_rate, has_penalty_rate, has_costs, refuses_compound;
     int32_t                       rate_ppm, penalty_rate_ppm;
     struct money                  costs;
     enum loan_acceleration_ruling acceleration;
-    /* For ACCELERATION_MOVED, the day on which the judge found the whole loan due; the day stated
-     * in the complaint applies if it is later. For ACCELERATION_REJECTED, instalments due by this
-     * day are awarded too; the year 0 means none. */
+    /* If the judge moved the loan's acceleration, its new date; the complaint's date wins if later.
+     * If the judge rejected the acceleration, the day up to which due instalments are awarded too
+     * (year 0: none). */
     struct date                   due_on;
 };
 
@@ -42,9 +42,9 @@ enum claim_recalculation_obstacle {
     /* The judge found a repayment before the first day of unpaid interest. It may change the
      * default date, so no amount is calculated. */
     OBSTACLE_EARLIER_REPAYMENT,
-    /* In these two cases the award includes interest only up to the complaint's calculation date,
-     * although the judge's findings would extend it. Either the extra interest would exceed the
-     * claim, or the complaint claims no interest after that date. */
+    /* Two reasons why the award has no interest after the complaint's calculation date, although
+     * the judge's findings would add some: it would exceed the claim, or the complaint asks for
+     * none. */
     OBSTACLE_EXCEEDS_CLAIM,
     OBSTACLE_NO_LATER_INTEREST,
 };

@@ -40,11 +40,10 @@ struct recorded_repayments {
     size_t                     n;
 };
 
-/* Merges a loan's recorded repayments into the judge's findings, so that none is deducted twice. If
- * a repayment that the judge typed in matches records, it is replaced by them, and they count as
- * accepted. A match is one record with the same day and amount, or several with the same day and
- * total. All accepted records are then appended to *facts; any that do not fit become undecided
- * again. */
+/* Merges a loan's recorded repayments into the judge's findings, so that none is deducted twice. A
+ * repayment that the judge typed in is replaced by the records with the same day and total, which
+ * then count as accepted. All accepted records are appended to *facts. If its array is full, the
+ * remaining ones become undecided again. */
 void repayments_merge_into_judge_findings(struct recorded_repayments    *recorded,
                                           struct judge_findings_of_fact *facts);
 /* Whether the loan's records show the payment `paid`: as one record with its day and amount, or as

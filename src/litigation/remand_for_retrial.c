@@ -35,9 +35,9 @@ bool remand_is_pending(const struct docket *d)
     return r.remand_entry != NULL && r.new_decision == NULL;
 }
 
-/* Searches the whole docket, because a court may report the service of a remand ruling before the
- * ruling itself. The search stops at an appeal decision in the retrial, as anything served later is
- * that decision. */
+/* Finds when the remand ruling was served on the party. The search starts at the top of the docket,
+ * because a court may report the service before the ruling. It stops at the retrial's appeal
+ * decision, because later services concern that decision. */
 const struct docket_entry *remand_find_service_on_party(const struct docket       *d,
                                                         const struct docket_entry *remand,
                                                         int                        party_number)

@@ -37,8 +37,8 @@ static enum gz_err write_list_field_json(const struct json_field_schema *field,
     return buf_add_byte(out, ']');
 }
 
-static enum gz_err write_ordering_of_all_choices_as_json(const struct json_field_schema *field,
-                                                         const int *order, struct buf *out)
+static enum gz_err write_priority_order_field_json(const struct json_field_schema *field,
+                                                   const int *order, struct buf *out)
 {
     for (size_t i = 0; field->choices[i] != NULL; i++)
         TRY(buf_add_all(out, i == 0 ? "[\"" : ",\"", field->choices[order[i]], "\""));
@@ -54,7 +54,7 @@ static enum gz_err write_field_value_json(const struct json_field_schema *field,
     switch (field->type) {
     case FORM_NODE: return GZ_MALFORMED;
     case FORM_LIST: return write_list_field_json(field, object, out);
-    case FORM_ORDER: return write_ordering_of_all_choices_as_json(field, value, out);
+    case FORM_ORDER: return write_priority_order_field_json(field, value, out);
     case FORM_TEXT: return json_add_string(*(const struct bytes *)value, out);
     case FORM_TRUTH: return buf_add_str(out, *(const bool *)value ? "true" : "false");
     case FORM_NUMBER: return buf_add_str(out, text_of_u64(*(const unsigned *)value, room));

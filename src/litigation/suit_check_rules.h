@@ -1,4 +1,4 @@
-/* The rules that block a suit's documents or warn staff about them (prefiling_screening_results.h).
+/* Checks a suit's documents before filing. A failed check blocks the filing or warns staff.
  * Pure. */
 #pragma once
 #include "litigation/suit_document_problems.h"

@@ -41,9 +41,9 @@ struct suit_warning {
 struct suit_result {
     struct bytes             at;
     struct money             principal, interest, penalty, compound, costs, total;
-    struct suit_struct_array notes /* amounts per loan note (suit_result_note) */,
-        warnings /* about the claim (suit_warning) */,
-        steps /* the steps of the claim calculation */;
+    struct suit_struct_array notes /* the calculated amounts for each loan note */,
+        warnings /* the claim calculation's warnings */,
+        steps /* the calculation's individual steps */;
 };
 
 /* An amount that keeps bearing interest at one rate after the claim's last calculated day. */
@@ -51,7 +51,7 @@ struct suit_interest_base {
     struct bytes at, rate;
     struct money base;
 };
-struct suit_guarantors { /* guarantors with the same terms, covered by one sentence of a document */
+struct suit_guarantors { /* guarantors with the same terms, whom documents name together */
     struct bytes             at, mode;
     struct money             max;
     struct suit_struct_array members; /* the guarantors in this group (suit_party) */
@@ -74,7 +74,7 @@ struct suit_derived {
     /* The claimed interest, with penalty and compound interest */
     struct money                  interest;
     struct money                  drawn, paid_principal, paid_interest, costs_paid, costs_spent;
-    /* The defendants of each kind (suit_party) */
+    /* The defendants by role and by legal form, as arrays of suit_party. */
     struct suit_struct_array      borrowers, guarantors, persons, firms;
     /* The guarantors, grouped by equal terms (suit_guarantors items) */
     struct suit_struct_array      guarantees;

@@ -34,8 +34,8 @@ struct suit_guarantee {
 struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
         credit_code, registered, type, ownership, service_address, e_service,
-        label /* computed display name */,
-        /* An ID number with a wrong check digit, accepted because the ID document prints it so. */
+        label /* name as documents print it */,
+        /* An ID number that the ID document prints with a wrong check digit, and so is accepted. */
         as_printed;
     bool is_contact_corrected; /* the phone or service address differs from the recorded one */
     const struct suit_person    *head, *shop_operator; /* who heads the firm, or runs the shop */
@@ -79,13 +79,12 @@ struct suit_note {
 };
 struct suit_exhibit {
     struct bytes at, kind, about, source, id, check, called, proves, annex;
-    /* Text and colour that show how late the exhibit was recorded */
-    struct bytes timing, timing_tone;
+    struct bytes timing, timing_tone; /* Label and UI colour for the exhibit's recording delay */
     struct date  on, happened_on, fixed_on;
     bool         has_guarantee; /* the exhibit is a loan contract with a guarantee clause */
     bool         is_made;       /* the exhibit was generated for the suit from the loan's records */
     bool         is_copy;       /* the exhibit is a smaller copy of an oversized file */
-    uint64_t     file /* index among the record's files */, pages, number, first_page, last_page;
+    uint64_t     file /* index among its record's files */, pages, number, first_page, last_page;
     const struct suit_party *party;  /* the defendant that the exhibit is about, or NULL */
     struct suit_struct_array things; /* the assets covered (suit_collateral_item) */
 };
@@ -105,7 +104,7 @@ struct suit_facts {
     struct suit_struct_array     defendants /* items are suit_party */,
         collateral /* items are suit_collateral_item */;
     struct suit_struct_array notes /* items are suit_note */, evidence /* items are suit_exhibit */;
-    struct suit_struct_array books, earlier, annexes; /* book balances, earlier suits, annexes */
+    struct suit_struct_array books, earlier, annexes; /* bank balances, earlier suits, annexes */
     struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */
     const struct suit_preserved {
         struct bytes at, court, case_no;
@@ -115,7 +114,7 @@ struct suit_facts {
         struct bytes             at;
         struct suit_struct_array property; /* the assets to be frozen (suit_word items) */
     } * preserve;
-    struct suit_struct_array   supplement; /* replies to a request for more material */
+    struct suit_struct_array   supplement; /* replies to the court's request for material */
     const struct suit_derived *derived;
 };
 struct suit_word {

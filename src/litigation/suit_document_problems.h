@@ -9,8 +9,7 @@ struct suit_document_problem {
     enum screening_finding_code   rule;
     struct bytes location; /* a row of the complaint, or a JSON pointer into the suit */
     struct bytes message;
-    struct bytes
-        missing_field_label; /* for SCREENING_PAPER_MISSING: the label of the missing field */
+    struct bytes missing_field_label; /* if a required field is missing: its label */
     /* For evidence that is missing or fails verification: its kind, its party and its evidence
      * number. */
     struct bytes exhibit_kind, party_label, evidence_number;

@@ -27,7 +27,7 @@ enum suit_field_type {
     FACT_CAPITALS,   /* an amount in the formal Chinese numerals used on cheques (大写) */
     FACT_BELOW_ZERO, /* prints a negative number without its sign, and nothing for other numbers */
     FACT_NUMERAL,    /* a number in Chinese numerals, such as 三十六 */
-    /* A term in months as years, in Chinese numerals; absent unless they are whole */
+    /* Prints months as years in Chinese numerals; prints nothing unless the years are whole. */
     FACT_YEARS,
 };
 

@@ -273,7 +273,7 @@ static const struct suit_field_schema result_facts[] = {
 static const struct suit_object_schema result_group =
     GROUP(result, result_facts, .allows_unknown_fields = true);
 
-/* --- schemas of the suit's remaining parts, and of the suit's JSON object itself -------------- */
+/* --- schemas of the suit's top-level JSON object and its smaller parts ------------------------ */
 
 static const struct suit_field_schema paid_facts[] = {
     NEEDED(paid, MONEY, principal, "借据已还本金"),
@@ -387,7 +387,7 @@ static const struct suit_field_schema suit_facts_facts[] = {
 };
 const struct suit_object_schema suit_group = GROUP(facts, suit_facts_facts);
 
-/* --- schemas of the values that are computed from the suit's fields --------------------------- */
+/* --- schemas of the values that are computed from a suit's fields ----------------------------- */
 
 static const struct suit_field_schema bearing_facts[] = {
     FACT(interest_base, MONEY, base, .from = "."),

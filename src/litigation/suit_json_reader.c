@@ -152,8 +152,9 @@ static enum gz_err read_suit_object(struct suit_document_problems   *d,
                                     const struct json_node *node, struct bytes json_pointer,
                                     void *out);
 
-/* Reads one item of a list in a suit's JSON. The item is normally an object. If its schema has a
- * single field whose `from` is ".", the item must be a plain string, which fills that field. */
+/* Reads one item of a list in a suit's JSON. The item is normally an object. A list of plain
+ * strings is declared by a schema with a single field whose `from` is "."; the string then fills
+ * that field. */
 static enum gz_err read_suit_list_item(struct suit_document_problems   *d,
                                        const struct suit_object_schema *schema,
                                        const struct json_node *node, struct bytes json_pointer,

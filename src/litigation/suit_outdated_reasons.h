@@ -1,5 +1,5 @@
-/* The reasons why a suit no longer matches its loan's records, each with the remedy and the
- * deadline that apply once the suit is filed. Pure. */
+/* Lists the reasons why a suit may no longer match its loan's records. For a suit that is already
+ * filed, each reason has a remedy and a deadline for staff. Pure. */
 #pragma once
 #include "base/date.h"
 

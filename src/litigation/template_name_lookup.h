@@ -31,7 +31,8 @@ static inline const void           *template_lookup_value_address(
  * `threshold`. */
 struct template_condition {
     struct bytes path;
-    struct bytes accepted_values; /* separated by spaces; empty: no such test */
+    /* space-separated values that satisfy the condition; empty if unused */
+    struct bytes accepted_values;
     uint64_t     threshold;
 };
 /* Evaluates a condition. A path through a list, such as "defendants.kind", holds if it does for any

@@ -36,8 +36,8 @@ static enum gz_err copy_json_pointers_from_marker(struct bytes text, struct aren
 enum gz_err extract_value_source_markers_from_cell(size_t cell_index, struct arena *arena,
                                                    struct buf *text, struct buf *spans)
 {
-    struct cell_text_range_with_source_fields mark = {.cell_index = cell_index};
-    size_t                                    n = 0, characters = 0, skip = 0;
+    struct suit_value_location_in_cell mark = {.cell_index = cell_index};
+    size_t                             n = 0, characters = 0, skip = 0;
     for (size_t i = 0; i < text->n; i++) {
         const uint8_t c = text->p[i];
         if (c == MARK_OPEN) {

@@ -12,8 +12,8 @@ enum gz_err append_marker_naming_value_source_fields(struct bytes pointers, stru
 enum gz_err append_marker_ending_template_value(struct buf *out);
 
 /* Removes the marker bytes from a table cell's text. For each marked value, appends to `spans` a
- * struct cell_text_range_with_source_fields with its position and the fields it comes from. The
- * fields' JSON pointers are copied into the arena. */
+ * struct suit_value_location_in_cell with its position and the fields it comes from. The fields'
+ * JSON pointers are copied into the arena. */
 enum gz_err extract_value_source_markers_from_cell(size_t cell_index, struct arena *arena,
                                                    struct buf *text, struct buf *spans);
 /* Whether two rendered texts are equal, ignoring the markers that say which fields their values

@@ -1,5 +1,5 @@
-/* The kinds of to-do task for a suit's documents before they are filed, as rows of DAY_TASKS
- * (daily_todo_kinds.h). Pure. */
+/* Defines the staff's to-do tasks for suits that are drafted but not yet filed. The tasks are rows
+ * of DAY_TASKS (daily_todo_kinds.h). Pure. */
 #pragma once
 
 #define DAY_TASKS_OF_DRAFTS(X)                                                                     \

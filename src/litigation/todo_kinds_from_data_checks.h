@@ -1,6 +1,6 @@
-/* The kinds of to-do task that arise when staff's manual entries or a loan's incoming payments need
- * checking. They are rows of the table DAY_TASKS (daily_todo_kinds.h). On the to-do list, such a
- * task starts with a message that says what the check found. Pure. */
+/* Defines the to-do tasks that ask staff to check their manual entries or a loan's incoming
+ * payments. Each task starts with a message that says what looks wrong. The tasks are rows of
+ * DAY_TASKS (daily_todo_kinds.h). Pure. */
 #pragma once
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \

@@ -17,15 +17,15 @@ struct comeback {
     int64_t  noticed_s; /* When the restore was detected. 0: no confirmation is needed. */
     /* When an operator confirmed that the old server is stopped. 0: not yet. */
     int64_t  confirmed_s;
-    /* The log itself was restored to an older state, not only the database. */
+    /* True if the evidence log, and not only the database, was restored to an older state. */
     bool     by_log;
     /* The evidence log was lost and is being downloaded in full from the courts. If a crash
      * interrupts the download, this flag keeps the partial log from being mistaken for a restored
      * backup. */
     bool     is_refilled;
-    /* The number of the next batch of entries according to the log and to the restored database,
-     * noted after the operator confirmed the restore; 0 before. If either changes, the operator
-     * must confirm again. */
+    /* The number of the next batch of log entries, according to the log and to the restored
+     * database. Both are 0 until an operator confirms that the old server is stopped. If either
+     * changes later, the operator must confirm again. */
     uint64_t log_next, store_next;
 };
 static inline bool comeback_waits(const struct comeback *c)

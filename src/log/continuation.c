@@ -83,8 +83,7 @@ static void count_checkpoint_not_copied(struct checkpoint_copier *w, const struc
 }
 
 /* Copies one signed checkpoint of the earlier log if its Merkle root matches the new log's entries.
- * The checkpoint that covers all entries is skipped, because continuation_keep_closing stores that
- * one afterwards. */
+ * The earlier log's final checkpoint is skipped, because it is stored separately. */
 static enum gz_err copy_checkpoint_if_it_matches_chain(void *ctx, const struct checkpoint_record *r)
 {
     struct checkpoint_copier *w = ctx;

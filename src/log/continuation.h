@@ -11,9 +11,9 @@
  * GZ_CONFLICT: `to` already has entries. */
 enum gz_err continuation_copy(const char *from, enum suite suite, uint64_t size, const char *to);
 
-/* Stores the earlier log's final checkpoint, and its lists of trusted keys, in the new log's
- * folder, unless they are already there. `p` must include those earlier lists. GZ_MISMATCH: the new
- * log does not begin with the entries that this checkpoint covers. */
+/* When a new evidence log continues an earlier one, saves the earlier log's final checkpoint and
+ * trusted keys in `folder`, unless they are there. `p` must include those keys. GZ_MISMATCH: the
+ * new log does not begin with the entries that this checkpoint covers. */
 enum gz_err continuation_keep_closing(const char *folder, struct policies *p,
                                       const struct chain_files *chain,
                                       struct checkpoint_store  *store);
@@ -27,9 +27,9 @@ struct uncopied_checkpoint_summary {
     /* The largest tree size of an uncopied checkpoint with enough cosignatures, or 0. */
     uint64_t max_cosigned_size;
 };
-/* Writes the file `checkpoints` in `folder`. It receives the earlier log's final checkpoint, and
- * those checkpoints from old_folder that match the chain's tree, so that certificates keep their
- * proven times. old_folder need not exist. */
+/* Copies the earlier log's signed checkpoints from old_folder to the file `checkpoints` in
+ * `folder`, so that evidence certificates keep their proven times. Only the final checkpoint and
+ * those that match the new log are kept. old_folder need not exist. */
 enum gz_err continuation_copy_checkpoints(const char *old_folder, const char *folder,
                                           struct policies *p, const struct chain_files *chain,
                                           struct uncopied_checkpoint_summary *out);

@@ -32,10 +32,10 @@ static void add_member_name_if_affected(bool is_affected, const char *name,
     if (is_affected && list->n < COUNT_OF(list->names)) list->names[list->n++] = name;
 }
 
-static void raise_alarm_only_for_listed_members(enum alarm_code                  code,
+static void set_alarm_for_exactly_these_members(enum alarm_code                  code,
                                                 const struct chain_member_names *list)
 {
-    alarm_raise_for_subjects_and_clear_others(code, list->names, list->n);
+    alarm_raise_only_for_subjects(code, list->names, list->n);
 }
 
 static bool is_member_frozen_or_suspended(enum log_standing membership)
@@ -72,9 +72,9 @@ static void update_alarms_about_cosigning_courts(struct bank_alarms *a)
     alarm_set_if(ALARM_QUORUM_LOST, "",
                  alarm_condition_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms));
     alarm_set_if(ALARM_COSIGN_LATE, "", !lacks_quorum && seen.waits_since != 0);
-    raise_alarm_only_for_listed_members(ALARM_COURT_AWAY, &away);
-    raise_alarm_only_for_listed_members(ALARM_MEMBER_RESTRICTED, &restricted);
-    raise_alarm_only_for_listed_members(ALARM_COURT_REFUSES_LOG, &refusing);
+    set_alarm_for_exactly_these_members(ALARM_COURT_AWAY, &away);
+    set_alarm_for_exactly_these_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    set_alarm_for_exactly_these_members(ALARM_COURT_REFUSES_LOG, &refusing);
 }
 
 /* Ends the alarm about filings that the court has but the bank does not know, once all are
@@ -82,7 +82,7 @@ static void update_alarms_about_cosigning_courts(struct bank_alarms *a)
 static enum gz_err end_alarm_on_filings_known_only_to_court(struct bank_alarms *a, struct db *db)
 {
     uint64_t all, settled;
-    TRY(filings_known_only_to_court_count_resolved(db, &all, &settled));
+    TRY(filings_known_only_to_court_get_counts(db, &all, &settled));
     if (a->has_read_store && settled == all && settled > a->found_settled)
         auto_acknowledge_alarm(ALARM_FILING_FOREIGN, "", "各件都已接管，或已由人核实");
     a->found_settled = settled;
@@ -207,8 +207,8 @@ static void update_member_and_quorum_alarms(struct node_alarms                  
                  alarm_condition_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms) ||
                      has_no_block);
     add_member_name_if_affected(status.is_below_minimum, "", &restricted);
-    raise_alarm_only_for_listed_members(ALARM_COURT_AWAY, &away);
-    raise_alarm_only_for_listed_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    set_alarm_for_exactly_these_members(ALARM_COURT_AWAY, &away);
+    set_alarm_for_exactly_these_members(ALARM_MEMBER_RESTRICTED, &restricted);
 }
 
 static void update_consensus_engine_alarm(struct node_alarms *a)

@@ -7,15 +7,14 @@
 #include "process/alarm_watch.h"
 #include "witness/witness.h"
 
-/* The state of the periodic alarm checks of a bank or of the court platform
- * (process/court_platform_alarms.h). */
+/* The state of the periodic alarm checks of a bank or of the court platform. */
 struct bank_alarms {
     const struct bank  *bank;
     struct alarm_watch *watch;
     int64_t             no_quorum_ms, store_due_ms;
     bool                has_read_store;
-    /* Some filings are known only to the court, such as after a restore. This is how many of them
-     * had been resolved at the previous check. */
+    /* After a restore, the court may have filings that the bank does not know. This counts how many
+     * of them had been resolved at the previous check. */
     uint64_t            found_settled;
     void               *ctx;
     /* Updates the court platform's alarms that depend on its database; NULL for a bank. */

@@ -112,9 +112,9 @@ static void prefix_alarm_subjects_with_source_process(const char        *neighbo
     list->n = kept;
 }
 
-/* Fetches the alarms of the node or witness that belongs to this process's organisation. An older
- * version of it answers 404, and a gateway answers 5xx if it is down. While it is unreachable, its
- * last known alarms stay active. */
+/* Fetches the alarms of this organisation's own chain node or witness server, to relay them. An
+ * older release of that server answers 404, and its gateway answers 5xx while it is down. While it
+ * is unreachable, its last known alarms stay active. */
 static int64_t fetch_alarms_of_node_or_witness(void *ctx)
 {
     struct alarm_watch                        *w = ctx;

@@ -33,8 +33,8 @@ enum { BACKUP_KEEP_MAX = 1000 };
     }
 
 /* Reads the public keys to which backups are encrypted from the named setting, such as
- * `backup_keys`. It does not set out->vault, which the caller must do. Returns GZ_MALFORMED with an
- * error line in *why. */
+ * `backup_keys`. The caller must still set out->vault (the encrypted file store). Returns
+ * GZ_MALFORMED with an error line in *why. */
 enum gz_err backup_read_public_keys(const struct config *c, const char *setting,
                                     struct envelope_recipients *out, struct buf *why);
 

@@ -13,7 +13,7 @@ struct bank_intake {
     struct job                           *job, *settling;
     struct batch_upload_page_context      page;
     struct job                           *looking;
-    /* The page for records that match no loan. The caller sets its field files_in_minute before
+    /* The web page that lists records which match no loan. Set its member files_in_minute before
      * calling bank_intake_open. */
     struct unmatched_records_page_context strays;
 };

@@ -37,8 +37,8 @@ const char *customer_address_config_error(const struct config *config);
  * reach /phone can also reach the staff's sign-in page. */
 bool        customer_and_staff_sites_share_https_gateway(const struct config *config);
 
-/* Starts the job that sends messages to customers through the bank's app. The caller must first set
- * the suit settings store, p->site.shelf. A wrong setting is explained on standard error. */
+/* Starts the job that sends messages to customers through the bank's app. p->site.shelf must
+ * already point to the bank's lawsuit settings. A wrong setting is explained on standard error. */
 enum gz_err bank_phone_open_messages(const struct config *config, const struct bank *bank,
                                      struct bank_phone *p);
 bool        is_http_url_without_trailing_slash(const char *url);

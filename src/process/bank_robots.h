@@ -23,8 +23,8 @@ struct bank_robots {
     struct job                *collector;
     struct collected_page collected; /* The web page that shows what the robots have collected. */
 };
-/* Starts the jobs for RPA robots. `recorded` is called when there are new records to publish.
- * Invalid robot scripts (flows) make this fail, with their errors in *why. */
+/* Starts the jobs for RPA robots. `recorded` is called when they have produced new evidence records
+ * for the chain. Invalid robot scripts make this fail, with their errors in *why. */
 enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why);
 /* Lets RPA robots file suits through courts' websites. Call after bank_litigation_open and

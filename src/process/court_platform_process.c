@@ -182,9 +182,9 @@ static enum gz_err open_evidence_decryption_key(struct court_platform_process *p
     return unwrap_key_open(path, &p->seal_secret);
 }
 
-/* Opens the court platform's private keys. The key that signs receipts need not be in the chain's
- * genesis file, because older genesis files list no such key. Filing banks then rely on the key
- * that was agreed when the court admitted them. */
+/* Opens the court platform's private keys. Older genesis files list no key for signing receipts, so
+ * that key need not be listed. Banks then verify receipts with the key agreed when the court
+ * admitted them. */
 static enum gz_err open_platform_private_keys(struct court_platform_process *p)
 {
     const struct genesis *g = &p->genesis.genesis;
@@ -277,7 +277,7 @@ static void wake_chain_publish_job(void *ctx)
     publish_job_wake(((struct court_platform_process *)ctx)->publisher);
 }
 
-static void wake_filing_jobs(void *ctx)
+static void wake_jobs_that_process_filings(void *ctx)
 {
     const struct court_platform_process *p = ctx;
     job_wake(p->upkeep_job);
@@ -319,7 +319,7 @@ static enum gz_err init_court_context(struct court_platform_process *p)
                               .seal_key = p->seal_key,
                               .ctx = p,
                               .recorded = wake_chain_publish_job,
-                              .changed = wake_filing_jobs};
+                              .changed = wake_jobs_that_process_filings};
     return GZ_OK;
 }
 
@@ -384,7 +384,7 @@ static void wake_case_system_sync_job(void *ctx)
     job_wake(((struct court_platform_process *)ctx)->case_system_sync);
 }
 
-static const char *get_chain_publish_job_state_name(void *ctx)
+static const char *get_chain_upload_job_state_name(void *ctx)
 {
     return publish_state_name(publish_job_state(((struct court_platform_process *)ctx)->publisher));
 }
@@ -394,7 +394,7 @@ static bool is_database_behind_chain_log(void *ctx)
     return publish_job_state(((struct court_platform_process *)ctx)->publisher) == PUBLISH_SET_BACK;
 }
 
-static void resume_chain_publish_job(void *ctx)
+static void resume_sending_records_to_chain(void *ctx)
 {
     publish_job_resume(((struct court_platform_process *)ctx)->publisher);
 }
@@ -447,12 +447,13 @@ static enum gz_err open_local_command_socket(struct court_platform_process *p)
         {"POST", "/control/import", chain_import_handle_command, COURT_DESK_BODY_MAX},
         {"POST", "/control/court", court_staff_handle_command, COURT_DESK_BODY_MAX}};
     DEFER(buf_fini) struct buf none = {0};
-    p->desk = (struct court_staff_api_context){.court = &p->court,
-                                               .ctx = p,
-                                               .on_case_system_work = wake_case_system_sync_job,
-                                               .publish_state = get_chain_publish_job_state_name,
-                                               .needs_chain_import = is_database_behind_chain_log,
-                                               .on_chain_imported = resume_chain_publish_job};
+    p->desk =
+        (struct court_staff_api_context){.court = &p->court,
+                                         .ctx = p,
+                                         .on_case_system_work = wake_case_system_sync_job,
+                                         .publish_state = get_chain_upload_job_state_name,
+                                         .needs_chain_import = is_database_behind_chain_log,
+                                         .on_chain_imported = resume_sending_records_to_chain};
     (void)pthread_mutex_init(&p->desk.action_lock, NULL);
     (void)pthread_mutex_init(&p->desk.sign_in_lock, NULL);
     p->commands = (struct command_auth_middleware){.listener = AT_COURT_SOCKET,
@@ -587,8 +588,9 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     TRY(open_filing_api_listener(p));
     TRY(open_court_web_ui(p));
     TRY(defendant_listener_open(&p->parties, &p->court, p->pages.staff.house, p->config));
-    return p->is_behind ? GZ_OK
-                        : JOB_OPEN(sweep_job, &p->records, &p->sweeping, upload_uses_vault_file);
+    return p->is_behind
+               ? GZ_OK
+               : JOB_OPEN(sweep_job, &p->records, &p->sweeping, upload_uses_encrypted_file);
 }
 
 int command_court_process(int argc, char **argv)

@@ -65,9 +65,9 @@ static enum gz_err read_setting_expiry(const struct config *item, int64_t *end_s
     return GZ_OK;
 }
 
-/* Whether an item of the setting `expires` has exactly one of `until` and `certificate`. The
- * certificate need not be readable, because a bank restored on another machine must start without
- * the gateway's certificate. */
+/* Whether an item of the setting `expires` gives either a date (`until`) or a certificate, but not
+ * both. The certificate file is not opened, because a bank restored on another machine must start
+ * even if that file is missing. */
 static bool has_either_date_or_certificate(const struct config *expiry_setting)
 {
     const struct bytes until = bytes_str(config_text(expiry_setting, "until"));

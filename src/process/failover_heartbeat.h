@@ -22,9 +22,9 @@ struct missed_heartbeat_counter {
  * left the heartbeat file unchanged. */
 int heartbeat_count_missed(struct missed_heartbeat_counter *w, const char *path);
 
-/* A heartbeat file next to the master key that encrypts identifying data, used if that key is
- * outside the shared folder. It proves that both machines see the same key file. The standby must
- * not use a copy of the key, because the key is replaced whenever a loan's data is destroyed. */
+/* A heartbeat file which proves that both machines see the same master key file for personal data.
+ * It is needed only if that key is outside the shared folder. A copy of the key would not do for
+ * the standby, because the key is replaced whenever a loan's data is destroyed. */
 struct master_key_mount_heartbeat {
     /* The path of the master key that encrypts identifying data; borrowed. */
     const char     *master_key_path;

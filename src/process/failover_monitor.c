@@ -85,9 +85,9 @@ static void publish_failover_status(const struct failover_monitor *w)
     metric_set(METRIC_PAIR_TAKEOVERS, "", r->last_takeover.unplanned_count);
 }
 
-/* Updates the standby's alarms and metrics, because the standby runs no alarm-monitoring job. If
- * the active machine runs another software version, it may lack the metric "the service is up", so
- * the standby sets that metric in its place. */
+/* Updates the standby's alarms and metrics, because the standby has no job for that. If the active
+ * machine runs another release, which may not report that the service is up, the standby reports
+ * that metric for it. */
 static void update_standby_metrics_and_alarms(const struct failover_monitor *w)
 {
     const struct lease_state *s = &w->status.lease;

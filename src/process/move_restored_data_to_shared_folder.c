@@ -69,7 +69,7 @@ static enum gz_err move_uploads_to_shared_folder(const struct config *c)
     return folder_remove(from);
 }
 
-static enum gz_err move_restore_marker_to_shared_folder(const struct config *c)
+static enum gz_err move_restore_state_to_shared_folder(const struct config *c)
 {
     struct comeback restored;
     TRY(comeback_read(config_text(c, "folder"), &restored));
@@ -91,7 +91,7 @@ enum gz_err failover_move_restored_data_to_shared_folder(const struct config *c,
         (own.st_dev == shared.st_dev && own.st_ino == shared.st_ino))
         return GZ_OK;
     if (move_uploads_to_shared_folder(c) == GZ_OK &&
-        move_restore_marker_to_shared_folder(c) == GZ_OK)
+        move_restore_state_to_shared_folder(c) == GZ_OK)
         return GZ_OK;
     return refusef(why, GZ_IO,
                    "恢复出的文件无法移入共享目录 (shared_folder) %s：请检查权限与剩余空间\n",

@@ -36,7 +36,8 @@ void pages_assert_handlers_match_routes(const struct streamed_upload_endpoints *
                                         const struct page_site                 *s);
 struct pages_owner {
     const char         *process, *cookie;
-    enum route_listener door; /* Selects the staff's routes in the route table. */
+    /* The listener under which the route table lists the staff's routes. */
+    enum route_listener door;
     const struct bank  *bank; /* The organisation whose evidence log the public pages show. */
     struct bytes        name; /* The service provider's name, which the public pages show. */
 };

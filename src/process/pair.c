@@ -116,10 +116,10 @@ static enum gz_err register_as_standby(struct pair *p, struct standby_wait_state
     return GZ_OK;
 }
 
-/* Runs on the standby when the active process renews its lease. Checks that both machines see the
- * same shared folders and have different machine IDs. Different IDs prevent a command on the
- * standby from using the active process's database and master keys. Cloned machines can have the
- * same ID, because an ID holds only the start of the host name. */
+/* Runs on the standby at each lease renewal. Checks that both machines see the same shared folders.
+ * Also checks that their machine IDs differ, or a command run on the standby could use the active
+ * process's database and keys. An ID holds only the start of the host name, so cloned machines may
+ * share one. */
 static void verify_shared_folders_and_distinct_host_ids(const struct pair         *p,
                                                         const struct lease_state  *s,
                                                         struct standby_wait_state *w)

@@ -90,7 +90,7 @@ static int64_t update_backup_journal_disk_alarms(void *ctx)
     return JOURNAL_TICK_MS;
 }
 
-static int64_t check_postgres_standby(void *ctx)
+static int64_t check_db_has_synchronous_standby(void *ctx)
 {
     const struct journal_watch *w = ctx;
     DEFER(db_close) struct db  *db = NULL;
@@ -129,9 +129,9 @@ static bool run_deferred_startup_checks(const struct journal_watch *w)
     _exit(EXIT_FAILURE);
 }
 
-/* Returns true if the custodians' escrow file still holds the master keys from before a loan's data
- * was destroyed. That happens if the file's disk was unavailable during the key change, or has come
- * back with older content. */
+/* Returns true if the escrow file, the emergency copy of the master keys, holds outdated keys. The
+ * keys change whenever a loan's data is destroyed. The file lags behind if its disk was unavailable
+ * then, or has come back with older content. */
 static bool is_master_key_escrow_outdated(const struct journal_watch *w)
 {
     DEFER(buf_fini) struct buf unheard = {0};
@@ -166,7 +166,7 @@ static void run_deferred_backup_journal_work(struct journal_watch *w)
 /* Checks that the rows committed in PostgreSQL are being copied to the backup disk, which receives
  * every write between full backups. An unreachable server or disk, and a missing first backup, have
  * their own alarms. */
-static int64_t check_rows_reach_backup_journal(void *ctx)
+static int64_t check_db_writes_reach_backup_disk(void *ctx)
 {
     struct journal_watch *w = ctx;
     run_deferred_backup_journal_work(w);
@@ -200,7 +200,7 @@ enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name
     if (!w->started_without_disk)
         TRY(process_say(process_name, "数据库不可用 (database)",
                         check_master_key_is_not_outdated(w, &why), &why));
-    if (may_skip) TRY(worker_start(check_postgres_standby, w, &w->standby_probe));
+    if (may_skip) TRY(worker_start(check_db_has_synchronous_standby, w, &w->standby_probe));
     else
         TRY(process_say(process_name, "备份流水 (journal_folder)", journal_try(w->db, &why), &why));
     return worker_start(update_backup_journal_disk_alarms, w, &w->probe);
@@ -218,8 +218,9 @@ enum gz_err journal_watch_start(struct journal_watch *w, const char *process_nam
     if (!w->is_seal_due)
         TRY(process_say(process_name, "主密钥未能封存给保管人 (keeper_keys)",
                         write_master_key_escrow(w, &why), &why));
-    return db_is_on_server(w->db) ? worker_start(check_rows_reach_backup_journal, w, &w->rows_probe)
-                                  : GZ_OK;
+    return db_is_on_server(w->db)
+               ? worker_start(check_db_writes_reach_backup_disk, w, &w->rows_probe)
+               : GZ_OK;
 }
 
 void journal_watch_stop(struct journal_watch *w)

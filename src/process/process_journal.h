@@ -53,9 +53,9 @@ struct journal_watch {
  * alarm disk_refused or journal_away. Prints its own errors. */
 enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name,
                                const struct config *c, struct db_pool *pool);
-/* Writes the current master keys to the escrow file on the backup disk, from which two custodians
- * can recover them. If that disk is unavailable, this is done later. The pointer arguments `vaults`
- * and `gate` may be NULL, and are borrowed until journal_watch_close. */
+/* Writes the master keys to the escrow file on the backup disk, from which two custodians can
+ * recover them. If that disk is unavailable, this is done later. `vaults` (the encrypted file
+ * stores) and `gate` may be NULL, and are borrowed until journal_watch_close. */
 enum gz_err journal_watch_start(struct journal_watch *w, const char *process_name,
                                 struct vault *const vaults[SIDES], struct key_gate *gate);
 /* Call this first when the process stops. Threads may hang on the backup disk, which would delay

@@ -65,7 +65,7 @@ enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
     TRY(staff_ldap_start_monitoring());
     /* Stores that personal accounts are required. A failure is tolerated, because the process must
      * start even with an unwritable database; the first sign-in then stores the mode. */
-    const enum gz_err e = is_named ? require_real_name_accounts(db, clock_now()) : GZ_OK;
+    const enum gz_err e = is_named ? store_that_real_names_are_required(db, clock_now()) : GZ_OK;
     if (e != GZ_OK) log_line(LOG_WARNING, "people", "named mode is not stored: %s", err_name(e));
     return GZ_OK;
 }

@@ -100,8 +100,8 @@ static size_t list_public_routes(struct public_listener *l)
         {"GET", "/assets/", send_public_file, 0},
         {"GET", "/help/", send_public_file, 0},
         {"GET", "/seal.svg", send_public_file, 0},
-        /* The three "about" routes must come last, because they are cut off if the listener has no
-         * such page. */
+        /* The three "about" routes must come last, so that a listener without that page can leave
+         * them out by shortening the list. */
         {"GET", "/about", send_public_file, 0},
         {"GET", "/api/about", handle_about_page_api_request, 0},
         {"GET", "/api/about/", handle_about_page_api_request, 0},

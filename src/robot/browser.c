@@ -464,9 +464,9 @@ static enum gz_err convert_point_to_window_coords(struct browser *b, json_t *ans
 
 /* Runs the page action once, and sets *is_finished if it need not be repeated. A page that is being
  * replaced gives no answer, which is not an error. */
-static enum gz_err try_page_action_once(struct browser *b, const char *action,
-                                        const json_t *options, unsigned wait_ms, json_t **value,
-                                        bool *is_finished, int *errors)
+static enum gz_err try_page_script_action_once(struct browser *b, const char *action,
+                                               const json_t *options, unsigned wait_ms,
+                                               json_t **value, bool *is_finished, int *errors)
 {
     const enum gz_err e = run_action_when_loaded(b, action, options, wait_ms, value);
     if (e == GZ_IO || e == GZ_MEMORY || did_page_time_out(b, e)) return e;
@@ -537,7 +537,7 @@ enum gz_err browser_run_page_action(struct browser *b, const char *action, const
                                       : left < 0               ? 0
                                                                : (unsigned)left;
         const enum gz_err e =
-            try_page_action_once(b, action, options, search_ms, &value, &is_over, &errors);
+            try_page_script_action_once(b, action, options, search_ms, &value, &is_over, &errors);
         if (e == GZ_MALFORMED) append_driver_error_reason(b, why);
         TRY(e);
         if (is_over) break;

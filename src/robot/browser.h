@@ -43,9 +43,8 @@ bool browser_retry_unloaded_scripts_and_css(struct browser *b);
 /* Returns true if a site's certificate was rejected in this run. A retry would not help. */
 bool browser_rejected_certificate(const struct browser *b);
 
-/* This function and the following ones share these errors: GZ_MISSING if the item named in *why was
- * not found in time, GZ_BUSY if should_continue returned false, and GZ_IO if the browser is
- * gone. */
+/* The browser actions from here on return GZ_MISSING if an element did not appear in time (*why
+ * names it), GZ_BUSY if the caller aborted them, and GZ_IO if the browser is gone. */
 
 enum gz_err   browser_open_url(struct browser *b, const char *url, struct buf *why);
 enum gz_err   browser_back(struct browser *b, struct buf *why); /* Goes to the previous page. */
@@ -65,8 +64,8 @@ const json_t *browser_page_title_and_url(const struct browser *b);
  * still generating the file. A full disk also gives GZ_IO. */
 enum gz_err   browser_download(struct browser *b, const json_t *options, unsigned wait_ms,
                                struct buf *path, struct buf *name, struct buf *why);
-/* Attaches files to the upload field that the page script has just found with its action "slot".
- * `paths` is an array of strings. */
+/* Attaches files to an upload field, which the robot's script in the page must just have located
+ * (action "slot"). `paths` is an array of strings. */
 enum gz_err   browser_attach_files(struct browser *b, const json_t *paths, struct buf *why);
 /* Finds out whether all pages loaded since the previous call came from this machine. It checks both
  * the IP addresses and the host names, since a proxy may be in between. The origins that were
@@ -75,8 +74,8 @@ enum gz_err   browser_loaded_only_local_pages(struct browser *b, bool *is_local)
 /* Takes a PNG screenshot of the window in a few shades of grey, with personal data masked. `names`
  * lists more texts to mask. */
 enum gz_err   browser_masked_screenshot(struct browser *b, const json_t *names, struct buf *png);
-/* Takes a PNG screenshot of one element, such as a captcha, which the page script has just found
- * with its action "picture". */
+/* Takes a PNG screenshot of one element, such as a captcha. The robot's script in the page must
+ * just have located that element (action "picture"). */
 enum gz_err   browser_element_screenshot(struct browser *b, struct buf *png);
 /* Resets the browser to one empty window, signed out of all sites. */
 enum gz_err   browser_reset(struct browser *b);

@@ -1,4 +1,4 @@
-/* The files in flows/, embedded in the executable. */
+/* The robot scripts in the folder flows/, embedded in the executable. */
 #pragma once
 #include "base/embedded.h"
 

@@ -280,7 +280,8 @@ static json_t *build_page_read_options(const struct flow_runner *p, const struct
         const json_t *name = json_array_get(a->argument, i);
         json_t       *is = json_object_get(same, json_string_value(name));
         json_t       *one = flow_runner_describe_field(p, json_string_value(name), NULL);
-        if (is != NULL || json_array_has(must, name)) json_object_set_new(one, "must", json_true());
+        if (is != NULL || json_array_contains(must, name))
+            json_object_set_new(one, "must", json_true());
         if (is != NULL) json_object_set(one, "is", is);
         json_array_append_new(names, one);
     }
@@ -414,7 +415,7 @@ static const flow_action_handler handlers[FLOW_VERBS_N] = {
     [VERB_UPLOAD] = flow_run_file_upload_step,
     [VERB_NOTE_DRAFT] = flow_draft_remember_form_contents,
     [VERB_FIND_DRAFT] = flow_draft_reopen_on_website,
-    [VERB_EMPTY] = flow_delete_rows_of_lists_in_web_form,
+    [VERB_EMPTY] = flow_empty_all_lists_in_web_form,
     [VERB_FAULTS] = do_check_page_errors_step,
     [VERB_PICTURE] = do_screenshot_step,
     [VERB_BACK] = do_browser_back_step,
@@ -426,9 +427,9 @@ static const flow_action_handler handlers[FLOW_VERBS_N] = {
 /* Runs a step in learning mode, in which a person identifies the page labels that the robot does
  * not know. Asks the person before the step, and again if the step fails, since the page may have
  * loaded late. */
-static enum gz_err do_step_asking_user_about_unknown_labels(struct flow_runner       *p,
-                                                            const struct flow_action *a,
-                                                            json_t **answer, struct buf *why)
+static enum gz_err do_step_in_label_learning_mode(struct flow_runner       *p,
+                                                  const struct flow_action *a, json_t **answer,
+                                                  struct buf *why)
 {
     bool is_taught;
     TRY(flow_ask_about_unknown_labels(p, a, LABEL_SEARCH_BEFORE_STEP, &is_taught));
@@ -447,7 +448,7 @@ enum gz_err flow_runner_do_action(struct flow_runner *p, const struct flow_actio
     assert(handlers[a->verb] != NULL);
     flow_clear_old_missing_label_reports(p);
     const enum gz_err e = p->execution->callbacks->label_prompt != NULL
-                              ? do_step_asking_user_about_unknown_labels(p, a, answer, why)
+                              ? do_step_in_label_learning_mode(p, a, answer, why)
                               : handlers[a->verb](p, a, answer, why);
     if (e != GZ_MISSING) return e;
     if (json_object_get(a->options, "可没有") == NULL)

@@ -366,13 +366,13 @@ static struct bytes receipt_variable_name(const struct yaml_node *step)
 /* Returns true if the search for an earlier submission (option 先查) uses the variable ${别件编号},
  * which lists filing numbers to ignore. Only such a search can also find duplicates after the
  * submission. */
-static bool precheck_can_exclude_known_filings(const struct yaml_node *precheck)
+static bool duplicate_search_can_skip_known_filings(const struct yaml_node *precheck)
 {
     static const char others[] = "${别件编号";
     if (precheck->kind == YAML_SCALAR)
         return memmem(precheck->text.p, precheck->text.n, others, sizeof others - 1) != NULL;
     for (const struct yaml_node *m = precheck->first; m != NULL; m = m->next)
-        if (precheck_can_exclude_known_filings(m)) return true;
+        if (duplicate_search_can_skip_known_filings(m)) return true;
     return false;
 }
 
@@ -456,7 +456,7 @@ static enum gz_err check_duplicates_after_submission(struct flow_interpreter  *r
      * number. */
     json_object_clear(r->form_draft);
     if (!json_is_object(once)) {
-        if (precheck_can_exclude_known_filings(yaml_get(p->loop_step, "先查")))
+        if (duplicate_search_can_skip_known_filings(yaml_get(p->loop_step, "先查")))
             return store_submission_receipt(r, p->loop_step, act);
         pop_stack_frame(r);
         return GZ_OK;

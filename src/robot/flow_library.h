@@ -1,5 +1,5 @@
-/* All of a bank's flows with their dictionary. They come from a folder, or from the built-in files
- * if that folder is missing or has none. Read-only once opened. */
+/* All of a bank's robot scripts (flows), and their table of label synonyms. They are loaded from a
+ * folder, or else from the copies built into the program. Read-only once opened. */
 #pragma once
 #include "robot/flow_definition.h"
 #include "robot/suit_term_translation.h"
@@ -8,8 +8,8 @@
 enum { FLOW_LIBRARY_MAX = 200 }; /* The most flows that a library holds. */
 
 struct flow_library;
-/* Loads all flows and their dictionary. Returns GZ_MALFORMED if a file is invalid, with all errors
- * in *why. */
+/* Loads all robot scripts (flows) and their table of label synonyms. Returns GZ_MALFORMED if a file
+ * is invalid, with all errors in *why. */
 enum gz_err flow_library_open(const char *folder, struct flow_library **out, struct buf *why);
 /* Destructor, for scope-exit cleanup with DEFER. */
 void        flow_library_close(struct flow_library **s);

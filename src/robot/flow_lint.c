@@ -229,10 +229,10 @@ static enum gz_err warn_if_no_required_fields(const struct flow_lint_state *a,
     return buf_add_str(a->out, "]\n");
 }
 
-/* --- Checking flows that replace a built-in flow ---------------------------------------------- */
+/* --- Checking custom scripts that replace one shipped with the product ------------------------ */
 
-/* Finds the flow's read step that returns its data under the same output name as `built_in_step`. A
- * download step matches under any output name. */
+/* Finds the step in `read_steps` that returns its data under the same output name as
+ * `built_in_step`. For downloads, the output name is ignored. */
 static const json_t *find_read_step_with_same_output(const json_t *read_steps,
                                                      const json_t *built_in_step)
 {
@@ -326,7 +326,7 @@ static enum gz_err warn_of_differences_from_built_in(const struct flow_lint_stat
     return buf_add_str(lint->out, "银行交办采集时仅提供合同编号。请写成 参数: [合同编号]\n");
 }
 
-enum gz_err flow_lint_warnings(const struct flow *f, struct buf *out)
+enum gz_err flow_append_lint_warnings(const struct flow *f, struct buf *out)
 {
     DEFER(json_unref) json_t *models = flow_describe_built_in_flows();
     DEFER(json_unref) json_t *readings = flow_describe_read_steps(f);

@@ -9,12 +9,12 @@
 enum { LABELS_SHOWN_MAX = 12, LIKELY_SHOWN_MAX = 3 };
 #define NOT_FOUND "页面上未找到："
 
-/* Describes the dictionary edit that adds `word` as {"file","line","text","is_new"}. Returns NULL
- * if the word cannot be added. */
-static json_t *describe_dictionary_edit(const struct label_dictionary *w, struct bytes name,
-                                        struct bytes word)
+/* Describes how to add `word` to the file of label synonyms, as {"file","line","text","is_new"}.
+ * Returns NULL if the word cannot be added. */
+static json_t *describe_edit_adding_synonym(const struct label_dictionary *w, struct bytes name,
+                                            struct bytes word)
 {
-    DEFER(dictionary_edit_fini) struct dictionary_edit e = {0};
+    DEFER(label_synonym_file_edit_fini) struct label_synonym_file_edit e = {0};
     if (w == NULL ||
         label_dictionary_add_synonym(label_dictionary_file_text(w), name, word, &e) != GZ_OK)
         return NULL;
@@ -55,8 +55,8 @@ static json_t *describe_missing_label(const struct flow_runner *p, const struct 
     return json_pack("{s:s, s:s, s:i, s:s, s:o, s:s, s:o*}", "name", name, "sort",
                      json_member_str(missing_label, "sort"), "line", (int)a->line, "page", page,
                      "words", page_labels, "likely", word, "change",
-                     describe_dictionary_edit(p->execution->dictionary, bytes_str(name),
-                                              bytes_str(likely == NULL ? "新别名" : word)));
+                     describe_edit_adding_synonym(p->execution->dictionary, bytes_str(name),
+                                                  bytes_str(likely == NULL ? "新别名" : word)));
 }
 
 /* Returns a new reference to the list of fields that may be missing from the page: the step's
@@ -74,8 +74,8 @@ static json_t *optional_field_names(const struct flow_action *a)
 static bool is_missing_field_optional(const json_t *optional_names, const json_t *missing_label)
 {
     const char *name = json_string_value(json_object_get(missing_label, "name"));
-    /* A missing label has no name if it belongs to a form field that the flow does not fill in.
-     * Such a field counts as optional. */
+    /* An entry without a name is a form field that the robot does not fill in, so it counts as
+     * optional. */
     return name == NULL || name_array_contains(optional_names, name);
 }
 
@@ -134,7 +134,7 @@ static enum gz_err append_page_labels_to_message(const json_t *missing_label, st
     return GZ_OK;
 }
 
-static int suggested_dictionary_edit_line(const json_t *missing_label)
+static int line_number_of_suggested_synonym_edit(const json_t *missing_label)
 {
     return (int)json_member_int(json_object_get(missing_label, "change"), "line");
 }
@@ -150,7 +150,7 @@ enum gz_err flow_write_missing_label_advice(const json_t *missing_label, struct 
     if (change == NULL) return GZ_OK;
     return buf_addf(
         out, "。%s，请将 %s 第 %d 行%s：%s", likely[0] != 0 ? "核对无误后" : "如有其他名称",
-        json_member_str(change, "file"), suggested_dictionary_edit_line(missing_label),
+        json_member_str(change, "file"), line_number_of_suggested_synonym_edit(missing_label),
         json_member_bool(change, "is_new") ? "添加" : "改为", json_member_str(change, "text"));
 }
 
@@ -169,12 +169,12 @@ static enum gz_err summarise_missing_labels(const json_t *missing_labels, size_t
         if (json_member_str(one, "likely")[0] == 0) continue;
         TRY(buf_addf(why, "%s“%s”的名称可能是“%s”", shown_count++ == 0 ? "。" : "，",
                      json_member_str(one, "name"), json_member_str(one, "likely")));
-        if (suggested_dictionary_edit_line(one) > 0)
-            TRY(buf_addf(why, "（词典第 %d 行）", suggested_dictionary_edit_line(one)));
+        if (line_number_of_suggested_synonym_edit(one) > 0)
+            TRY(buf_addf(why, "（词典第 %d 行）", line_number_of_suggested_synonym_edit(one)));
     }
-    if (shown_count > 0 || suggested_dictionary_edit_line(first) == 0) return GZ_OK;
+    if (shown_count > 0 || line_number_of_suggested_synonym_edit(first) == 0) return GZ_OK;
     return buf_addf(why, "。如有其他名称，请写入词典第 %d 行",
-                    suggested_dictionary_edit_line(first));
+                    line_number_of_suggested_synonym_edit(first));
 }
 
 enum gz_err flow_explain_missing_label_failure(struct flow_runner *p, const struct flow_action *a,

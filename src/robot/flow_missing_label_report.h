@@ -1,5 +1,5 @@
-/* Reports the field and button names that a flow expected but a page lacks, the labels that it has
- * instead, and the dictionary line to change. Labels that may be a person's name are left out. */
+/* Reports the field and button labels that a robot expected but a page lacks, the labels that the
+ * page has instead, and which synonym to add. Labels that may be a person's name are left out. */
 #pragma once
 #include "robot/flow_runner_internal.h"
 

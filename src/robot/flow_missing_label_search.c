@@ -13,10 +13,10 @@ static const char *const element_type_names[FLOW_VERBS_N] = {
 
 /* Describes a form field for the script that searches the page for its label. The member "expected"
  * lists values that the field is likely to hold, which help to recognise it. */
-static json_t *describe_expected_label(const struct flow_runner *p, const char *name,
-                                       const json_t *value)
+static json_t *describe_field_for_label_search(const struct flow_runner *p, const char *name,
+                                               const json_t *value)
 {
-    const struct dictionary_entry *word =
+    const struct label_dictionary_entry *word =
         label_dictionary_find_entry(p->execution->dictionary, bytes_str(name));
     json_t *one = flow_runner_describe_field(p, name, value), *expected = json_array();
     if (json_is_string(value)) json_array_append(expected, (json_t *)(uintptr_t)value);
@@ -41,12 +41,13 @@ static void add_alternative_labels(const struct flow_runner *p, struct bytes alt
         DEFER(json_unref) json_t *text = json_of_bytes(one);
         const char               *name = json_string_value(text);
         if (name != NULL && strstr(name, "${") == NULL && !bytes_starts(one, BYTES_LIT("css=")))
-            json_array_append_new(names, describe_expected_label(p, name, NULL));
+            json_array_append_new(names, describe_field_for_label_search(p, name, NULL));
         at += one.n + 1;
     }
 }
 
-static json_t *describe_expected_labels(const struct flow_runner *p, const struct flow_action *a)
+static json_t *describe_labels_that_step_needs(const struct flow_runner *p,
+                                               const struct flow_action *a)
 {
     json_t     *names = json_array(), *value;
     const char *name;
@@ -61,7 +62,8 @@ static json_t *describe_expected_labels(const struct flow_runner *p, const struc
         json_array_foreach(a->argument, i, value) {
             name = json_string_value(value);
             const json_t *is = json_object_get(json_object_get(a->options, "核对"), name);
-            if (name != NULL) json_array_append_new(names, describe_expected_label(p, name, is));
+            if (name != NULL)
+                json_array_append_new(names, describe_field_for_label_search(p, name, is));
         }
     } else {
         json_object_foreach(a->argument, name, value) {
@@ -70,13 +72,13 @@ static json_t *describe_expected_labels(const struct flow_runner *p, const struc
              * staff. */
             const json_t *clue = a->verb == VERB_FORM && !p->is_signing_in ? value : NULL;
             if (a->verb == VERB_UPLOAD || !(json_is_array(value) || json_is_object(value)))
-                json_array_append_new(names, describe_expected_label(p, name, clue));
+                json_array_append_new(names, describe_field_for_label_search(p, name, clue));
         }
     }
     return names;
 }
 
-static json_t *list_all_dictionary_labels(const struct label_dictionary *w)
+static json_t *list_all_labels_and_synonyms(const struct label_dictionary *w)
 {
     json_t *all = json_array();
     for (size_t i = 0; w != NULL && i < label_dictionary_entry_count(w); i++) {
@@ -92,26 +94,27 @@ static json_t *build_label_search_options(const struct flow_runner *p, const str
 {
     json_t    *near = json_object_get(a->options, "在");
     json_t    *codes = flow_look_up_variable(p->vars, BYTES_LIT("会话.代码表"));
-    /* Tell the page script when the step must not submit anything, so that it does not suggest a
-     * submit button in place of a missing button such as "next page". */
+    /* Tell the script in the page when this step must not submit anything. Otherwise it might
+     * suggest a submit button as the replacement for a missing "next page" button. */
     const bool may_not_submit = p->execution->flow->purpose != FLOW_COLLECT &&
                                 !p->has_begun_once_only_step && !p->is_signing_in;
-    json_t *options = JSON_OBJECT_OF(
-        PUT("sort", element_type_names[a->verb]), PUT("names", describe_expected_labels(p, a)),
-        PUT("people", json_incref(p->texts_to_mask)),
-        PUT_IF_ANY("codes", json_incref(json_is_array(codes) ? codes : NULL)),
-        PUT_IF_ANY("home", json_member_as_const(p->execution->account, "地址")),
-        PUT("isPatient", (bool)(when == LABEL_SEARCH_BEFORE_STEP)),
-        PUT("hasFailed", (bool)(when == LABEL_SEARCH_AFTER_FAILURE)),
-        PUT("mayNotSubmit", may_not_submit));
+    json_t *options =
+        JSON_OBJECT_OF(PUT("sort", element_type_names[a->verb]),
+                       PUT("names", describe_labels_that_step_needs(p, a)),
+                       PUT("people", json_incref(p->texts_to_mask)),
+                       PUT_IF_ANY("codes", json_incref(json_is_array(codes) ? codes : NULL)),
+                       PUT_IF_ANY("home", json_member_as_const(p->execution->account, "地址")),
+                       PUT("isPatient", (bool)(when == LABEL_SEARCH_BEFORE_STEP)),
+                       PUT("hasFailed", (bool)(when == LABEL_SEARCH_AFTER_FAILURE)),
+                       PUT("mayNotSubmit", may_not_submit));
     if (near != NULL)
         json_object_set_new(options, "near",
                             json_is_array(near) ? json_incref(near) : json_pack("[O]", near));
     if (a->verb == VERB_TABLE &&
         (when == LABEL_SEARCH_AFTER_FAILURE || p->execution->callbacks->label_prompt != NULL))
-        json_object_set_new(options, "next", describe_expected_label(p, "下一页", NULL));
+        json_object_set_new(options, "next", describe_field_for_label_search(p, "下一页", NULL));
     if (!json_is_string(a->argument) && a->verb != VERB_IF) return options;
-    json_object_set_new(options, "known", list_all_dictionary_labels(p->execution->dictionary));
+    json_object_set_new(options, "known", list_all_labels_and_synonyms(p->execution->dictionary));
     if (a->verb == VERB_WAIT)
         json_object_set_new(
             options, "any",

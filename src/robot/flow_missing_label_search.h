@@ -9,9 +9,8 @@ enum label_search_timing {
     LABEL_SEARCH_NOW,          /* The page has stopped changing, so search at once. */
     LABEL_SEARCH_AFTER_FAILURE /* The step has failed to find an element. */
 };
-/* Lists the labels that a flow step needs but the page lacks, each with candidate replacements.
- * *found is NULL if the step names no labels or the page does not answer. Otherwise it is
- * {"lacks":[{"name" or
- * "word","sort","choices":[{"name","word","isLikely","isPrivate","sample"}]}],"sure","page"}. */
+/* Lists the labels that a robot step needs but the page lacks. *found is NULL if the step names no
+ * labels or the page does not answer. Otherwise its array "lacks" has one item per missing label,
+ * whose "choices" are the page's labels that might be meant. */
 enum gz_err flow_find_labels_missing_on_page(struct flow_runner *p, const struct flow_action *a,
                                              enum label_search_timing when, json_t **found);

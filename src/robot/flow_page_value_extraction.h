@@ -1,5 +1,5 @@
-/* Converts values read from a page to their standard form, and records where each was found
- * (flow_runner.h). */
+/* Converts values read from a page to their standard form, and records the page and label at which
+ * each was found. */
 #pragma once
 #include "robot/flow_runner_internal.h"
 

@@ -1,6 +1,6 @@
-/* Finds full-width Chinese punctuation in flow and dictionary files, which YAML reads as ordinary
+/* Finds full-width Chinese punctuation in the robots' YAML files, where it is read as ordinary
  * text. For example, [A，B] with a full-width comma is one name, not two. That may be intended, so
- * such a file still runs and is only reported when the flows are checked. */
+ * it is only reported and the file still runs. */
 #pragma once
 #include "base/buf.h"
 

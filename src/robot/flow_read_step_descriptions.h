@@ -1,6 +1,6 @@
-/* Describes what a flow reads and in which results it returns the data. The built-in flows that
- * collect loan data define what the bank needs, so a flow that replaces one of them must return the
- * same results. This module does no I/O. */
+/* Describes which data a robot's script (flow) reads, and under which output names it returns it. A
+ * custom script that replaces one shipped with the product must return the same outputs, because
+ * the bank needs them. This module does no I/O. */
 #pragma once
 #include <jansson.h>
 
@@ -15,10 +15,11 @@
  * - result: the flow's output that returns the data, or ""
  * - part: the data's key within each item of that output, or "" */
 json_t       *flow_describe_read_steps(const struct flow *f);
-/* Returns a new array of {"file","name","system","readings"} for the built-in flows that collect
- * loan data. */
+/* Describes the robot scripts shipped with the product that collect loan data, as a new array of
+ * {"file","name","system","readings"}. "readings" lists a script's steps that read data. */
 json_t       *flow_describe_built_in_flows(void);
-/* Returns the read step of a built-in flow that saves its result under `result_name`, or NULL. */
+/* Searches the robot scripts shipped with the product for the step that reads data into
+ * `result_name`. Returns NULL if there is none. */
 const json_t *flow_find_built_in_read_step(const json_t *reference_flows, const char *result_name);
 /* Returns true if the array contains this string. */
 bool          name_array_contains(const json_t *names, const char *name);

@@ -82,9 +82,9 @@ static bool is_variable_reference(const char *text)
     return strncmp(text, "${", 2) == 0;
 }
 
-/* Drops an abandoned search from the recording. When the person types into a field again, the steps
- * after the earlier search are dropped if that search read nothing, or if it used a constant and
- * the new one uses a flow parameter. */
+/* When the person types into a search field again, drops the steps after the earlier search as a
+ * false start. That applies if nothing was read after it, or if it used a fixed text and the new
+ * search uses one of the robot's input parameters. */
 static void drop_abandoned_search(struct flow_recorder *r, const json_t *act)
 {
     const char *name = json_member_str(act, "name");
@@ -349,7 +349,7 @@ static enum gz_err record_back_button(struct flow_recorder *r, const json_t *act
                                           : add_step(r->steps, json_pack("{s:s}", "后退", ""));
 }
 
-static enum gz_err record_reveal_masked_values(struct flow_recorder *r, const json_t *act)
+static enum gz_err record_unmasking_of_hidden_values(struct flow_recorder *r, const json_t *act)
 {
     (void)act;
     free(r->unmask_reason);
@@ -460,7 +460,7 @@ static const struct {
             {"upload", record_upload_action},
             {"view", record_visible_data},
             {"undone", drop_cancelled_or_rejected_click},
-            {"reveal", record_reveal_masked_values},
+            {"reveal", record_unmasking_of_hidden_values},
             {"download", record_download_action},
             {"picked", drop_clicks_that_only_picked_a_value},
             {"back", record_back_button},

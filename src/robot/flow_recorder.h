@@ -41,10 +41,10 @@ enum gz_err flow_recorder_add_user_action(struct flow_recorder *r, const json_t 
 
 /* Describes the first button or field that the recorded flow uses after login, as a new JSON object
  * {"name","isField","page"}, or returns NULL. */
-json_t       *recorder_first_step(const struct flow_recorder *r);
+json_t       *recorder_describe_first_step(const struct flow_recorder *r);
 size_t        recorder_step_count(const struct flow_recorder *r); /* The number of steps so far. */
 /* Returns the names of the fields whose typed values are constants in the flow. */
-json_t       *recorder_constant_field_names(const struct flow_recorder *r);
+json_t       *recorder_fields_with_constant_values(const struct flow_recorder *r);
 /* Returns true if the flow uses the parameter with this name. */
 bool          recorder_uses_parameter(const struct flow_recorder *r, const char *name);
 /* Returns the files that the recorded flow uploads, as {document type: [file name, …]}, or NULL. */
@@ -61,7 +61,7 @@ enum gz_err recorder_write_flow_yaml(const struct flow_recorder        *r,
  * review. */
 enum gz_err recorder_write_review_report(const struct flow_recorder *r, const struct flow *f,
                                          struct buf *out);
-/* Returns true if the pages had labels that are not in the dictionary but resemble names that the
+/* Returns true if the recorder had to guess that an unknown page label stands for a field that the
  * bank needs. */
 bool        recorder_has_guessed_labels(const struct flow_recorder *r);
 /* Returns a new array of the account fields that the login uses, such as 用户 (user) and 密码

@@ -11,20 +11,20 @@
 struct flow_recorder {
     const json_t     *parameter_values;
     enum flow_purpose purpose;
-    /* Describes the data that the built-in flows read, which is the data that the bank needs
-     * (flow_read_step_descriptions.h). */
+    /* Describes the data that the bank needs, as read by the robot scripts shipped with the
+     * product. */
     json_t           *built_in_flows;
-    /* The recorded login steps and main steps, as JSON. Keys that begin with @ are annotations,
-     * which the written flow omits. Most are copied from the person's actions (flow_recorder.h),
-     * per field name where a step fills in fields. @remark means that the site answered a click
-     * with a dialog or red text. A step with only @begin returns to the flow's starting page. */
+    /* The recorded login steps and main steps, as JSON. Keys that begin with @ are the recorder's
+     * own notes and are not written to the robot's script. For example, @remark means that the site
+     * answered a click with a dialog or red text, and a step with only @begin returns to the
+     * starting page. */
     json_t           *login, *steps;
     json_t           *per_session_steps; /* Steps that run once per session, after the login. */
     /* The index of the login step at which the current login attempt begins. */
     size_t            login_attempt_start;
     bool              is_in_login_attempt, is_in_other_window;
-    /* The person has typed or selected a row since the last click, as in a search. The data on the
-     * current page is then not recorded as read. */
+    /* True if the person has typed or selected a row since the last click. The page is then only a
+     * search page, so its data is not recorded as wanted. */
     bool              is_searching;
     bool              has_acted_since_login; /* The person has clicked or typed since the login. */
     /* The fields and tables that could be read from the page that the person is viewing. */
@@ -82,10 +82,11 @@ static inline void truncate_recorded_steps(json_t *steps, size_t n)
 enum gz_err   recorder_add_steps_for_viewed_data(struct flow_recorder *r);
 /* Returns the first unused result name of base, base2, base3 and so on, as a new reference. */
 json_t       *recorder_unique_output_name(const struct flow_recorder *r, const char *base);
-/* Separates from the main steps those that need to run only once per login session, such as reading
- * the code table. */
+/* Separates the recorded steps that are needed only once per login, such as reading the website's
+ * list of codes and their meanings. */
 void          recorder_extract_once_per_login_steps(struct flow_recorder *r);
-/* Returns the built-in flow's read step that this step corresponds to, or NULL. */
+/* Returns the step that reads the same data as `step` in the robot scripts shipped with the
+ * product, or NULL. */
 const json_t *recorder_find_matching_built_in_step(const struct flow_recorder *r,
                                                    const json_t               *step);
 

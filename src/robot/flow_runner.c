@@ -53,8 +53,8 @@ unsigned flow_action_timeout_ms(const struct flow_action *a)
 json_t *flow_runner_describe_field(const struct flow_runner *p, const char *name,
                                    const json_t *value)
 {
-    DEFER(buf_fini) struct buf     text = {0};
-    const struct dictionary_entry *word =
+    DEFER(buf_fini) struct buf           text = {0};
+    const struct label_dictionary_entry *word =
         label_dictionary_find_entry(p->execution->dictionary, bytes_str(name));
     if (flow_append_value_as_text(value, &text) != GZ_OK) return NULL;
     return json_pack("{s:s, s:o, s:s%, s:s}", "name", name, "words",
@@ -460,8 +460,8 @@ static bool skip_duplicate_check_after_failure(struct flow_interpreter *run, enu
 static enum gz_err run_flow_with_retries(struct flow_runner *p, struct flow_interpreter *run,
                                          struct buf *why)
 {
-    /* True once the check for duplicate submissions has been abandoned. The robot then does not log
-     * in again, since the flow's remaining steps may not need a login. */
+    /* True once the robot has submitted the filing and given up checking for duplicates. It then
+     * does not log in again, since the remaining steps may not need a login. */
     bool is_past_submission = false;
     for (int restarts = 0;; restarts++) {
         enum gz_err e = GZ_OK;

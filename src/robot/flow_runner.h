@@ -19,7 +19,7 @@ struct flow_step_report {
 
 enum flow_label_prompt_result {
     LABEL_PROMPT_NO_MATCH, /* The person says that none of the page's labels is the right one. */
-    LABEL_PROMPT_LEARNED,  /* A label was added to the run's dictionary. */
+    LABEL_PROMPT_LEARNED,  /* The robot has learned a new synonym for a page label. */
     LABEL_PROMPT_REREAD    /* The person wants the page to be read again. */
 };
 /* The callback that asks a person which of a page's labels stands for a name that the robot cannot
@@ -74,9 +74,9 @@ struct flow_result {
      * table has "rows" and "heads" instead of "fields". */
     json_t  *read_provenance;
     json_t  *unparsed_values; /* Values that could not be converted to their standard form. */
-    /* The labels that the flow expected but a page lacked, as a JSON array. Each item has the
-     * label's "name", the page's own labels ("words"), the closest of them ("likely"), and the
-     * suggested dictionary edit ("change"). */
+    /* The labels that the robot expected but a page lacked, as a JSON array. Each item has the
+     * label's "name", the page's own labels ("words"), the closest of them ("likely"), and a
+     * suggested edit to the file of label synonyms ("change"). */
     json_t  *missing_labels;
     json_t  *resume_state; /* The state from which another run can resume. */
     /* The finished once-only steps, such as a submission, with any duplicates found on the site. */
@@ -84,8 +84,8 @@ struct flow_result {
 };
 /* Destructor, for scope-exit cleanup with DEFER. */
 void        flow_result_fini(struct flow_result *r);
-/* Turns the report of one label that a page lacked into advice: what the page shows instead, and
- * which dictionary line to change. */
+/* Writes advice about a label that the robot did not find on a page: what the page shows instead,
+ * and which line of the file of label synonyms to change. */
 enum gz_err flow_write_missing_label_advice(const json_t *missing_label, struct buf *out);
 
 struct flow_execution_inputs {

@@ -5,10 +5,10 @@
 /* The shortest search term that is tracked, in bytes. A shorter text would match on any page. */
 enum { SOUGHT_SIZE_MIN = 4 };
 
-static enum dictionary_value_type dictionary_type_of_field(const struct flow_runner *p,
-                                                           const char               *name)
+static enum dictionary_value_type configured_value_type_of_field(const struct flow_runner *p,
+                                                                 const char               *name)
 {
-    const struct dictionary_entry *word =
+    const struct label_dictionary_entry *word =
         label_dictionary_find_entry(p->execution->dictionary, bytes_str(name));
     return word == NULL ? WORD_TEXT : word->type;
 }
@@ -27,9 +27,8 @@ static bool json_contains_search_term(const json_t *haystack, const json_t *sear
     return holds;
 }
 
-/* Returns a description of the search term that this action types or clicks on, or NULL.
- * `candidates` maps field names to values. Only fields of the given dictionary type are
- * considered. */
+/* Describes the search term that this action types or clicks on, or returns NULL. `candidates` maps
+ * field names to values. Only fields with the value type `type` are considered. */
 static json_t *find_search_term_used_by_action(const struct flow_runner  *p,
                                                const struct flow_action  *a,
                                                const json_t              *candidates,
@@ -39,7 +38,7 @@ static json_t *find_search_term_used_by_action(const struct flow_runner  *p,
     json_t     *value;
     json_object_foreach((json_t *)(uintptr_t)candidates, name, value) {
         if (json_string_length(value) < SOUGHT_SIZE_MIN ||
-            dictionary_type_of_field(p, name) != type)
+            configured_value_type_of_field(p, name) != type)
             continue;
         if (json_contains_search_term(a->argument, value) ||
             json_contains_search_term(json_object_get(a->options, "在"), value))

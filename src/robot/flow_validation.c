@@ -164,9 +164,9 @@ static bool yaml_has_key_or_item(const struct yaml_node *node, struct bytes name
 
 /* Checks that the options 必有 (required), 可缺 (optional) and 核对 (verify) list only fields that
  * the step reads. */
-static enum gz_err check_option_lists_only_fields_step_reads(struct flow_validation_state *c,
-                                                             const struct yaml_node *read_fields,
-                                                             const struct yaml_node *option)
+static enum gz_err check_option_names_are_read_fields(struct flow_validation_state *c,
+                                                      const struct yaml_node       *read_fields,
+                                                      const struct yaml_node       *option)
 {
     for (const struct yaml_node *m = option->first; m != NULL; m = m->next) {
         const struct bytes name = option->kind == YAML_MAP ? m->key : m->text;
@@ -238,7 +238,7 @@ static enum gz_err validate_step_option_or_sublist(struct flow_validation_state 
     if (wrong != NULL) return report_flow_error(c, member->line, member->key, wrong);
     TRY(check_node_variables_are_declared(c, member));
     if (space_separated_list_contains("必有 可缺 核对", key))
-        return check_option_lists_only_fields_step_reads(c, step->first, member);
+        return check_option_names_are_read_fields(c, step->first, member);
     if (strcmp(key, "存为") == 0 || strcmp(key, "叫") == 0)
         return declare_step_variable(c, member->line, member->text);
     if (strcmp(key, "直到") == 0) return validate_step_conditions(c, member);
@@ -379,8 +379,8 @@ enum gz_err flow_validate_steps(const struct flow *f, struct buf *why)
     declare_variable(&c, BYTES_LIT("提示"));
     const size_t always_n = c.declared_variables_n;
     if (f->login != NULL) TRY(validate_step_list(&c, f->login, false, &ends));
-    /* Forget the variables that the login steps have set. The flow's main steps can use them only
-     * as members of ${会话} (session). */
+    /* Forget the variables that the login steps have set. The other steps can reach them only
+     * through ${会话} (session), as in ${会话.name}. */
     c.declared_variables_n = always_n;
     declare_flow_variables(&c, f->parameters);
     TRY(validate_step_list(&c, f->steps, true, &ends));

@@ -131,9 +131,8 @@ enum gz_err flow_draft_reopen_on_website(struct flow_runner *p, const struct flo
     return GZ_OK;
 }
 
-enum gz_err flow_delete_rows_of_lists_in_web_form(struct flow_runner       *p,
-                                                  const struct flow_action *a, json_t **answer,
-                                                  struct buf *why)
+enum gz_err flow_empty_all_lists_in_web_form(struct flow_runner *p, const struct flow_action *a,
+                                             json_t **answer, struct buf *why)
 {
     DEFER(json_unref)
     json_t *options = json_pack(

@@ -1,8 +1,7 @@
-/* Handles the draft that a website keeps of a multi-page form. Implements the flow steps 记住草稿
- * (remember draft), 找草稿 (find draft) and 清空 (empty lists). The run's saved state describes the
- * draft as a JSON object (flow_interpreter_get_web_form_draft): "marks" is the site's number for
- * the draft, "labels" lists the labels on its first page, and "names" lists all fields ever filled
- * in. */
+/* Handles the draft that a website saves of a multi-page form, for the robot steps 记住草稿
+ * (remember draft), 找草稿 (find draft) and 清空 (empty lists). The robot remembers the draft as
+ * JSON: "marks" is the site's number for it, "labels" lists the labels on its first page, and
+ * "names" lists all fields ever filled in. */
 #pragma once
 #include "robot/flow_runner_internal.h"
 
@@ -15,9 +14,8 @@ enum gz_err flow_draft_remember_form_contents(struct flow_runner *p, const struc
 enum gz_err flow_draft_reopen_on_website(struct flow_runner *p, const struct flow_action *a,
                                          json_t **answer, struct buf *why);
 /* Deletes all rows from the page's lists, such as defendants and files. */
-enum gz_err flow_delete_rows_of_lists_in_web_form(struct flow_runner       *p,
-                                                  const struct flow_action *a, json_t **answer,
-                                                  struct buf *why);
+enum gz_err flow_empty_all_lists_in_web_form(struct flow_runner *p, const struct flow_action *a,
+                                             json_t **answer, struct buf *why);
 /* Appends an empty value to `fields` for each field that an earlier attempt filled in the website's
  * draft, but that this 填表 (fill form) step no longer has. */
 enum gz_err flow_draft_clear_obsolete_fields(const struct flow_runner *p,

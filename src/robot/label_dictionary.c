@@ -7,11 +7,11 @@
 #include "host/yaml_mend.h"
 
 struct label_dictionary {
-    struct yaml_tree        *tree;
-    size_t                   n;
-    struct dictionary_entry *list;
-    char                    *path;
-    struct buf               text;
+    struct yaml_tree              *tree;
+    size_t                         n;
+    struct label_dictionary_entry *list;
+    char                          *path;
+    struct buf                     text;
 };
 
 static const char *const sorts[] = {
@@ -42,10 +42,11 @@ static bool parse_dictionary_value_type(struct bytes text, enum dictionary_value
     return false;
 }
 
-/* Reads a dictionary entry that is written as a map, with the keys 又叫 (synonyms), 类型 (value
- * type) and 代码 (codes). */
+/* Reads the options of one entry in the table of page labels: 又叫 (synonyms), 类型 (value type)
+ * and 代码 (codes and their meanings). */
 static enum gz_err read_dictionary_entry_options(const char *path, const struct yaml_node *node,
-                                                 struct dictionary_entry *out, struct buf *why)
+                                                 struct label_dictionary_entry *out,
+                                                 struct buf                    *why)
 {
     for (const struct yaml_node *m = node->first; m != NULL; m = m->next) {
         if (strcmp((const char *)m->key.p, "又叫") == 0 && m->kind == YAML_SEQUENCE)
@@ -61,9 +62,9 @@ static enum gz_err read_dictionary_entry_options(const char *path, const struct 
 }
 
 static enum gz_err read_dictionary_entry(const char *path, const struct yaml_node *node,
-                                         struct dictionary_entry *out, struct buf *why)
+                                         struct label_dictionary_entry *out, struct buf *why)
 {
-    *out = (struct dictionary_entry){.name = node->key, .node = node};
+    *out = (struct label_dictionary_entry){.name = node->key, .node = node};
     if (node->kind == YAML_SEQUENCE) out->synonyms = node;
     if (node->kind == YAML_MAP) return read_dictionary_entry_options(path, node, out, why);
     if (node->kind == YAML_SCALAR && node->text.n > 0 &&
@@ -139,13 +140,14 @@ size_t label_dictionary_entry_count(const struct label_dictionary *w)
     return w->n;
 }
 
-const struct dictionary_entry *label_dictionary_entry_at(const struct label_dictionary *w, size_t i)
+const struct label_dictionary_entry *label_dictionary_entry_at(const struct label_dictionary *w,
+                                                               size_t                         i)
 {
     return &w->list[i];
 }
 
-const struct dictionary_entry *label_dictionary_find_entry(const struct label_dictionary *w,
-                                                           struct bytes                   name)
+const struct label_dictionary_entry *label_dictionary_find_entry(const struct label_dictionary *w,
+                                                                 struct bytes name)
 {
     for (size_t i = 0; w != NULL && i < w->n; i++)
         if (bytes_eq(w->list[i].name, name)) return &w->list[i];
@@ -155,7 +157,7 @@ const struct dictionary_entry *label_dictionary_find_entry(const struct label_di
 static int append_name_and_synonyms(const struct label_dictionary *w, struct bytes name,
                                     json_t *list)
 {
-    const struct dictionary_entry *word = label_dictionary_find_entry(w, name);
+    const struct label_dictionary_entry *word = label_dictionary_find_entry(w, name);
     int failed = json_array_append_new(list, json_stringn((const char *)name.p, name.n));
     if (word == NULL || word->synonyms == NULL) return failed;
     for (const struct yaml_node *m = word->synonyms->first; m != NULL; m = m->next)

@@ -19,12 +19,12 @@ static void text_splice_fini(struct text_splice *s)
     buf_fini(&s->replacement);
 }
 
-void dictionary_edit_fini(struct dictionary_edit *e)
+void label_synonym_file_edit_fini(struct label_synonym_file_edit *e)
 {
     buf_fini(&e->text);
 }
 
-/* --- Finding offsets in the dictionary's text ------------------------------------------------- */
+/* --- Finding offsets in the text of the label synonyms file ----------------------------------- */
 
 static size_t line_start_offset(struct bytes text, unsigned line)
 {
@@ -176,7 +176,7 @@ static enum gz_err parse_dictionary_text(struct bytes text, struct label_diction
     return label_dictionary_parse("", text, out, &why);
 }
 
-static bool entry_has_synonym(const struct dictionary_entry *entry, struct bytes synonym)
+static bool entry_has_synonym(const struct label_dictionary_entry *entry, struct bytes synonym)
 {
     const struct yaml_node *m =
         entry == NULL || entry->synonyms == NULL ? NULL : entry->synonyms->first;
@@ -184,7 +184,8 @@ static bool entry_has_synonym(const struct dictionary_entry *entry, struct bytes
     return m != NULL;
 }
 
-/* Checks that the new text differs from the old dictionary only by this one synonym. */
+/* Checks that the edited file of label synonyms differs from the old one only by this one
+ * synonym. */
 static enum gz_err check_only_synonym_added(const struct label_dictionary *before,
                                             struct bytes text, struct bytes name, struct bytes word)
 {
@@ -194,8 +195,8 @@ static enum gz_err check_only_synonym_added(const struct label_dictionary *befor
         label_dictionary_entry_count(before) + (label_dictionary_find_entry(before, name) == NULL))
         return GZ_MALFORMED;
     for (size_t i = 0; i < label_dictionary_entry_count(after); i++) {
-        const struct dictionary_entry *now = label_dictionary_entry_at(after, i),
-                                      *old = label_dictionary_find_entry(before, now->name);
+        const struct label_dictionary_entry *now = label_dictionary_entry_at(after, i),
+                                            *old = label_dictionary_find_entry(before, now->name);
         DEFER(json_unref) json_t *had = label_dictionary_list_synonyms(before, now->name);
         DEFER(json_unref) json_t *new_synonyms = label_dictionary_list_synonyms(after, now->name);
         if (bytes_eq(now->name, name))
@@ -207,7 +208,7 @@ static enum gz_err check_only_synonym_added(const struct label_dictionary *befor
 }
 
 static enum gz_err apply_text_splice(struct bytes text, const struct text_splice *s,
-                                     struct dictionary_edit *e)
+                                     struct label_synonym_file_edit *e)
 {
     TRY(buf_add(&e->text, bytes_slice(text, 0, s->from)));
     TRY(buf_add(&e->text, buf_bytes(&s->replacement)));
@@ -224,19 +225,19 @@ static enum gz_err apply_text_splice(struct bytes text, const struct text_splice
 }
 
 enum gz_err label_dictionary_add_synonym(struct bytes file_text, struct bytes name,
-                                         struct bytes synonym, struct dictionary_edit *out)
+                                         struct bytes synonym, struct label_synonym_file_edit *out)
 {
-    DEFER(buf_fini) struct buf                            held = {0}, scalar = {0};
-    DEFER(label_dictionary_free) struct label_dictionary *before = NULL;
-    DEFER(text_splice_fini) struct text_splice            s = {0};
-    DEFER(dictionary_edit_fini) struct dictionary_edit    e = {0};
-    struct bytes                                          text;
+    DEFER(buf_fini) struct buf                                         held = {0}, scalar = {0};
+    DEFER(label_dictionary_free) struct label_dictionary              *before = NULL;
+    DEFER(text_splice_fini) struct text_splice                         s = {0};
+    DEFER(label_synonym_file_edit_fini) struct label_synonym_file_edit e = {0};
+    struct bytes                                                       text;
     TRY(saved_text(file_text, &held, &text));
     TRY(parse_dictionary_text(text, &before));
     TRY(append_yaml_scalar(synonym, &scalar));
     TRY(buf_add_byte(&scalar, 0));
-    const struct dictionary_entry *entry = label_dictionary_find_entry(before, name);
-    const char                    *yaml_scalar = (const char *)scalar.p;
+    const struct label_dictionary_entry *entry = label_dictionary_find_entry(before, name);
+    const char                          *yaml_scalar = (const char *)scalar.p;
     if (entry_has_synonym(entry, synonym)) return GZ_CONFLICT;
     if (entry == NULL) TRY(splice_new_dictionary_entry(text, name, yaml_scalar, &s));
     else if (entry->synonyms != NULL)
@@ -247,6 +248,6 @@ enum gz_err label_dictionary_add_synonym(struct bytes file_text, struct bytes na
     TRY(apply_text_splice(text, &s, &e));
     TRY(check_only_synonym_added(before, buf_bytes(&e.text), name, synonym));
     *out = e;
-    e = (struct dictionary_edit){0};
+    e = (struct label_synonym_file_edit){0};
     return GZ_OK;
 }

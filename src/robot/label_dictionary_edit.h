@@ -1,11 +1,11 @@
-/* Adds one synonym to the dictionary's text, as a person would. Everything else stays unchanged,
- * including comments, line endings and the byte order mark. This module does no I/O. */
+/* Adds one synonym to the YAML file of page labels, as a person would. Everything else stays
+ * unchanged, including comments, line endings and the byte order mark. This module does no I/O. */
 #pragma once
 #include "base/buf.h"
 
 enum { DICTIONARY_EDIT_WORD_MAX = 200 }; /* The longest synonym, in bytes. */
 
-struct dictionary_edit {
+struct label_synonym_file_edit {
     /* The whole edited file. A file in another encoding is converted to UTF-8 with a byte order
      * mark. */
     struct buf   text;
@@ -15,9 +15,9 @@ struct dictionary_edit {
     struct bytes line_text;
 };
 /* Destructor, for scope-exit cleanup with DEFER. */
-void        dictionary_edit_fini(struct dictionary_edit *e);
+void        label_synonym_file_edit_fini(struct label_synonym_file_edit *e);
 /* Adds `synonym` as a synonym of `name`. Returns GZ_CONFLICT if it is one already. Returns
  * GZ_MALFORMED if the file is not a valid dictionary, if the word is empty, too long or has control
  * characters, or if the edit would change anything else. */
 enum gz_err label_dictionary_add_synonym(struct bytes file_text, struct bytes name,
-                                         struct bytes synonym, struct dictionary_edit *out);
+                                         struct bytes synonym, struct label_synonym_file_edit *out);

@@ -19,8 +19,8 @@ enum {
     RATE_STATED_MAX = 100 * PER_CENT,
     RATE_LEAST = PER_CENT / 2,
     RATE_MOST = 36 * PER_CENT,
-    /* The lowest usual annual rate, 2.4%. It is a tenth of the highest usual rate, so that no
-     * number is plausible in two units, such as per cent and per mille. */
+    /* The lowest usual annual rate, 2.4%. The usual range spans only a factor of ten, so a number
+     * cannot be plausible both as per cent and as per mille. */
     RATE_USUAL_LEAST = 24 * PER_CENT / 10,
     RATE_USUAL_MOST = 24 * PER_CENT,
 };
@@ -176,8 +176,8 @@ static const struct interest_rate_keyword rate_units[] = {
 /* Searches the three texts, in order, for a keyword from the table, such as % or 月利 (monthly
  * interest). Returns the first match's number (periods per year, or extra decimal places), or
  * -1. */
-static int find_rate_keyword_value(const struct interest_rate_keyword *keywords,
-                                   const struct bytes                  texts[3])
+static int find_rate_period_or_unit_in_texts(const struct interest_rate_keyword *keywords,
+                                             const struct bytes                  texts[3])
 {
     for (size_t i = 0; i < 3; i++)
         for (const struct interest_rate_keyword *w = keywords; w->text != NULL && texts[i].n > 0;
@@ -213,10 +213,10 @@ static int64_t to_annual_rate(struct decimal rate, int periods_per_year, int ext
     return round_decimal(&rate, RATE_PLACES) ? rate.digits : -1;
 }
 
-/* Converts an interest rate to an annual one, guessing its period or unit if that argument is -1.
- * Banks state annual rates in per cent, monthly ones in per mille and daily ones in
- * ten-thousandths, so either follows from the other. A number without a unit may also be a plain
- * fraction, such as 0.0435. Returns -1 if the annual rate is implausible. */
+/* Converts an interest rate to an annual one, or returns -1 if the result is implausible. If the
+ * period or the unit is unknown (-1), it is guessed from the other: banks state annual rates in per
+ * cent, monthly ones in per mille and daily ones in ten-thousandths. A number without a unit may
+ * also be a plain fraction, such as 0.0435. */
 static int64_t infer_plausible_annual_rate(struct decimal d, int periods_per_year,
                                            int extra_decimals)
 {
@@ -246,14 +246,14 @@ enum gz_err normalise_interest_rate(const struct displayed_value *from, struct b
     const struct bytes of_period[] = {from->label, from->text, from->parent_headers};
     const struct bytes of_unit[] = {own, from->label, from->parent_headers};
     const struct bytes of_own[] = {own, {0}, {0}};
-    const int          times = find_rate_keyword_value(rate_periods, of_own);
-    int                places = find_rate_keyword_value(rate_units, of_unit);
+    const int          times = find_rate_period_or_unit_in_texts(rate_periods, of_own);
+    int                places = find_rate_period_or_unit_in_texts(rate_units, of_unit);
     /* If no unit was found yet, take it from a short bracketed remark after the rate, as in
      * 3.625（‰）. A longer remark may be about something else. */
     if (places < 0 && from->text.n - own.n <= strlen("（万分之）"))
-        places = find_rate_keyword_value(rate_units, of_period);
+        places = find_rate_period_or_unit_in_texts(rate_units, of_period);
     const int64_t rate = infer_plausible_annual_rate(
-        d, times > 0 ? times : find_rate_keyword_value(rate_periods, of_period), places);
+        d, times > 0 ? times : find_rate_period_or_unit_in_texts(rate_periods, of_period), places);
     *result = rate < 0 ? NORMALISE_IMPLAUSIBLE_RATE : NORMALISE_DONE;
     if (rate < 0) return GZ_OK;
     TRY(buf_addf(out, "%lld.%04lld", (long long)(rate / PER_CENT), (long long)(rate % PER_CENT)));

@@ -77,7 +77,7 @@ static enum gz_err append_normalised_date(struct bytes text, struct buf *out,
 
 /* --- Translating codes into their meanings ---------------------------------------------------- */
 
-static bool is_name_or_synonym(const struct dictionary_entry *word, struct bytes name)
+static bool is_name_or_synonym(const struct label_dictionary_entry *word, struct bytes name)
 {
     if (bytes_eq(word->name, name)) return true;
     for (const struct yaml_node *m = word->synonyms == NULL ? NULL : word->synonyms->first;
@@ -86,10 +86,10 @@ static bool is_name_or_synonym(const struct dictionary_entry *word, struct bytes
     return false;
 }
 
-/* Returns the meaning that the dictionary entry lists for `text`, which may be a code or already a
- * meaning. Returns empty bytes if the text is unknown or empty. */
-static struct bytes look_up_code_in_dictionary(const struct dictionary_entry *entry,
-                                               struct bytes                   text)
+/* Returns the meaning of `text` among the codes that are configured for this field. `text` may be a
+ * code or already a meaning. The result is empty if the text is unknown or empty. */
+static struct bytes look_up_code_in_configured_codes(const struct label_dictionary_entry *entry,
+                                                     struct bytes                         text)
 {
     for (const struct yaml_node *m = entry->codes == NULL ? NULL : entry->codes->first; m != NULL;
          m = m->next)
@@ -106,10 +106,10 @@ static struct bytes trim_ascii_from_both_ends(struct bytes text)
     return text;
 }
 
-/* Looks up a code's meaning in the code table that the robot has read from the website. The table's
- * category for this field is preferred. A match in another category counts only if the dictionary
- * lists that meaning for this field, and no other such match disagrees. */
-static struct bytes look_up_code_in_website_table(const struct dictionary_entry *entry,
+/* Looks up a code in the list of codes and meanings that the robot has read from the website. A
+ * match in this field's own category wins. A match in another category counts only if it is a
+ * meaning that `entry` allows, and no other such match disagrees. */
+static struct bytes look_up_code_in_website_table(const struct label_dictionary_entry *entry,
                                                   struct bytes label, struct bytes text,
                                                   const json_t *codes)
 {
@@ -122,7 +122,7 @@ static struct bytes look_up_code_in_website_table(const struct dictionary_entry 
         if (is_own && bytes_eq(meaning, text)) return meaning;
         if (!bytes_eq(json_member_bytes(row, "代码"), text)) continue;
         if (is_own) return meaning;
-        const struct bytes known = look_up_code_in_dictionary(entry, meaning);
+        const struct bytes known = look_up_code_in_configured_codes(entry, meaning);
         if (known.n == 0) continue;
         is_clear = is_clear && (other.n == 0 || bytes_eq(other, known));
         other = known;
@@ -130,13 +130,14 @@ static struct bytes look_up_code_in_website_table(const struct dictionary_entry 
     return is_clear ? other : (struct bytes){0};
 }
 
-static struct bytes look_up_code_meaning(const struct dictionary_entry *entry, struct bytes label,
-                                         struct bytes text, const json_t *codes)
+static struct bytes look_up_code_meaning(const struct label_dictionary_entry *entry,
+                                         struct bytes label, struct bytes text, const json_t *codes)
 {
     const struct bytes listed = look_up_code_in_website_table(entry, label, text, codes);
     if (listed.n > 0) return listed;
-    const struct bytes known = look_up_code_in_dictionary(entry, text);
-    return known.n > 0 ? known : look_up_code_in_dictionary(entry, trim_ascii_from_both_ends(text));
+    const struct bytes known = look_up_code_in_configured_codes(entry, text);
+    return known.n > 0 ? known
+                       : look_up_code_in_configured_codes(entry, trim_ascii_from_both_ends(text));
 }
 
 static bool is_empty_value_placeholder(struct bytes text)
@@ -183,20 +184,20 @@ static enum gz_err append_amount_rate_or_date(enum dictionary_value_type    type
 }
 
 /* Appends a code's meaning, or nothing if the code is unknown. */
-static enum gz_err append_code_meaning(const struct dictionary_entry *entry,
+static enum gz_err append_code_meaning(const struct label_dictionary_entry *entry,
                                        const struct displayed_value *from, const json_t *codes,
                                        struct buf *out)
 {
     DEFER(buf_fini) struct buf text = {0};
     const struct bytes meaning = look_up_code_meaning(entry, from->label, from->text, codes);
-    if (meaning.n > 0 && look_up_code_in_dictionary(entry, meaning).n > 0)
+    if (meaning.n > 0 && look_up_code_in_configured_codes(entry, meaning).n > 0)
         return buf_add(out, meaning);
     if (meaning.n > 0) return append_simplified_chinese(meaning, out);
     TRY(append_simplified_chinese(from->text, &text));
     return buf_add(out, look_up_code_meaning(entry, from->label, buf_bytes(&text), codes));
 }
 
-enum gz_err normalise_field_value(const struct dictionary_entry *entry,
+enum gz_err normalise_field_value(const struct label_dictionary_entry *entry,
                                   const struct displayed_value *from, const json_t *codes,
                                   struct buf *out, enum normalise_result *result)
 {
@@ -204,10 +205,9 @@ enum gz_err normalise_field_value(const struct dictionary_entry *entry,
     const struct bytes               text = from->text;
     *result = NORMALISE_DONE;
     if (text.n == 0) return GZ_OK;
-    /* A value in a code table's own 代码 (code) column is kept as it is.
-     * For other fields, the text is first looked up as a code, and only then tested for meaning
-     * "empty". A dash usually means "no value", but it may also be a code, such as the one for a
-     * reversal. */
+    /* Websites list their codes and meanings in a table. Its 代码 (code) column is not translated.
+     * In other fields, a text is looked up as a code before it is taken to mean "empty". A dash
+     * usually means "no value", but may also be the code for a reversal, for example. */
     if (entry != NULL && bytes_eq(entry->name, BYTES_LIT("代码"))) return buf_add(out, text);
     const size_t before = out->n;
     if (sort == WORD_CODE) TRY(append_code_meaning(entry, from, codes, out));

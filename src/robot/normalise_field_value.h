@@ -15,7 +15,8 @@ enum normalise_result {
     NORMALISE_FOREIGN_CURRENCY, /* An amount in a foreign currency. */
     NORMALISE_IMPLAUSIBLE_RATE, /* A rate that is implausible in its apparent unit. */
 };
-/* A value as a page shows it. If several places state its unit, the nearest one counts. */
+/* A value read from a web page, with the surrounding texts that may state its unit. The nearest
+ * such text counts. */
 struct displayed_value {
     struct bytes      text;
     struct bytes      label; /* The label above or beside the value. */
@@ -23,8 +24,8 @@ struct displayed_value {
     struct bytes      parent_headers;
     struct sheet_unit unit; /* The unit stated for the whole table. */
 };
-/* Appends the converted value to `out`. `codes` is the system's own code table as rows of
- * {"参数类别","代码","含义"} (category, code, meaning), or NULL. */
-enum gz_err normalise_field_value(const struct dictionary_entry *entry,
+/* Appends the value in its standard form to `out`. `codes` is the website's own list of what its
+ * codes mean, as rows of {"参数类别","代码","含义"} (category, code, meaning), or NULL. */
+enum gz_err normalise_field_value(const struct label_dictionary_entry *entry,
                                   const struct displayed_value *from, const json_t *codes,
                                   struct buf *out, enum normalise_result *result);

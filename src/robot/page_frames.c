@@ -143,9 +143,9 @@ static enum gz_err run_action_in_one_frame(const struct page_frames *f, struct w
     return page_script_call(w, page_frames_id_at(f, index), "run", arguments, answer);
 }
 
-/* Merges one frame's script result into the combined result `merged`. Arrays are joined, a flag is
- * true if any frame set it, and the largest number wins. The exception is "calm", the time for
- * which the page has been unchanged, where the smallest wins. */
+/* Merges one frame's script result into `merged`. Arrays are joined, flags are ORed, and of two
+ * numbers the larger is kept. Only for "calm", the time since the page last changed, is the smaller
+ * kept. */
 static void merge_frame_script_result(json_t *merged, json_t *frame_result)
 {
     const char *key;

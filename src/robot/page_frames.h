@@ -1,7 +1,6 @@
-/* Runs the robot's actions in a window with cross-origin frames, such as a portal's
- * (web/robot/frames.js). The robot reads and clicks in a frame only if its origin is configured for
- * the robot's account, or if it is large and still shows the origin that its parent page loaded. It
- * types and uploads only at configured origins.
+/* Runs the robot's actions in a window with cross-origin frames, such as a portal's. The robot
+ * types and uploads only at origins configured for its account. It also reads and clicks in a large
+ * frame that still shows the origin that its parent loaded.
  * The functions return GZ_IO if the browser does not answer, GZ_BUSY if a dialog blocks it,
  * GZ_MISSING if the window is gone, and GZ_MALFORMED for other browser errors. */
 #pragma once

@@ -64,8 +64,8 @@ enum gz_err page_loading_remember_stalled_urls(struct stalled_page_resources *l,
 enum gz_err page_loading_block_stalled_urls(struct stalled_page_resources *l, struct webdriver *w)
 {
     if (l->is_block_list_outdated && l->skipped_scripts_and_css != NULL) {
-        /* The browser accepts no list of blocked URLs while it waits for a page, so the next call
-         * sends the list. */
+        /* While a page is loading, the browser does not accept the list of blocked URLs. The next
+         * call will try again. */
         if (page_loading_is_pending(w)) return GZ_OK;
         TRY(webdriver_call_devtools(w, "Network.enable", json_object(), NULL));
         TRY(webdriver_call_devtools(w, "Network.setBlockedURLs",

@@ -138,7 +138,7 @@ const char *recorder_browser_page_title(const struct recorder_browser *b)
     return title == NULL ? "" : title;
 }
 
-/* Concatenates the scripts to inject into a page. The dictionary and the parameter values are
+/* Concatenates the scripts to inject into a page. The label synonyms and the parameter values are
  * inserted before the last script, which starts listening to the person's actions. */
 static enum gz_err build_recording_script(const struct recorder_browser *b, bool is_first_window,
                                           struct buf *out)

@@ -18,7 +18,7 @@ static const char *element_clicked_by_step(const json_t *step)
     return name == NULL ? json_string_value(json_object_get(step, "读完")) : name;
 }
 
-json_t *recorder_first_step(const struct flow_recorder *r)
+json_t *recorder_describe_first_step(const struct flow_recorder *r)
 {
     const json_t *step = json_array_get(r->steps, 0);
     const char   *click = json_string_value(json_array_get(json_object_get(step, "悬停"), 0));
@@ -36,7 +36,7 @@ size_t recorder_step_count(const struct flow_recorder *r)
            json_array_size(r->steps);
 }
 
-json_t *recorder_constant_field_names(const struct flow_recorder *r)
+json_t *recorder_fields_with_constant_values(const struct flow_recorder *r)
 {
     json_t     *names = json_array(), *value;
     const char *name;

@@ -53,7 +53,7 @@ static const json_t *most_common_source_variable(json_t *sources_by_field)
         JSON_EACH(form, forms) {
             size_t n = 0;
             json_object_foreach(sources_by_field, other, others)
-                n += json_array_has(others, form) ? 1 : 0;
+                n += json_array_contains(others, form) ? 1 : 0;
             if (n <= most) continue;
             most = n;
             best = form;
@@ -78,7 +78,7 @@ static void add_form_filling_steps(json_t *steps, const json_t *step)
         json_array_append_new(steps, json_pack("{s:O}", "填表", form));
         json_object_foreach_safe(all, next, name, forms)
         {
-            if (!json_array_has(forms, form)) continue;
+            if (!json_array_contains(forms, form)) continue;
             json_object_del(rest, name);
             json_object_del(all, name);
         }
@@ -132,17 +132,17 @@ static bool step_fills_form_from_list_item(const json_t *step, struct list_eleme
 
 /* The range of recorded steps that enter a list's items (such as defendants) into a form, and that
  * will become a loop. */
-struct loop_step_range {
+struct list_item_entry_steps {
     size_t first, last;
     /* The start and length of the shortest run of recorded steps between entering one list item and
      * the next. gap_length is SIZE_MAX if only one item was entered. */
     size_t gap_start, gap_length;
 };
 
-static struct loop_step_range find_loop_step_range(const json_t *steps, size_t first,
-                                                   struct list_element_ref element)
+static struct list_item_entry_steps find_loop_step_range(const json_t *steps, size_t first,
+                                                         struct list_element_ref element)
 {
-    struct loop_step_range t = {.first = first, .last = first, .gap_length = SIZE_MAX};
+    struct list_item_entry_steps t = {.first = first, .last = first, .gap_length = SIZE_MAX};
     for (size_t i = first + 1; i < json_array_size(steps); i++) {
         const json_t           *step = json_array_get(steps, i);
         struct list_element_ref next;
@@ -171,10 +171,11 @@ static bool step_clicks_label_with_keyword(const json_t *step, const char *const
     return false;
 }
 
-/* Counts the steps that the person repeated after entering each list element. These steps end the
- * body of the generated loop. If only one element was entered, only a click on a save button and
- * the error check after it count. */
-static size_t count_steps_repeated_after_item(const json_t *steps, const struct loop_step_range *t)
+/* The person entered a list's items (such as defendants) into a form. Counts the steps that were
+ * repeated after each item, which will end the generated loop. With only one item, just a click on
+ * a save button and the following error check count. */
+static size_t count_steps_repeated_after_item(const json_t                       *steps,
+                                              const struct list_item_entry_steps *t)
 {
     static const char *const saves[] = {"保存", "添加", "新增", "增加",
                                         "加入", "确定", "确认", NULL};
@@ -197,11 +198,10 @@ static void move_trailing_steps(json_t *from, size_t first_index, json_t *to)
 }
 
 /* Adds to the loop's `body` the steps that open the form for the next list item, such as a click on
- * an "add" button. If the person also did these steps before the first item, they are moved into
- * the loop. Otherwise the form was already open for the first item, so their clicks are marked as
- * optional. */
-static void add_steps_that_open_form_for_next_item(const json_t                 *steps,
-                                                   const struct loop_step_range *t,
+ * "add". If the person also did them before the first item, they are moved into the loop. If not,
+ * their clicks are marked as optional, because the first item does not need them. */
+static void add_steps_that_open_form_for_next_item(const json_t                       *steps,
+                                                   const struct list_item_entry_steps *t,
                                                    size_t  trailing_step_count,
                                                    json_t *steps_before_loop, json_t *body)
 {
@@ -254,10 +254,10 @@ static json_t *substitute_loop_variable(const json_t *body, const struct list_el
 static size_t add_for_each_loop(const json_t *steps, size_t at,
                                 const struct list_element_ref *element, json_t *out_steps)
 {
-    const struct loop_step_range t = find_loop_step_range(steps, at, *element);
-    const size_t                 closing = count_steps_repeated_after_item(steps, &t);
-    DEFER(json_unref) json_t    *body = json_array();
-    json_t                      *fill = json_array_get(steps, at);
+    const struct list_item_entry_steps t = find_loop_step_range(steps, at, *element);
+    const size_t                       closing = count_steps_repeated_after_item(steps, &t);
+    DEFER(json_unref) json_t          *body = json_array();
+    json_t                            *fill = json_array_get(steps, at);
     if (t.gap_length == SIZE_MAX && closing == 0) {
         /* Add the step without a loop, because nothing in the recording suggests that the form
          * accepts more than one list element. */

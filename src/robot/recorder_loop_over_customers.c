@@ -9,7 +9,7 @@
 #define CUSTOMERS "客户"
 
 /* The range of steps that read one customer. Empty if from == to. */
-struct per_customer_recorded_step_range {
+struct steps_that_read_one_customer {
     size_t        from, to;
     /* The table from which the person opened one customer's details, as JSON; NULL if the details
      * were not opened from a table. */
@@ -22,11 +22,11 @@ static bool step_reads_customer_details(const struct flow_recorder *r, const jso
                   CUSTOMERS) == 0;
 }
 
-static struct per_customer_recorded_step_range find_steps_that_read_one_customer(
+static struct steps_that_read_one_customer find_steps_that_read_one_customer(
     const struct flow_recorder *r)
 {
-    struct per_customer_recorded_step_range t = {0};
-    bool                                    is_left = false;
+    struct steps_that_read_one_customer t = {0};
+    bool                                is_left = false;
     for (size_t i = 0; i < json_array_size(r->steps); i++) {
         const json_t *step = json_array_get(r->steps, i);
         const json_t *list = json_object_get(step, "@list");
@@ -41,13 +41,13 @@ static struct per_customer_recorded_step_range find_steps_that_read_one_customer
             (t.to > 0 && !is_left && is_read_or_upload(step)))
             t.to = i + 1;
     }
-    return t.to == 0 ? (struct per_customer_recorded_step_range){0} : t;
+    return t.to == 0 ? (struct steps_that_read_one_customer){0} : t;
 }
 
 json_t *recorder_output_variable_names(const struct flow_recorder *r)
 {
-    const struct per_customer_recorded_step_range t = find_steps_that_read_one_customer(r);
-    json_t                                       *names = json_array();
+    const struct steps_that_read_one_customer t = find_steps_that_read_one_customer(r);
+    json_t                                   *names = json_array();
     for (size_t i = 0; i < json_array_size(r->steps); i++) {
         if (i < t.from || i >= t.to)
             json_array_append(names, json_object_get(json_array_get(r->steps, i), "存为"));
@@ -63,8 +63,8 @@ static void append_and_release_steps(json_t *all, json_t *steps)
 }
 
 /* Builds the step that appends everything read about one customer to the results. */
-static json_t *build_append_customer_data_step(const struct flow_recorder                    *r,
-                                               const struct per_customer_recorded_step_range *t)
+static json_t *build_append_customer_data_step(const struct flow_recorder                *r,
+                                               const struct steps_that_read_one_customer *t)
 {
     json_t *entry = json_object();
     for (size_t i = t->from; i < t->to; i++) {
@@ -78,8 +78,8 @@ static json_t *build_append_customer_data_step(const struct flow_recorder       
 
 /* Builds the steps that return to the list of customers by repeating the clicks that first led
  * there. The website's own back button is avoided, because it may lose the list. */
-static json_t *build_steps_back_to_customer_list(const struct flow_recorder                    *r,
-                                                 const struct per_customer_recorded_step_range *t,
+static json_t *build_steps_back_to_customer_list(const struct flow_recorder                *r,
+                                                 const struct steps_that_read_one_customer *t,
                                                  const char *start_url)
 {
     DEFER(json_unref) json_t *route = json_pack("[{s:s}, {s:b}]", "关闭窗口", "", "@begin", 1);
@@ -90,9 +90,9 @@ static json_t *build_steps_back_to_customer_list(const struct flow_recorder     
                      recorder_convert_to_flow_steps(route, 0, SIZE_MAX, start_url));
 }
 
-static void add_customer_loop(const struct flow_recorder                    *r,
-                              const struct per_customer_recorded_step_range *t,
-                              const char *start_url, json_t *out_steps)
+static void add_customer_loop(const struct flow_recorder                *r,
+                              const struct steps_that_read_one_customer *t, const char *start_url,
+                              json_t *out_steps)
 {
     const json_t *model =
         flow_find_built_in_read_step(r->built_in_flows, json_member_str(t->customer_list, "as"));
@@ -113,8 +113,8 @@ static void add_customer_loop(const struct flow_recorder                    *r,
 
 json_t *recorder_build_data_collection_steps(const struct flow_recorder *r, const char *start_url)
 {
-    const struct per_customer_recorded_step_range t = find_steps_that_read_one_customer(r);
-    size_t                                        end = json_array_size(r->steps);
+    const struct steps_that_read_one_customer t = find_steps_that_read_one_customer(r);
+    size_t                                    end = json_array_size(r->steps);
     if (t.to == 0) return recorder_convert_to_flow_steps(r->steps, 0, end, start_url);
     json_t *all = recorder_convert_to_flow_steps(
         r->steps, 0, t.customer_list == NULL ? t.to : t.from, start_url);

@@ -55,10 +55,10 @@ static const json_t *find_last_recorded_click(const struct flow_recorder *r)
 
 /* --- Matching the viewed data to a read step -------------------------------------------------- */
 
-/* Returns the step of a built-in flow that reads the same data as the person is viewing, or NULL. A
- * table with only generic columns matches only if the person clicked the expected tab, since a list
- * of customers looks like one of guarantors. A repayment plan never matches, although it has the
- * same columns as actual repayments. */
+/* Returns the step of a robot script shipped with the product that reads the data the person is
+ * viewing, or NULL. A table with only generic columns matches only if the person clicked the
+ * expected tab, since customers and guarantors look alike. A repayment plan is never taken for the
+ * actual repayments, although it has the same columns. */
 static const json_t *match_built_in_read_step(const struct flow_recorder *r,
                                               const json_t               *viewed_data)
 {
@@ -111,12 +111,13 @@ static void set_step_option_if_not_empty(json_t *step, const char *name, json_t 
     if (json_array_size(value) + json_object_size(value) > 0) json_object_set(step, name, value);
 }
 
-/* Builds a recorded flow's read step from the built-in flow's step for the same data. It takes over
- * all fields, since another loan's page may show more of them.
- * Normally only fields that were found on the recorded page stay required. If the recorder had to
- * guess most labels and left others unrecognised, all required fields stay required, because it may
- * have missed an essential one. For example, without 交易类型 (transaction type) a reversal looks
- * like a payment. */
+/* Builds a recorded step that reads data, by copying the step that reads the same data in one of
+ * the robot scripts shipped with the product. All fields are copied, since another loan's page may
+ * show more of them.
+ * Normally only fields found on the recorded page stay required. But if the recorder guessed most
+ * labels and could not match others, it may have missed an essential field, so all required fields
+ * stay required. For example, without 交易类型 (transaction type) a reversal looks like a
+ * payment. */
 static json_t *build_read_step_from_built_in(const json_t *built_in_step, json_t *page_match)
 {
     DEFER(json_unref) json_t *there = json_copy(json_object_get(page_match, "found"));
@@ -190,9 +191,9 @@ enum gz_err recorder_add_steps_for_viewed_data(struct flow_recorder *r)
     return GZ_OK;
 }
 
-/* Moves a read step that is needed only once per session, such as reading the code table, from the
- * main steps to r->per_session_steps. The click that opened its page moves with it. Earlier clicks
- * that lead there are only copied, because later steps may need them too. */
+/* Moves a step that is needed only once per login, such as reading the website's list of codes and
+ * their meanings, to r->per_session_steps. The click that opened its page moves with it. Earlier
+ * clicks that lead there are copied instead, because later steps may need them too. */
 void recorder_extract_once_per_login_steps(struct flow_recorder *r)
 {
     size_t at = 0, from;

@@ -140,7 +140,7 @@ static enum gz_err warn_about_risky_recorded_clicks(const struct flow_recorder *
 static enum gz_err report_constants_and_unused_params(const struct flow_recorder *r,
                                                       struct buf                 *out)
 {
-    DEFER(json_unref) json_t *literals = recorder_constant_field_names(r);
+    DEFER(json_unref) json_t *literals = recorder_fields_with_constant_values(r);
     const char               *name;
     json_t                   *value;
     TRY(append_name_list_sentence("  每次均按原值填写的项：", literals, "\n", out));
@@ -165,7 +165,7 @@ enum gz_err recorder_write_review_report(const struct flow_recorder *r, const st
         TRY(buf_add_str(&left, "  未录制到待读取的内容：请重新录制，在需读取的页面上停留一秒\n"));
     TRY(warn_about_risky_recorded_clicks(r, readings, &left));
     TRY(report_constants_and_unused_params(r, &left));
-    TRY(flow_lint_warnings(f, &left));
+    TRY(flow_append_lint_warnings(f, &left));
     if (done.n > 0) TRY(buf_add_str(out, "已写入的内容：\n"));
     TRY(buf_add(out, buf_bytes(&done)));
     TRY(buf_add_str(out, left.n > 0 ? "需人工核对的内容：\n" : "无需修改。\n"));

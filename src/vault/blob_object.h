@@ -6,7 +6,7 @@
 #pragma once
 #include "vault/blob_stream.h"
 
-/* A larger encrypted blob is stored as two objects. */
+/* An encrypted file above this size is stored as two objects: its header and its body. */
 enum { BLOB_OBJECT_WHOLE_MAX = 1024 * 1024 };
 
 /* Uploads the body of a large encrypted file, without reading its header. blob_object_put_head then

@@ -52,8 +52,9 @@ uint64_t envelope_bytes_processed(const struct envelope *e)
     return e->offset;
 }
 
-static enum gz_err create_envelope_cipher(const struct vault_key *data_key, struct bytes header,
-                                          int fd, struct envelope **out)
+static enum gz_err allocate_envelope_with_data_key(const struct vault_key *data_key,
+                                                   struct bytes header, int fd,
+                                                   struct envelope **out)
 {
     DEFER(envelope_free) struct envelope *e = calloc(1, sizeof *e);
     if (e == NULL) return GZ_MEMORY;
@@ -86,7 +87,7 @@ static enum gz_err add_recipient_key_line(const struct key       *recipient,
     return buf_add_byte(header, '\n');
 }
 
-static enum gz_err add_vault_wrapped_key_line(struct bytes wrapped, struct buf *head)
+static enum gz_err add_master_key_recipient_line(struct bytes wrapped, struct buf *head)
 {
     TRY(buf_add_str(head, "master "));
     TRY(base64_add(BASE64_STD_PADDED, wrapped, head));
@@ -108,11 +109,12 @@ enum gz_err envelope_begin_encryption(const struct envelope_recipients *recipien
     TRY(buf_addf(header_out, FORMAT " %s\nlabel %s\n", kind, label));
     for (size_t i = 0; i < recipients->keys_n; i++)
         TRY(add_recipient_key_line(&recipients->keys[i], &k, header_out));
-    if (recipients->vault != NULL) TRY(add_vault_wrapped_key_line(BYTES_OF(wrapped), header_out));
+    if (recipients->vault != NULL)
+        TRY(add_master_key_recipient_line(BYTES_OF(wrapped), header_out));
     TRY(buf_add_byte(header_out, '\n'));
     assert(header_out->n - from <= ENVELOPE_HEAD_MAX);
-    return create_envelope_cipher(&k, bytes_slice(buf_bytes(header_out), from, header_out->n), -1,
-                                  out);
+    return allocate_envelope_with_data_key(
+        &k, bytes_slice(buf_bytes(header_out), from, header_out->n), -1, out);
 }
 
 enum gz_err envelope_encrypt_piece(struct envelope *e, struct bytes plain,
@@ -216,8 +218,9 @@ static enum gz_err unwrap_data_key_with_private_key(const struct raw_envelope_he
     return key_unwrap(private_key, (struct bytes){wrapped, n}, out->secret, sizeof out->secret);
 }
 
-static enum gz_err unwrap_data_key_with_vault(const struct raw_envelope_header *h,
-                                              struct vault *unwrapping_vault, struct vault_key *out)
+static enum gz_err unwrap_data_key_with_master_key(const struct raw_envelope_header *h,
+                                                   struct vault     *unwrapping_vault,
+                                                   struct vault_key *out)
 {
     uint8_t wrapped[VAULT_WRAPPED_SIZE];
     if (base64_decode_exact(BASE64_STD_PADDED, h->vault_wrapped_key, wrapped, sizeof wrapped) !=
@@ -237,8 +240,8 @@ enum gz_err envelope_open_for_decryption(int fd, const char *kind,
     assert((key->key == NULL) != (key->vault == NULL));
     TRY(read_and_parse_header(fd, kind, &h));
     TRY(key->key != NULL ? unwrap_data_key_with_private_key(&h, key->key, &k)
-                         : unwrap_data_key_with_vault(&h, key->vault, &k));
-    return create_envelope_cipher(&k, (struct bytes){h.text, h.n}, fd, out);
+                         : unwrap_data_key_with_master_key(&h, key->vault, &k));
+    return allocate_envelope_with_data_key(&k, (struct bytes){h.text, h.n}, fd, out);
 }
 
 enum gz_err envelope_read_next_piece(struct envelope *e, struct bytes *piece)

@@ -28,7 +28,8 @@ enum {
 struct envelope_recipients {
     size_t        keys_n;
     struct key    keys[ENVELOPE_KEYS_MAX]; /* The recipients' public keys, of purpose KEY_BACKUP. */
-    /* An encrypted store whose current master key can also decrypt the envelope, or NULL. */
+    /* The local key store, if its current master key shall also decrypt the envelope. Otherwise
+     * NULL. */
     struct vault *vault;
 };
 /* Adds a recipient's public key. GZ_MALFORMED: it is not a KEY_BACKUP key. GZ_CONFLICT: it is
@@ -39,7 +40,7 @@ struct envelope;
 void envelope_free(struct envelope **e); /* Wipes the key. Use with DEFER. */
 
 /* Starts an encrypted envelope and appends its header to *header_out. `kind` is one word, such as
- * "backup", and `label` is one unencrypted line. If a vault is among the recipients, the caller
+ * "backup", and `label` is one unencrypted line. If the master key is to decrypt it too, the caller
  * must hold the lock against key changes. GZ_MISSING: there is no recipient. GZ_MALFORMED: the
  * label exceeds ENVELOPE_LABEL_MAX or one line. */
 enum gz_err envelope_begin_encryption(const struct envelope_recipients *recipients,
@@ -68,9 +69,9 @@ struct envelope_decryption_key {
     const struct unwrap_key *key;
     struct vault            *vault;
 };
-/* Opens an envelope for reading, and borrows fd. GZ_MALFORMED: the file is not an envelope of this
- * kind. GZ_IO: it cannot be read. GZ_DENIED: it is not for this key or master key. GZ_MISMATCH: it
- * names this key but was altered. */
+/* Opens the encrypted file (envelope) fd for reading; the caller still owns fd. GZ_MALFORMED: its
+ * header is invalid or names another `kind`. GZ_IO: reading failed. GZ_DENIED: it was not encrypted
+ * for this key. GZ_MISMATCH: it was, but has been altered. */
 enum gz_err envelope_open_for_decryption(int fd, const char *kind,
                                          const struct envelope_decryption_key *key,
                                          struct envelope                     **out);

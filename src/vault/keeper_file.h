@@ -23,9 +23,10 @@ static inline bool keepers_are_named(const struct keepers *k)
 }
 
 bool        keeper_file_is_in(const char *folder);
-/* Detects a database that was restored from a backup older than the escrowed master keys. The keys
- * change whenever a loan's data is destroyed. GZ_ERASED (backup_void): the database is older, so it
- * still holds destroyed loans. GZ_IO: the escrow file is unreadable. A missing file gives GZ_OK. */
+/* Detects a database restored from an outdated backup, by comparing its master key generation with
+ * the escrow file's. The keys change whenever a loan's data is destroyed. GZ_ERASED (backup_void):
+ * the database still holds destroyed loans. GZ_IO: the file is unreadable. A missing file gives
+ * GZ_OK. */
 enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why);
 
@@ -38,8 +39,8 @@ enum gz_err keeper_file_seal(const struct keepers *k, struct vault *const vaults
  * transaction that rotates the keys, after storing their new generation in the database. */
 enum gz_err keeper_file_seal_next(const struct keepers *k, struct vault *const vaults[SIDES],
                                   struct db *db, struct buf *why);
-/* Replaces the escrow file with the one that keeper_file_seal_next wrote. Call it after the key
- * change is committed, and before the old master keys are destroyed. */
+/* Replaces the escrow file of the master keys with the copy that holds the new keys. Call it after
+ * the key change is committed, and before the old master keys are destroyed. */
 enum gz_err keeper_file_promote(const struct keepers *k, struct buf *why);
 
 /* Restores db's master keys from the escrow file to the locations in masters. A correct key that is

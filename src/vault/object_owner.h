@@ -3,8 +3,8 @@
 #pragma once
 
 /* Makes both machines of an active/standby pair count as the same owner of the stored objects. The
- * process then identifies itself by their shared folder, instead of by its host name and vault
- * folder. "" keeps the default. Call this before a vault starts. */
+ * owner's name then derives from their shared folder instead of the host name and local folder. ""
+ * keeps the default. Call this before the encrypted file store starts. */
 void object_store_share_ownership(const char *shared_folder);
 /* Suppresses the alarm that another installation owns the stored objects, for a command that is
  * about to take over the ownership. Call this before the encrypted file store starts. */

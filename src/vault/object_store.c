@@ -80,9 +80,9 @@ static bool mark_s3_call_refused(struct s3_call *c, const char *cause)
     return false;
 }
 
-/* Fetches the object named `owner`, which says which installation owns the vault's objects. That
- * object may be missing if the vault has never used an object store. The function then returns
- * true, with S3_NO_KEY in c->outcome. */
+/* Fetches the S3 object named `owner`, which says which installation owns the stored files. It may
+ * be missing if this installation has never used an object store. The function then returns true,
+ * with S3_NO_KEY in c->outcome. */
 static bool fetch_ownership_marker_object(const struct object_store *s, struct s3_call *c)
 {
     if (send_store_request(s, S3_GET, OWNER_OBJECT, c)) {
@@ -104,8 +104,8 @@ static bool test_store_is_writable(const struct object_store *s, struct s3_call 
 
 /* --- monitoring the object store's health and raising alarms ---------------------------------- */
 
-/* Until this time, users are told that the object store is failing. A single failed read sets it,
- * because the alarm for such a read clears at once. */
+/* After a single failed read, users are told until this time that the object store is failing. The
+ * alarm cannot serve for that, because it clears at once. */
 static _Atomic int64_t report_failure_until_ms;
 
 /* Raises the object store's alarm when reading or writing starts to fail, but not again for each
@@ -210,9 +210,9 @@ bool object_store_is_marked(const char *folder)
            access(path, F_OK) == 0;
 }
 
-/* Derives the key prefix and the URL of the stored objects from a hash of the file VAULT_CHECK_FILE
- * in the local storage folder. Before the first start that file is missing, and the resulting
- * prefix is never used. */
+/* Derives the key prefix and the URL of the stored objects by hashing a local file
+ * (VAULT_CHECK_FILE). Before the first start that file is missing, which is harmless because the
+ * prefix is not used yet. */
 static enum gz_err derive_key_prefix_and_url(struct object_store *s, const struct s3_settings *o)
 {
     DEFER(buf_fini) struct buf check = {0};
@@ -382,7 +382,7 @@ enum gz_err object_store_start(struct object_store *s, struct db_follower *f, st
     return worker_start(monitor_object_store, s, &s->watch);
 }
 
-enum gz_err object_store_delete_local_in_use_marker(struct object_store *s)
+enum gz_err object_store_delete_local_marker_file(struct object_store *s)
 {
     return unlink(s->mark) == 0 || errno == ENOENT ? folder_sync(s->folder) : GZ_IO;
 }
@@ -402,7 +402,7 @@ enum gz_err object_store_check_owner(struct object_store *s)
     return is_this_installation_the_owner(s, &c) ? GZ_OK : GZ_DENIED;
 }
 
-enum gz_err object_store_claim_for_installation(struct object_store *s)
+enum gz_err object_store_take_ownership(struct object_store *s)
 {
     const struct stored_object owner = {OWNER_OBJECT, {.p = s->own_name.p, .n = s->own_name.n}};
     return object_store_put(s, &owner, 1);

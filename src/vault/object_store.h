@@ -1,10 +1,10 @@
-/* Stores one vault's encrypted files in S3, under <prefix>/<id>/ (docs/dev/architecture.md). The id
- * derives from the vault's first master key, so installations never collide, but a restored copy
- * uses the same location as its source.
+/* Keeps the encrypted files in S3, under <prefix>/<id>/ (docs/dev/architecture.md). The id derives
+ * from the first master key, so installations never collide. A restored copy of an installation has
+ * the same id as the original.
  *
- * A marker file `object-store` in the vault's folder shows that the files are in S3. An object
- * named `owner` proves that this is the right store, and names the owning installation. Other
- * installations may delete only objects that they have just written.
+ * A local marker file `object-store` shows that the files are in S3. An object named `owner` proves
+ * that this is the right store, and names the owning installation. Other installations may delete
+ * only objects that they have just written.
  *
  * In every function, GZ_BUSY means that the store is unreachable, slow or refusing, and an alarm
  * says which. GZ_IO refers to the local disk. Thread-safe. */
@@ -36,14 +36,14 @@ void        object_store_close(struct object_store **s); /* Use with DEFER. */
 enum gz_err object_store_check(const struct object_store_options *o, const char *folder,
                                struct buf *why);
 bool        object_store_is_marked(const char *folder);
-/* Tests the object store, enables writing and starts a monitor thread. If missing, it creates the
- * object that names the owning installation, and a local file that notes the store's address. f
- * copies that file to a backup disk. GZ_DENIED: the store refuses access, or is the wrong one.
- * GZ_BUSY: it is unavailable, and has never worked at this address. */
+/* Tests the object store, enables writing and starts a monitor thread. On first use it writes an
+ * object that names this installation as owner, and a local file with the store's address. f copies
+ * that file to a backup disk. GZ_DENIED: the store refuses access, or is the wrong one. GZ_BUSY: it
+ * is unavailable, and has never worked at this address. */
 enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why);
 /* Removes the local file that says that the encrypted files are in an object store. Call it once
  * the local folder holds all of them again. */
-enum gz_err object_store_delete_local_in_use_marker(struct object_store *s);
+enum gz_err object_store_delete_local_marker_file(struct object_store *s);
 /* Returns the URL under which the encrypted files are stored. */
 const char *object_store_address(const struct object_store *s);
 
@@ -54,7 +54,7 @@ enum gz_err object_store_verify_server_identity(struct object_store *s);
  * installation is the owner. */
 enum gz_err object_store_check_owner(struct object_store *s);
 /* Makes this installation the owner of the stored objects. Only the owner may delete them. */
-enum gz_err object_store_claim_for_installation(struct object_store *s);
+enum gz_err object_store_take_ownership(struct object_store *s);
 
 struct stored_object {
     const char    *name;
@@ -75,7 +75,7 @@ enum gz_err object_store_remove(struct object_store *s, const char *name);
 /* Queues an object for deletion by the monitor thread, for callers that must not wait. If that
  * fails, a later clean-up removes the object. */
 void        object_store_delete_later(struct object_store *s, const char *name);
-/* object_store_list visits all of the vault's objects. age_s is the object's age by the store's
+/* Receives each object that object_store_list finds. age_s is the object's age by the store's
  * clock, or 0 if the store sends no date. */
 typedef enum gz_err (*object_visitor)(void *ctx, const char *name, struct time written,
                                       int64_t age_s);

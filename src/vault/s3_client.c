@@ -451,7 +451,7 @@ static void transfer_batch_fini(struct transfer_batch *batch)
     pthread_mutex_unlock(&s->lock);
 }
 
-static void mark_local_failure(struct transfer_batch *batch, struct s3_call *c)
+static void fail_s3_call_with_local_error(struct transfer_batch *batch, struct s3_call *c)
 {
     c->outcome = S3_LOCAL_ERROR;
     batch->failed_call = c;
@@ -460,12 +460,12 @@ static void mark_local_failure(struct transfer_batch *batch, struct s3_call *c)
 static void start_transfer_attempt(struct transfer_batch *batch, struct s3_transfer *t)
 {
     if (t->tries++ == 0 && configure_curl_transfer(batch->s3, t) != GZ_OK)
-        return mark_local_failure(batch, t->call);
+        return fail_s3_call_with_local_error(batch, t->call);
     if (batch->multi == NULL) batch->multi = take_curl_multi_from_pool(batch->s3);
     t->call->outcome = S3_DONE;
     t->call->transferred_bytes = t->call->response_body.n = 0;
     if (curl_multi_add_handle(batch->multi, t->curl) != CURLM_OK)
-        mark_local_failure(batch, t->call);
+        fail_s3_call_with_local_error(batch, t->call);
 }
 
 /* Finishes or retries an S3 request. Every request is safe to repeat, but one that timed out is not
@@ -508,7 +508,8 @@ const struct s3_call *s3_run_calls(struct s3_client *s, struct s3_call *calls, s
             r.transfers[i].call = &calls[begun++];
             start_transfer_attempt(&r, &r.transfers[i]);
         }
-        if (r.failed_call == NULL && !advance_transfers(&r)) mark_local_failure(&r, calls);
+        if (r.failed_call == NULL && !advance_transfers(&r))
+            fail_s3_call_with_local_error(&r, calls);
     }
     return r.failed_call;
 }

@@ -10,9 +10,8 @@ enum { S3_XML_MAX = 4 * 1024 * 1024, S3_CODE_SIZE = 64 };
  * "" if there is none. */
 void s3_xml_error_code(struct bytes text, char out[S3_CODE_SIZE]);
 
-/* The position in a listing. {0} is the beginning. Some stores answer ListObjectsV2 without a
- * continuation token. The listing then continues after the last key, with version 1 of the
- * request. */
+/* The position in an S3 object listing. {0} is the beginning. If a store sends no continuation
+ * token, the listing continues after the last key, using the older ListObjects request. */
 struct s3_cursor {
     struct buf text;
     /* The cursor is the last object key. If false, it is a continuation token. */

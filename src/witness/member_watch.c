@@ -98,7 +98,7 @@ static bool has_quorum(const struct policy *policy, const struct members_seen *s
 
 /* Returns since when new log entries have waited without cosigning progress, or 0 if the wait is
  * still short. Courts may answer polls and yet cosign nothing. */
-static int64_t time_since_when_cosigning_is_stalled(struct member_watch *w)
+static int64_t update_cosigning_stall_start_time(struct member_watch *w)
 {
     const int64_t     now_ms = clock_monotonic_ms();
     struct log_status log;
@@ -124,7 +124,7 @@ static void assess_witness_lag_and_quorum(struct member_watch *w, const struct p
                        (is_settled || m->cosigned_s + MEMBER_SLOW_S < newest.quorum_time);
     }
     seen->has_quorum = has_quorum(policy, seen);
-    seen->waits_since = time_since_when_cosigning_is_stalled(w);
+    seen->waits_since = update_cosigning_stall_start_time(w);
 }
 
 static int64_t poll_all_witnesses(void *ctx)
@@ -178,7 +178,7 @@ bool members_are_stuck(const struct members_seen *seen)
     return seen->n > 0 && (!seen->has_quorum || seen->waits_since != 0);
 }
 
-unsigned policy_count_witnesses_for_quorum(const struct policy *policy)
+unsigned policy_witness_quorum_size(const struct policy *policy)
 {
     const size_t n = policy_count_witnesses(policy);
     size_t       most_in_vain = 0, least_met = n + 1;

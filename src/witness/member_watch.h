@@ -48,4 +48,4 @@ void        member_watch_get(struct member_watch *w, struct members_seen *out);
 bool        members_are_stuck(const struct members_seen *seen);
 /* Returns k if the chain's rules accept the cosignatures of any k witnesses as a quorum. Returns 0
  * if they require particular witnesses, or list too many to test every subset. */
-unsigned    policy_count_witnesses_for_quorum(const struct policy *policy);
+unsigned    policy_witness_quorum_size(const struct policy *policy);

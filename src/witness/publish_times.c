@@ -16,8 +16,8 @@ void publish_times_taken(struct publish_times *p, uint64_t size, int64_t now_ms)
     p->waiting_n++;
 }
 
-static struct hourly_cosigning_delay_stats *stats_slot_of_hour(struct publish_times *p,
-                                                               int64_t               hour)
+static struct hourly_cosigning_delay_stats *get_or_start_delay_stats_of_hour(
+    struct publish_times *p, int64_t hour)
 {
     struct hourly_cosigning_delay_stats *h = &p->hours[hour % PUBLISH_HOURS];
     if (h->hour != hour) *h = (struct hourly_cosigning_delay_stats){.hour = hour};
@@ -26,7 +26,7 @@ static struct hourly_cosigning_delay_stats *stats_slot_of_hour(struct publish_ti
 
 void publish_times_cosigned(struct publish_times *p, uint64_t size, int64_t now_ms, int64_t now_s)
 {
-    struct hourly_cosigning_delay_stats *h = stats_slot_of_hour(p, now_s / HOUR_S);
+    struct hourly_cosigning_delay_stats *h = get_or_start_delay_stats_of_hour(p, now_s / HOUR_S);
     size_t                               n = 0;
     for (; n < p->waiting_n && p->waiting[n].size <= size; n++) {
         const uint64_t wait = (uint64_t)(now_ms - p->waiting[n].since_ms);

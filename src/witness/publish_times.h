@@ -22,7 +22,8 @@ struct publish_times {
     struct {
         uint64_t size, entries;
         int64_t  since_ms;
-        /* The groups of entries that wait to be cosigned, in ascending order of log size. */
+        /* The batches of log entries that still wait for the witnesses' signatures, oldest
+         * first. */
     } waiting[PUBLISH_WAITING_MAX];
     struct hourly_cosigning_delay_stats hours[PUBLISH_HOURS];
 };

@@ -65,7 +65,7 @@ static enum gz_err compare_draft(const char *now, const char *before, const char
     assert_ok(normalise_text_for_comparison(bytes_str(now), &page));
     assert_ok(normalise_text_for_comparison(bytes_str(before), &former));
     assert_ok(normalise_text_for_comparison(bytes_str(scanned), &read));
-    assert_ok(mark_text_changed_since_previous_version(&page, &former));
+    assert_ok(mark_text_changed_since_previous_draft(&page, &former));
     return scan_compare_with_printed_text(&page, &read, 1, &words);
 }
 

@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "fuzz.h"
 #include "litigation/deadline/deadline_json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 static int64_t day_of_end(struct date d)
 {

@@ -8,7 +8,7 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_events_from_records.h"
 #include "litigation/loan/loan_calculation_json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 static void check_claim(const struct loan_calc_result *a)
 {
@@ -33,7 +33,7 @@ static void check_next_look(struct loan_calc_input q, const struct loan_calc_res
     const bool is_never = a->recheck_on.year == 0;
     require(is_never || date_to_days(a->recheck_on) > date_to_days(a->day));
     q.day = date_of_days(is_never ? date_to_days(a->day) + 400 : date_to_days(a->recheck_on) - 1);
-    require(loan_calculate(&q, &memory, &later, &why) == GZ_OK &&
+    require(loan_calculate_claim(&q, &memory, &later, &why) == GZ_OK &&
             later.default_status == LOAN_IN_ORDER);
 }
 
@@ -61,7 +61,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (e != GZ_OK) return 0;
     require(json_calculation_run_in_arena(loan_input_decode, text, &memory.input, &refusals, &in) ==
             GZ_OK);
-    require(loan_calculate(&in.input, &memory.result, &answer, &why) == GZ_OK);
+    require(loan_calculate_claim(&in.input, &memory.result, &answer, &why) == GZ_OK);
     check_claim(&answer);
     check_course(&in.input);
     check_next_look(in.input, &answer);

@@ -29,10 +29,8 @@ static bool metrics_have(const char *line)
 static void each_subject_has_its_own_cause(void **state)
 {
     (void)state;
-    alarm_raise_for_subjects_and_clear_others(ALARM_COURT_AWAY,
-                                              (const char *const[]){"court.a", "court.b"}, 2);
-    alarm_raise_for_subjects_and_clear_others(ALARM_COURT_AWAY, (const char *const[]){"court.b"},
-                                              1);
+    alarm_raise_only_for_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.a", "court.b"}, 2);
+    alarm_raise_only_for_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.b"}, 1);
     alarm_pulse(ALARM_COSIGN_LATE, "a \"b\"\n", "test", "refused");
     alarm_end_resolved_alarms(ALARM_QUIET_MS);
     assert_true(metrics_have(

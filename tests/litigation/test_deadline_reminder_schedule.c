@@ -43,7 +43,7 @@ static void assert_told(struct reminder_deadline d, const char *from, int days, 
         char                                text[TIME_TEXT_SIZE];
         const size_t                        before = trace.n;
         if (reminder_reason_for_deadline(&d, c) == REMINDER_NONE) continue;
-        d.unseen_since_s = unix_time_deadline_is_unseen_since(&d, c);
+        d.unseen_since_s = reminder_get_unseen_since_time(&d, c);
         time_encode((struct time){s, 0}, BEIJING_MINUTES, text);
         for (size_t i = 0; i < READERS; i++) {
             if (reminder_decide_when_to_send(&d, &readers[i], c) != REMINDER_NOW) continue;

@@ -8,7 +8,7 @@ static void assert_advice(const char *text, const char *wanted)
 {
     DEFER(flow_free) struct flow *f = flow_of(text);
     DEFER(buf_fini) struct buf    out = {0};
-    assert_ok(flow_lint_warnings(f, &out));
+    assert_ok(flow_append_lint_warnings(f, &out));
     assert_ok(buf_add_byte(&out, 0));
     assert_string_equal((const char *)out.p, wanted);
 }
@@ -22,7 +22,7 @@ static void the_shipped_flows_need_none(void **state)
         const char                   *path = built_in_flows[i].name;
         if (strstr(path, "words") != NULL || strstr(path, "terms") != NULL) continue;
         assert_ok(flow_parse_yaml(path, built_in_flows[i].content, &f, &out));
-        assert_ok(flow_lint_warnings(f, &out));
+        assert_ok(flow_append_lint_warnings(f, &out));
         if (out.n > 0) fail_msg("%.*s", (int)out.n, (const char *)out.p);
     }
 }

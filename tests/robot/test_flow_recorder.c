@@ -309,7 +309,7 @@ static void what_a_person_has_to_mend_is_told(void **state)
     assert_ok(flow_recorder_add_user_action(r, fill));
     assert_ok(flow_recorder_add_user_action(r, other));
     assert_ok(flow_recorder_add_user_action(r, upload));
-    DEFER(json_unref) json_t *literals = recorder_constant_field_names(r);
+    DEFER(json_unref) json_t *literals = recorder_fields_with_constant_values(r);
     assert_int_equal(json_array_size(literals), 1);
     assert_string_equal(json_string_value(json_array_get(literals, 0)), "用途");
     assert_true(recorder_uses_parameter(r, "甲乙"));

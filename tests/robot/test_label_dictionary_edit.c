@@ -5,7 +5,7 @@
 
 static void assert_edited(const char *before, const char *word, const char *after, unsigned line)
 {
-    DEFER(dictionary_edit_fini) struct dictionary_edit e = {0};
+    DEFER(label_synonym_file_edit_fini) struct label_synonym_file_edit e = {0};
     assert_int_equal(
         label_dictionary_add_synonym(bytes_str(before), BYTES_LIT("查询"), bytes_str(word), &e),
         GZ_OK);
@@ -50,7 +50,7 @@ static void what_notepad_has_saved_stays_readable_there(void **state)
 
 static void a_word_stays_one_word(void **state)
 {
-    DEFER(dictionary_edit_fini) struct dictionary_edit e = {0};
+    DEFER(label_synonym_file_edit_fini) struct label_synonym_file_edit e = {0};
     const struct bytes file = BYTES_LIT("查询: [检索]\n"), name = BYTES_LIT("查询");
     (void)state;
     assert_edited("查询: []\n", "筛], '选: #", "查询: ['筛], ''选: #']\n", 1);

@@ -71,7 +71,7 @@ static json_t *chain_members_json(const struct members_seen *seen)
 
 static json_t *witnesses_needed_for_quorum_json(const struct policy *policy)
 {
-    const unsigned needed = policy_count_witnesses_for_quorum(policy);
+    const unsigned needed = policy_witness_quorum_size(policy);
     return needed == 0 ? json_null() : json_integer((json_int_t)needed);
 }
 
@@ -131,7 +131,7 @@ static json_t *latest_checkpoints_json(struct checkpoint_store *store, const str
     return list;
 }
 
-/* --- statistics on how log entries were published in the last 24 hours ------------------------ */
+/* --- hourly statistics on new log entries and their cosigning delay --------------------------- */
 
 static json_t *hourly_publishing_stats_json(struct checkpoint_store    *store,
                                             const struct publish_times *times, int64_t now_s)

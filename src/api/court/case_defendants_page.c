@@ -104,10 +104,11 @@ static json_t *defendant_json(const struct case_with_defendants *c, const struct
     return domicile_add_to_party_json(&c->decoded, d->position, party);
 }
 
-/* Adds one issue to the choices of the form in which a clerk enters a defendant's document. The
- * choices are the issue's rows of the standard defence form and its item of evidence, if any. */
-static void add_issue_to_form_choices(const struct disputed_issue *issue, json_t *defence_rows_json,
-                                      json_t *evidence_items)
+/* When a clerk enters a defendant's document, the form asks what the document disputes. This adds
+ * the choices for one issue: its rows of the standard defence form, and its item of evidence, if
+ * any. */
+static void add_disputed_issue_to_clerk_form(const struct disputed_issue *issue,
+                                             json_t *defence_rows_json, json_t *evidence_items)
 {
     if (issue->kind == ISSUE_EVIDENCE_ITEM)
         (void)json_array_append_new(
@@ -126,7 +127,8 @@ enum gz_err defendants_page_build_json(const struct case_dispute *c, json_t **ou
     TRY(case_page_header_json(&c->court_case, &page));
     for (size_t i = 0; i < c->court_case.defendants_n; i++)
         TRY(json_append(parties, defendant_json(&c->court_case, &c->court_case.defendants[i])));
-    for (size_t i = 0; i < c->issues_n; i++) add_issue_to_form_choices(&c->issues[i], rows, items);
+    for (size_t i = 0; i < c->issues_n; i++)
+        add_disputed_issue_to_clerk_form(&c->issues[i], rows, items);
     json_t *members =
         json_pack("{s:O, s:O, s:O}", "parties", parties, "rows", rows, "items", items);
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;

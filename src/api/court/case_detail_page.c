@@ -76,15 +76,15 @@ static bool is_finality_confirmation_due(const struct decoded_suit *c)
            date_to_days(c->case_status.finality.effective_on) <= date_to_days(c->today);
 }
 
-static uint64_t docket_codes_staff_may_enter(const struct decoded_suit *c)
+static uint64_t docket_entry_types_staff_may_add(const struct decoded_suit *c)
 {
     return staff_allowed_docket_codes(c->desk, c->suit, &c->status.progress);
 }
 
-static bool judge_may_enter_docket_code(const struct decoded_suit *c, uint64_t code)
+static bool judge_may_add_docket_entry_type(const struct decoded_suit *c, uint64_t code)
 {
     return account_role_allows(&c->desk->user, ACT_DESK_RULE) &&
-           (docket_codes_staff_may_enter(c) & code) != 0;
+           (docket_entry_types_staff_may_add(c) & code) != 0;
 }
 
 static json_t *case_decision_json(const struct decoded_suit *c)
@@ -113,7 +113,7 @@ static json_t *case_decision_json(const struct decoded_suit *c)
         PUT("is_provisional", f->is_provisional),
         PUT("can_confirm",
             (bool)(is_finality_confirmation_due(c) && c->status.progress.state <= COURT_CONCLUDED &&
-                   judge_may_enter_docket_code(c, DOCKET_BIT(EFFECTIVE)))));
+                   judge_may_add_docket_entry_type(c, DOCKET_BIT(EFFECTIVE)))));
 }
 
 /* Returns the page's heading: the next step or, after a decision, whether the decision is final and
@@ -163,7 +163,7 @@ static enum gz_err add_docket_to_case_page(const struct decoded_suit *c, const j
            *entry;
     size_t i;
     TRY(json_put(page, "docket", docket));
-    const bool may_strike = (docket_codes_staff_may_enter(c) & DOCKET_BIT(STRUCK)) != 0;
+    const bool may_strike = (docket_entry_types_staff_may_add(c) & DOCKET_BIT(STRUCK)) != 0;
     json_array_foreach(docket, i, entry)
         if (may_strike && !c->status.progress.docket.stored_entries[i].is_struck &&
             docket_user_may_strike_entry(c->desk, &c->status.progress.docket, i))
@@ -178,12 +178,12 @@ static enum gz_err add_operative_part_to_case_page(const struct decoded_suit *c,
     TRY(case_operative_part_read(
         c, docket_find_standing_court_decision(&c->status.progress.docket).judgment_orders_entry,
         &confirmed));
-    return json_put(
-        page, "operative",
-        JSON_OBJECT_OF(PUT("is_due", case_operative_part_is_due(c)),
-                       PUT("can_confirm", judge_may_enter_docket_code(c, DOCKET_BIT(OPERATIVE))),
-                       PUT_IF(confirmed.stored != NULL, "confirmed",
-                              judgment_orders_view_json(c, &confirmed.part, 0))));
+    return json_put(page, "operative",
+                    JSON_OBJECT_OF(PUT("is_due", case_operative_part_needs_confirming(c)),
+                                   PUT("can_confirm",
+                                       judge_may_add_docket_entry_type(c, DOCKET_BIT(OPERATIVE))),
+                                   PUT_IF(confirmed.stored != NULL, "confirmed",
+                                          judgment_orders_view_json(c, &confirmed.part, 0))));
 }
 
 static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **out)
@@ -209,9 +209,9 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
         PUT("records", json_incref(records)), PUT("parties", parties_json(c)),
         PUT_IF_ANY("decision", case_decision_json(c)),
         PUT("can_mediate", (bool)(mediation_statement_blocking_reason(c) == NULL &&
-                                  judge_may_enter_docket_code(c, DOCKET_BIT(DECISION)))),
+                                  judge_may_add_docket_entry_type(c, DOCKET_BIT(DECISION)))),
         PUT("forms",
-            docket_available_forms_json(&entered, barred, docket_codes_staff_may_enter(c))),
+            docket_available_forms_json(&entered, barred, docket_entry_types_staff_may_add(c))),
         PUT("progress", suit_stage_json(c->case_status.stage, DETAIL_NONE)));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);

@@ -6,6 +6,6 @@
 /* Builds the JSON of one case's page (schema Case in data/api/pages/court/).
  * GZ_MISSING: this court has no filing with the reference.
  * GZ_CONFLICT: several filers use the reference, or it names a follow-up filing and not a suit.
- * GZ_DENIED: staff_find_accessible_filing refuses the user. */
+ * GZ_DENIED: the user may not see this case. */
 enum gz_err case_page_build_json(const struct court_staff_context *d, struct bytes reference,
                                  json_t **out, struct buf *why);

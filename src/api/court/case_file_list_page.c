@@ -15,13 +15,14 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-static struct time time_of_ms(int64_t ms)
+static struct time time_from_unix_ms(int64_t ms)
 {
     return (struct time){ms / 1000, 0};
 }
 
-static struct court_staff_context staff_context_of_call(const struct court_staff_api_context *s,
-                                                        struct db *db, const struct page_call *call)
+static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
+                                                            struct db              *db,
+                                                            const struct page_call *call)
 {
     return (struct court_staff_context){
         s->court, db, call->who, account_build_permission_request(&call->who, call->permit.act),
@@ -45,14 +46,14 @@ static enum gz_err case_download_summary_json(const struct court_staff_context *
     }
     return json_assign_or_fail_if_null(
         out, JSON_OBJECT_OF(PUT("id", r->token), PUT("name", buf_bytes(&name)),
-                            PUT("at", time_of_ms(r->created_ms)), PUT("cases", n),
+                            PUT("at", time_from_unix_ms(r->created_ms)), PUT("cases", n),
                             PUT("files", sum.document_count), PUT("size", sum.total_bytes)));
 }
 
 /* Adds the field "downloads": the user's downloads of case files whose import into the case
  * management system is still unconfirmed. A `suit_id` of 0 means all suits. */
-static enum gz_err add_unconfirmed_downloads(const struct court_staff_context *d, int64_t suit_id,
-                                             json_t *answer)
+static enum gz_err add_downloads_not_yet_imported(const struct court_staff_context *d,
+                                                  int64_t suit_id, json_t *answer)
 {
     DEFER(buf_fini) struct buf rows = {0};
     TRY(json_put(answer, "downloads", json_array()));
@@ -95,7 +96,7 @@ static enum gz_err post_prepare_case_download(void *ctx, struct page_call *call,
     struct clerk_download                 download;
     TRY(parse_case_download_request(call->body, &pool, &order, &call->why));
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(zip_download_prepare(&d, &order, &download, &call->why));
     return case_download_summary_json(&d, &download, answer);
 }
@@ -135,7 +136,7 @@ static enum gz_err get_case_download_zip(void *ctx, struct page_call *call, json
     struct clerk_download                           download;
     (void)answer;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(zip_download_find_by_token(&d, call->path_values[0], &download, &call->why));
     TRY(zip_download_file_name(&d, &download, &name));
     TRY(export_append_attribution_text(call, &stamp));
@@ -157,7 +158,7 @@ static enum gz_err get_plaintiff_loan_records_zip(void *ctx, struct page_call *c
     };
     (void)answer;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(staff_find_accessible_filing(&d, name, &suit, &call->why));
     TRY(streaming_zip_new(s->court, call->now, &zip));
     TRY(loan_records_add_uploads_to_zip(&d, &suit, zip, &call->why));
@@ -171,7 +172,7 @@ static enum gz_err post_confirm_files_imported(void *ctx, struct page_call *call
     struct clerk_download                 download;
     struct import_confirmation_counts     done;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(zip_download_find_by_token(&d, call->path_values[0], &download, &call->why));
     TRY(zip_download_confirm_imported(&d, &download, &done, &call->why));
     return json_assign_or_fail_if_null(
@@ -187,12 +188,12 @@ static enum gz_err get_cases_with_files_to_import(void *ctx, struct page_call *c
     struct top_n_rows       rows = {.max = list_row_limit(call, CASE_LIST_GROUP_MAX)};
     struct cached_case_task step;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(case_file_import_tasks_write_rows(&d, &text));
     for (struct bytes steps = buf_bytes(&text); cached_case_task_read_next(&steps, &step);)
         TRY(top_n_rows_add(&rows, bytes_str(step.sort_key), bytes_str(step.json)));
     TRY(json_assign_or_fail_if_null(answer, top_n_rows_json(&rows)));
-    return add_unconfirmed_downloads(&d, 0, *answer);
+    return add_downloads_not_yet_imported(&d, 0, *answer);
 }
 
 /* --- listing the files that belong to one court case ------------------------------------------ */
@@ -211,7 +212,7 @@ static json_t *file_list_item_json(const struct case_dossier *c, const struct ca
         PUT("is_struck", r->is_struck_out),
         PUT_IF(is_importing_court, "state", case_file_item_state_name(r->state)),
         PUT_IF(is_importing_court, "state_label", case_file_item_state_label(r->state)),
-        PUT_IF(is_importing_court, "at", time_of_ms(r->changed_ms)),
+        PUT_IF(is_importing_court, "at", time_from_unix_ms(r->changed_ms)),
         PUT_IF(is_importing_court && item->note[0] != 0, "note", item->note));
 }
 
@@ -238,7 +239,7 @@ static enum gz_err build_case_file_list_json(const struct court_staff_context *d
         out, JSON_OBJECT_OF(PUT("stage", stage), PUT("items", json_incref(items)),
                             PUT("can_import", can_import),
                             PUT_IF_ANY("import_by", json_of_date_unless_unset(import_by)))));
-    return add_unconfirmed_downloads(d, suit->id, *out);
+    return add_downloads_not_yet_imported(d, suit->id, *out);
 }
 
 /* Replies with a case's file list. A POST first creates or updates the list. */
@@ -251,7 +252,7 @@ static enum gz_err handle_case_file_list_request(void *ctx, struct page_call *ca
                               call->path_values[0].n + 1 + call->path_values[1].n,
     };
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(case_dossier_find_suit(&d, name, &suit, &call->why));
     if (call->permit.act == ACT_DESK_PASS)
         TRY(case_dossier_update_file_list(&d, &suit, &call->why));

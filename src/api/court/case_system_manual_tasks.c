@@ -79,8 +79,8 @@ static enum gz_err complete_manual_case_system_task(const struct court_staff_con
         return suit_correction_confirm_done_by_hand(
             d, suit_id, json_member_int(call->body, "changes"), &call->why);
     if (json_member_is(call->body, "act", "marked"))
-        return case_file_confirm_marked_as_not_for_service(
-            d, suit_id, json_member_int(call->body, "item"), &call->why);
+        return case_file_record_marked_do_not_serve(d, suit_id, json_member_int(call->body, "item"),
+                                                    &call->why);
     if (!json_member_is(call->body, "act", "upload"))
         return refuse(&call->why, GZ_MALFORMED, "操作（act）须为 upload、corrected 或 marked");
     (void)page_call_get_uploaded_file(call, "paper", 1, &pdf);

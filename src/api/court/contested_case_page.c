@@ -79,8 +79,8 @@ static json_t *evidence_objections_json(const struct case_defendant *d, int evid
     return list;
 }
 
-static json_t *alleged_repayments_json(const struct case_award           *a,
-                                       const struct statement_of_defence *answer)
+static json_t *alleged_repayments_json(const struct case_award_calculation *a,
+                                       const struct statement_of_defence   *answer)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < answer->alleged_repayments_n; i++) {
@@ -95,10 +95,10 @@ static json_t *alleged_repayments_json(const struct case_award           *a,
     return list;
 }
 
-/* Lists the loan's recorded repayments with the judge's ruling on each. A repayment that the
- * plaintiff has already cited is left out, unless the judge has also entered it in a finding. In
- * that case its row remarks that it is counted only once. */
-static json_t *recorded_repayments_json(const struct case_award *a)
+/* Lists the loan's recorded repayments with the judge's ruling on each. Repayments that the
+ * complaint already mentions are normally left out. If the judge has also entered one in a finding,
+ * it is listed with a remark that it counts only once. */
+static json_t *recorded_repayments_json(const struct case_award_calculation *a)
 {
     json_t *list = json_array();
     POOL_EACH(r, a->compared.repayment_review.repayments) {
@@ -133,8 +133,9 @@ static json_t *why_defendant_has_no_stance_json(const struct case_dispute   *c,
     return json_sprintf("未答辩，答辩期至%s", date_in_chinese(last).text);
 }
 
-static json_t *defendant_stance_json(const struct case_award *a, const struct disputed_issue *issue,
-                                     const struct case_defendant *d)
+static json_t *defendant_stance_json(const struct case_award_calculation *a,
+                                     const struct disputed_issue         *issue,
+                                     const struct case_defendant         *d)
 {
     const struct case_dispute         *c = a->dispute;
     const struct statement_of_defence *answer = dispute_defendant_answer(c, d);
@@ -192,8 +193,8 @@ static json_t *exhibits_json(const struct case_dispute *c, const struct dispute_
 
 /* --- assembling the page of a contested case -------------------------------------------------- */
 
-static const char *claim_component_affected_by_issue(const struct case_award     *a,
-                                                     const struct disputed_issue *issue)
+static const char *claim_component_affected_by_issue(const struct case_award_calculation *a,
+                                                     const struct disputed_issue         *issue)
 {
     if (issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT)) return "repayments";
     if (issue_is_about_dispute_topic(issue, TOPIC_RATE)) return "rate";
@@ -218,9 +219,9 @@ static json_t *all_borrowers_served_date_json(const struct case_dispute *c)
     return json_of_date_unless_unset(last);
 }
 
-/* Returns the keys of the claim's issues, such as the interest rate, that this item of evidence is
- * meant to prove. The judge's finding on the evidence alone changes no amount. */
-static json_t *issues_supported_by_evidence_json(const struct case_award     *a,
+/* Returns the keys of the disputed issues, such as the interest rate, that this item of evidence is
+ * meant to prove. Only the judge's findings on those issues change the amount awarded. */
+static json_t *issues_supported_by_evidence_json(const struct case_award_calculation *a,
                                                  const struct disputed_issue *evidence_issue)
 {
     const struct case_dispute *c = a->dispute;
@@ -235,7 +236,8 @@ static json_t *issues_supported_by_evidence_json(const struct case_award     *a,
     return list;
 }
 
-static json_t *contested_issue_json(const struct case_award *a, const struct disputed_issue *issue)
+static json_t *contested_issue_json(const struct case_award_calculation *a,
+                                    const struct disputed_issue         *issue)
 {
     static const char *const results[] = {
         [RESULT_PROVED] = "proved", [RESULT_PARTLY] = "partly", [RESULT_NOT_PROVED] = "not_proved"};
@@ -267,8 +269,8 @@ static json_t *contested_issue_json(const struct case_award *a, const struct dis
 /* Appends the case's issues to `issues`, and those about a defendant's liability to `liabilities`.
  * An item of evidence counts as an issue only if it is disputed or the judge has made a finding on
  * it. */
-static enum gz_err add_issues_and_liabilities_json(const struct case_award *a, json_t *issues,
-                                                   json_t *liabilities)
+static enum gz_err add_issues_and_liabilities_json(const struct case_award_calculation *a,
+                                                   json_t *issues, json_t *liabilities)
 {
     const struct case_dispute *c = a->dispute;
     for (const struct disputed_issue *issue = c->issues; issue < c->issues + c->issues_n; issue++) {
@@ -283,12 +285,12 @@ static enum gz_err add_issues_and_liabilities_json(const struct case_award *a, j
 
 enum gz_err contested_case_page_json(const struct case_dispute *c, json_t **out)
 {
-    static const char *const                 stages[] = {[FINDINGS_DRAFT] = "draft",
-                                                         [FINDINGS_DUE] = "due",
-                                                         [FINDINGS_ENTERED] = "entered",
-                                                         [FINDINGS_CLOSED] = "closed"};
-    DEFER(case_award_fini) struct case_award a = {0};
-    DEFER(json_unref) json_t                *page = NULL, *sum = NULL;
+    static const char *const                             stages[] = {[FINDINGS_DRAFT] = "draft",
+                                                                     [FINDINGS_DUE] = "due",
+                                                                     [FINDINGS_ENTERED] = "entered",
+                                                                     [FINDINGS_CLOSED] = "closed"};
+    DEFER(case_award_fini) struct case_award_calculation a = {0};
+    DEFER(json_unref) json_t                            *page = NULL, *sum = NULL;
     const struct date hearing = court_case_hearing_date(&c->court_case.decoded.status.progress);
     TRY(case_award_calculate(c, &a));
     TRY(recalculated_claim_summary_json(&a, &sum));

@@ -36,8 +36,9 @@
 
 /* Returns the context for a court staff member's request. It gives no access to other courts'
  * filings; only staff_find_accessible_filing may grant that. */
-static struct court_staff_context staff_context_of_call(const struct court_staff_api_context *s,
-                                                        struct db *db, const struct page_call *call)
+static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
+                                                            struct db              *db,
+                                                            const struct page_call *call)
 {
     return (struct court_staff_context){
         .court = s->court,
@@ -53,7 +54,7 @@ static enum gz_err get_inbox_counts(void *ctx, struct page_call *call, json_t **
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return inbox_count_filings_per_tab_json(&d, answer);
 }
 
@@ -69,7 +70,7 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     const char                      *view = http_query(call->request, "view");
     struct inbox_search              search = {.view = INBOX_VIEW_COUNT,
                                                .text = bytes_str(search_text_of(call)),
@@ -88,7 +89,7 @@ static enum gz_err get_filings_transferred_to_other_courts(void *ctx, struct pag
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     json_t                          *list = NULL;
     TRY(filing_history_list_outgoing_transfers(&d, search_text_of(call),
                                                list_row_limit(call, DESK_TRANSFERS_MAX), &list));
@@ -99,7 +100,7 @@ static enum gz_err get_appeals(void *ctx, struct page_call *call, json_t **answe
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return appeal_list_json(&d, bytes_str(search_text_of(call)),
                             list_row_limit(call, APPEAL_LIST_GROUP_MAX), answer);
 }
@@ -140,7 +141,7 @@ static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **a
     const char                     *type = NULL;
     (void)answer;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     if (bytes_eq(call->path_values[2], BYTES_LIT("case.html")))
         return send_whole_case_as_html_file(&d, call);
     const enum gz_err e =
@@ -150,14 +151,14 @@ static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **a
     TRY(e);
     call->reply->status = 200;
     call->reply->content_type = type;
-    return file_view_preview_pdf_reply(AT_COURT_PAGES, call);
+    return file_view_replace_pdf_with_preview(AT_COURT_PAGES, call);
 }
 
 static enum gz_err get_filing_review_page(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return filing_review_build_json(&d, filing_name_from_path(call), answer, &call->why);
 }
 
@@ -165,7 +166,7 @@ static enum gz_err post_staff_action_on_filing(void *ctx, struct page_call *call
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    struct court_staff_context d = staff_context_of_call(s, db, call);
+    struct court_staff_context d = staff_context_for_request(s, db, call);
     const struct bytes         name = filing_name_from_path(call);
     DEFER(json_unref) json_t  *request = json_copy((json_t *)(uintptr_t)call->body);
     /* A request to correct a case's registration has its own URL, so its body need not name the
@@ -184,7 +185,7 @@ static enum gz_err get_cases_by_next_step(void *ctx, struct page_call *call, jso
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return case_list_by_next_step(&d, list_row_limit(call, CASE_LIST_GROUP_MAX), answer);
 }
 
@@ -192,7 +193,7 @@ static enum gz_err get_case_detail(void *ctx, struct page_call *call, json_t **a
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return case_page_build_json(&d, filing_name_from_path(call), answer, &call->why);
 }
 
@@ -200,7 +201,7 @@ static enum gz_err post_docket_entry(void *ctx, struct page_call *call, json_t *
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    struct court_staff_context  d = staff_context_of_call(s, db, call);
+    struct court_staff_context  d = staff_context_for_request(s, db, call);
     struct staff_action_request o = {.action = "docket",
                                      .reference = filing_name_from_path(call),
                                      .text = json_member_bytes(call->body, "text"),
@@ -227,7 +228,7 @@ static enum gz_err load_dispute_and_build_page(
     enum gz_err (*build_page)(const struct case_dispute *, json_t **), json_t **answer)
 {
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context        d = staff_context_of_call(s, db, call);
+    const struct court_staff_context        d = staff_context_for_request(s, db, call);
     DEFER(dispute_fini) struct case_dispute c = {0};
     int64_t                                 suit_id = 0;
     TRY(find_suit_id(&d, call, &suit_id));
@@ -245,7 +246,7 @@ static enum gz_err send_claim_calculation(const struct court_staff_api_context *
                                           enum calculation_sheet_format         format)
 {
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context        d = staff_context_of_call(s, db, call);
+    const struct court_staff_context        d = staff_context_for_request(s, db, call);
     DEFER(dispute_fini) struct case_dispute c = {0};
     int64_t                                 suit_id = 0;
     TRY(find_suit_id(&d, call, &suit_id));
@@ -275,7 +276,7 @@ static enum gz_err load_case_and_build_page(
     enum gz_err (*build_page)(const struct case_with_defendants *, json_t **), json_t **answer)
 {
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     int64_t                                                      suit_id = 0;
     TRY(find_suit_id(&d, call, &suit_id));
@@ -297,7 +298,7 @@ static enum gz_err post_hearing_attendance(void *ctx, struct page_call *call, js
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TURN_TAKE(s->action_lock);
     TRY(hearing_attendance_enter_for_cases(&d, json_object_get(call->body, "cases"), &call->why));
     s->court->changed(s->court->ctx);
@@ -307,11 +308,11 @@ static enum gz_err post_hearing_attendance(void *ctx, struct page_call *call, js
 static enum gz_err update_judge_findings(struct court_staff_api_context *s, struct page_call *call)
 {
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     int64_t                          suit_id = 0;
     TURN_TAKE(s->action_lock);
     TRY(find_suit_id(&d, call, &suit_id));
-    return findings_save_clear_or_enter(&d, suit_id, call->body, &call->why);
+    return findings_handle_judges_request(&d, suit_id, call->body, &call->why);
 }
 
 static enum gz_err post_judge_findings(void *ctx, struct page_call *call, json_t **answer)
@@ -324,7 +325,7 @@ static enum gz_err get_documents_to_forward(void *ctx, struct page_call *call, j
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return documents_to_serve_or_forward_json(&d, list_row_limit(call, CASE_LIST_GROUP_MAX),
                                               answer);
 }
@@ -334,7 +335,7 @@ static enum gz_err post_forward_documents_to_plaintiff(void *ctx, struct page_ca
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     DEFER(json_unref) json_t        *refusals = json_array();
     int64_t                          suit_id = 0;
     TRY(find_suit_id(&d, call, &suit_id));
@@ -348,7 +349,7 @@ static enum gz_err post_staff_action_on_defendant(void *ctx, struct page_call *c
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     struct defendant_action_request  o = {
          .party_position = parse_number_or_zero(call->path_values[2]), .body = call->body};
     char    code[PARTY_CODE_SIZE] = "";
@@ -413,7 +414,7 @@ static enum gz_err get_defendant_document_file(void *ctx, struct page_call *call
     struct court_staff_api_context *s = ctx;
     (void)answer;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     const char                      *number = http_query(call->request, "paper");
     const struct submitted_document *paper = NULL;
@@ -434,7 +435,7 @@ static enum gz_err get_filing_batches_to_review(void *ctx, struct page_call *cal
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return suit_batch_list_json(&d, answer);
 }
 
@@ -443,7 +444,7 @@ static enum gz_err post_create_filing_review_batch(void *ctx, struct page_call *
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     TURN_TAKE(s->action_lock);
     TRY(suit_batch_create_with_sample(&d, json_member_str(call->body, "organisation"), &call->why));
     return suit_batch_list_json(&d, answer);
@@ -453,7 +454,7 @@ static enum gz_err post_accept_filing_batch(void *ctx, struct page_call *call, j
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    struct court_staff_context d = staff_context_of_call(s, db, call);
+    struct court_staff_context d = staff_context_for_request(s, db, call);
     const int64_t              batch = json_member_int(call->body, "batch");
     TURN_TAKE(s->action_lock);
     TRY(suit_batch_accept(&d, batch, json_object_get(call->body, "references"), answer,
@@ -467,7 +468,7 @@ static enum gz_err get_overdue_cases_table(void *ctx, struct page_call *call, js
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context    d = staff_context_of_call(s, db, call);
+    const struct court_staff_context    d = staff_context_for_request(s, db, call);
     const char                         *skip = http_query(call->request, "skip");
     const struct overdue_cell_selection choice = {
         http_query(call->request, "kind"), http_query(call->request, "row"),
@@ -546,8 +547,8 @@ static enum gz_err begin_document_upload(void *ctx, struct page_call *call, cons
     if (r == NULL) return GZ_MEMORY;
     *state = r;
     r->site = ctx;
-    r->staff_context =
-        staff_context_of_call(ctx, NULL, call); /* The database is opened when the upload ends. */
+    r->staff_context = staff_context_for_request(
+        ctx, NULL, call); /* The database is opened when the upload ends. */
     if (organisation == NULL || reference == NULL || action == NULL || version == NULL ||
         text_to_u64(bytes_str(version), INT64_MAX, &r->filing_version) != GZ_OK)
         return refuse(&call->why, GZ_MALFORMED, "须指明申请和文书类型");

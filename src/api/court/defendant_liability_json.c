@@ -3,7 +3,8 @@
 #include "app/court/desk/defendant_liability.h"
 #include "host/json_object_builder.h"
 
-static json_t *guarantee_period_json(const struct case_award *a, const struct case_defendant *d)
+static json_t *guarantee_period_json(const struct case_award_calculation *a,
+                                     const struct case_defendant         *d)
 {
     const struct guarantee_period p =
         guarantee_period_check_expiry(a->dispute, &a->evidence, d, a->claim.all_due_on);
@@ -17,7 +18,8 @@ static json_t *guarantee_period_json(const struct case_award *a, const struct ca
         PUT("is_missed", p.is_missed));
 }
 
-json_t *defendant_liability_json(const struct case_award *a, const struct disputed_issue *issue)
+json_t *defendant_liability_json(const struct case_award_calculation *a,
+                                 const struct disputed_issue         *issue)
 {
     const struct case_dispute   *c = a->dispute;
     const struct case_defendant *d = case_defendant_at_position(&c->court_case, issue->number);

@@ -109,11 +109,12 @@ static enum gz_err reload_changed_case(struct defendant_request_context *p)
     return select_represented_defendant(p);
 }
 
-enum complaint_service_requirement { SERVICE_NOT_REQUIRED, SERVICE_REQUIRED };
+enum must_complaint_be_served { SERVICE_NOT_REQUIRED, SERVICE_REQUIRED };
 
-static enum gz_err defendant_request_context_open(
-    struct defendant_request_context *p, const struct defendant_portal_context *s,
-    struct page_call *call, enum complaint_service_requirement service_requirement)
+static enum gz_err defendant_request_context_open(struct defendant_request_context      *p,
+                                                  const struct defendant_portal_context *s,
+                                                  struct page_call                      *call,
+                                                  enum must_complaint_be_served service_requirement)
 {
     p->call = call;
     p->desk = (struct court_staff_context){s->court, .user = call->who, .now = call->now};
@@ -466,8 +467,8 @@ static enum gz_err get_defendant_documents(void *ctx, struct page_call *call, js
 
 /* Copies the request's body to *out, converting its "answer" from questionnaire replies into the
  * rows of the defence form. */
-static enum gz_err convert_questionnaire_replies(const struct defendant_request_context *p,
-                                                 json_t                                **out)
+static enum gz_err convert_replies_to_defence_form_rows(const struct defendant_request_context *p,
+                                                        json_t                                **out)
 {
     DEFER(defence_questionnaire_fini) struct defence_questionnaire asked = {0};
     json_t *typed = json_object_get(p->call->body, "answer"), *rows = NULL;
@@ -482,7 +483,7 @@ static enum gz_err post_defendant_document(void *ctx, struct page_call *call, js
 {
     PARTY_CALL(SERVICE_REQUIRED);
     DEFER(json_unref) json_t *body = NULL;
-    TRY(convert_questionnaire_replies(&p, &body));
+    TRY(convert_replies_to_defence_form_rows(&p, &body));
     struct defendant_action_request  order = build_party_action_request(&p, body);
     const struct submitted_document *paper;
     int64_t                          number;

@@ -71,7 +71,8 @@ static json_t *filed_claim_json(const struct filing_content *filing)
     return claim;
 }
 
-static bool has_disputed_evidence_item(const struct case_defendant *d, int64_t evidence_number)
+static bool defendant_disputes_evidence_item(const struct case_defendant *d,
+                                             int64_t                      evidence_number)
 {
     for (size_t i = 0; i < d->papers_n; i++)
         if (d->papers[i].machine_state.kind == PARTY_PAPER_DISPUTE &&
@@ -95,7 +96,7 @@ static json_t *plaintiff_evidence_json(const struct case_with_defendants *c,
             PUT_IF_ANY("fixing", checked.recording_delay),
             PUT("has_certificate", (bool)(item->certificate[0] != 0)),
             PUT("is_private", evidence_is_hidden_from_defendant(c, d, item)),
-            PUT("is_disputed", has_disputed_evidence_item(d, item->number)));
+            PUT("is_disputed", defendant_disputes_evidence_item(d, item->number)));
         (void)json_array_append_new(list, row);
     }
     return list;
@@ -117,7 +118,7 @@ static json_t *served_documents_json(const struct case_with_defendants *c,
     return list;
 }
 
-static json_t *party_hearing_json(const struct defendant_case_status *status)
+static json_t *hearing_for_defendant_json(const struct defendant_case_status *status)
 {
     const struct docket_entry *e = status->entry;
     char                       text[TIME_TEXT_SIZE];
@@ -127,7 +128,7 @@ static json_t *party_hearing_json(const struct defendant_case_status *status)
                      "room", e->room, "judge", e->judge);
 }
 
-/* What the court's decision orders, as far as the decision has been served on this defendant. */
+/* The orders of a court decision that has been served on this defendant. */
 struct served_decision_terms {
     struct case_operative_part confirmed_orders;
     /* The due date of the whole debt, or of the next instalment. Year 0 means unknown. */
@@ -195,9 +196,9 @@ static enum gz_err compute_party_deadlines(const struct case_with_defendants  *c
     return GZ_OK;
 }
 
-static json_t *party_judgment_json(const struct case_with_defendants  *c,
-                                   const struct case_defendant        *d,
-                                   const struct served_decision_terms *orders)
+static json_t *judgment_for_defendant_json(const struct case_with_defendants  *c,
+                                           const struct case_defendant        *d,
+                                           const struct served_decision_terms *orders)
 {
     const struct docket_entry      *e = newest_decision_open_to_defendant(c, d);
     const struct decision_finality *force = &c->decoded.case_status.finality;
@@ -268,9 +269,9 @@ enum gz_err codefendant_documents_json(const struct case_with_defendants *c,
     return json_assign_or_fail_if_null(out, json_pack("{s:O}", "defendants", list));
 }
 
-static enum gz_err served_suit_details_json(const struct case_with_defendants *c,
-                                            const struct case_defendant *d, const json_t *rules,
-                                            json_t **out)
+static enum gz_err suit_details_for_served_defendant_json(const struct case_with_defendants *c,
+                                                          const struct case_defendant       *d,
+                                                          const json_t *rules, json_t **out)
 {
     DEFER(json_unref) json_t *draft = NULL, *defendants = json_array(), *agents = json_array();
     const struct filed_suit_defendant_view filed = case_data_for_defence_form(c, d->position);
@@ -294,8 +295,8 @@ static enum gz_err served_suit_details_json(const struct case_with_defendants *c
         PUT("last_days", defendant_deadlines_to_json(&days)),
         PUT_IF_ANY("proof_by", json_of_date_unless_unset(d->machine.evidence_by)),
         PUT("stage", defendant_case_stage_name(d->service_status.stage)),
-        PUT_IF_ANY("hearing", party_hearing_json(&d->service_status)),
-        PUT_IF_ANY("judgment", party_judgment_json(c, d, &orders)),
+        PUT_IF_ANY("hearing", hearing_for_defendant_json(&d->service_status)),
+        PUT_IF_ANY("judgment", judgment_for_defendant_json(c, d, &orders)),
         PUT_IF_ANY("appeal", appeal_for_defendant_json(c, d)),
         PUT("rulings", rulings_for_defendant_json(c, d)),
         PUT_IF_ANY("challenge", party_jurisdiction_challenge_state(c, d)),
@@ -319,7 +320,7 @@ enum gz_err defendant_suit_json(const struct party_session          *session,
     const json_t             *court =
         find_json_row_by_field(json_object_get(rules, "courts"), "code", c->suit.court);
     DEFER(json_unref) json_t *settlement = NULL;
-    if (d->is_served) TRY(served_suit_details_json(c, d, rules, &served));
+    if (d->is_served) TRY(suit_details_for_served_defendant_json(c, d, rules, &served));
     if (d->is_served) TRY(settlement_for_defendant_json(c, d, &settlement));
     for (size_t i = 0; i < session->accesses_n; i++)
         (void)json_array_append_new(seats,

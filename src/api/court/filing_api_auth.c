@@ -37,7 +37,7 @@ static enum gz_err store_nonce_if_unused(void *ctx, struct bytes keyid, struct b
     DEFER(db_rollback) struct db *open = NULL;
     TRY(db_begin_early(c->db));
     open = c->db;
-    TRY(nonce_store_if_unused(c->db, keyid, nonce, clock_now().s, until_s));
+    TRY(register_nonce_or_reject_replay(c->db, keyid, nonce, clock_now().s, until_s));
     open = NULL;
     return db_commit(c->db);
 }

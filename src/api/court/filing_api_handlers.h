@@ -6,7 +6,8 @@
 enum gz_err court_get_filing_rules(void *ctx, const struct http_request *r,
                                    struct http_reply *reply);
 enum gz_err court_get_health(void *ctx, const struct http_request *r, struct http_reply *reply);
-enum gz_err court_get_openapi(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err court_get_openapi_document(void *ctx, const struct http_request *r,
+                                       struct http_reply *reply);
 enum gz_err court_get_api_docs_page(void *ctx, const struct http_request *r,
                                     struct http_reply *reply);
 

@@ -22,7 +22,8 @@ enum gz_err court_get_health(void *ctx, const struct http_request *r, struct htt
     return reply_with_content(reply, "application/json", BYTES_LIT("{\"status\":\"ok\"}\n"));
 }
 
-enum gz_err court_get_openapi(void *ctx, const struct http_request *r, struct http_reply *reply)
+enum gz_err court_get_openapi_document(void *ctx, const struct http_request *r,
+                                       struct http_reply *reply)
 {
     (void)ctx, (void)r;
     return reply_with_content(reply, "application/json", court_documents[DOCUMENT].content);
@@ -35,7 +36,7 @@ enum gz_err court_get_api_docs_page(void *ctx, const struct http_request *r,
     return reply_with_content(reply, "text/html; charset=utf-8", court_documents[PAGE].content);
 }
 
-static enum gz_err add_member_directory_fields(const json_t *directory, struct buf *out)
+static enum gz_err append_chain_members_json_fields(const json_t *directory, struct buf *out)
 {
     const size_t n = json_dumpb(directory, NULL, 0, JSON_COMPACT | JSON_EMBED);
     if (n == 0) return GZ_OK;
@@ -62,7 +63,7 @@ static enum gz_err reply_with_filing_rules(const struct court_filing_rules *rule
     const size_t brace = bytes_find(rules->text, '{') + 1;
     TRY(reply_with_content(reply, "application/json", bytes_slice(rules->text, 0, brace)));
     TRY(add_capabilities_json_field(&reply->body));
-    TRY(add_member_directory_fields(o->court->directory, &reply->body));
+    TRY(append_chain_members_json_fields(o->court->directory, &reply->body));
     if (next_rules != NULL)
         TRY(buf_addf(&reply->body, "\"next_version\":%llu,",
                      (unsigned long long)next_rules->version));

@@ -19,7 +19,7 @@ static const struct route_handler handlers[] = {
     {"GET /v1/filings/{reference*}/receipt.pdf", court_get_receipt_pdf},
     {"GET /v1/filings/{reference*}/report.pdf", court_get_verification_report_pdf},
     {"GET /healthz", court_get_health},
-    {"GET /openapi.json", court_get_openapi},
+    {"GET /openapi.json", court_get_openapi_document},
     {"GET /docs", court_get_api_docs_page},
 };
 

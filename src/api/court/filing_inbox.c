@@ -115,7 +115,7 @@ static enum gz_err count_filing_in_its_inbox_tab(void *ctx, const struct filing_
     return GZ_OK;
 }
 
-static enum gz_err count_unsent_acceptance_notice(void *ctx, const struct filing_list_row *r)
+static enum gz_err count_filing_if_acceptance_notice_due(void *ctx, const struct filing_list_row *r)
 {
     struct inbox_counter *c = ctx;
     c->count_per_view[VIEW_NOTICE] += r->is_acceptance_notice_due;
@@ -148,7 +148,7 @@ enum gz_err inbox_count_filings_per_tab_json(const struct court_staff_context *d
                                             &c));
     TRY(filing_row_list_referred_to_judge(d->db, code, count_filing_if_referred_to_judge, &c));
     TRY(filing_list_index_each(d->court->index, d->db, code, registered,
-                               count_unsent_acceptance_notice, &c));
+                               count_filing_if_acceptance_notice_due, &c));
     size_t            appeals = 0;
     const enum gz_err e = appeal_list_count_pending(d, &appeals);
     if (e != GZ_MISSING) TRY(e);

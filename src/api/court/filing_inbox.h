@@ -4,11 +4,10 @@
 
 enum { DESK_LISTED_MAX = 1000 }; /* The most filings that one inbox list shows. */
 
-/* The inbox's tabs, as X(name, API name, Chinese label). A filing's tab shows what must be done
- * next, so it can differ from the filing's state: an approved filing stays "received" until its
- * case number arrives. A registered suit's tab depends on whether the user is a judge or a clerk.
- * The last tab overlaps the others: it lists filings with docket entries that were lost in a
- * database restore and must be entered again. */
+/* The inbox's tabs, as X(name, API name, Chinese label). A filing's tab shows what staff must do
+ * next. For example, an approved filing has its own tab until its case number arrives. For a
+ * registered suit, the tab depends on whether the user is a judge or a clerk. The last tab overlaps
+ * the others: it lists filings whose docket entries were lost in a database restore. */
 #define INBOX_VIEWS(X)                                                                             \
     X(DECIDE, "decide", "待审查")                                                                  \
     X(SUPPLEMENT, "supplement", "待补正")                                                          \

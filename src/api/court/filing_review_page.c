@@ -29,17 +29,17 @@
 
 /* Everything loaded to build the review page of one filing. */
 struct filing_review_context {
-    const struct court_staff_context  *desk;
-    struct filing_row                  filing;
-    struct court_filer                 filer;
-    enum inbox_tab                     inbox_view;
-    struct stored_verification_reports reports;
-    struct decoded_suit                decoded_suit;
-    json_t                            *filing_rules, *matching_lost_cases;
-    json_t                            *supplement_comparison;
+    const struct court_staff_context      *desk;
+    struct filing_row                      filing;
+    struct court_filer                     filer;
+    enum inbox_tab                         inbox_view;
+    struct stored_verification_reports     reports;
+    struct decoded_suit                    decoded_suit;
+    json_t                                *filing_rules, *matching_lost_cases;
+    json_t                                *supplement_comparison;
     /* The result of comparing the suit's statements with its verified evidence records. For a later
      * filing in an existing case, only the evidence is checked. */
-    struct suit_comparison             comparison;
+    struct suit_evidence_comparison_result comparison;
 };
 static void filing_review_context_fini(struct filing_review_context *l)
 {
@@ -55,9 +55,8 @@ static void filing_review_context_fini(struct filing_review_context *l)
 
 /* --- building the JSON sections of a filing's review page ------------------------------------- */
 
-/* Adds to one row of the evidence list its blockchain records with their recording times, but
- * without their field values. They come from `verification`, which was run today; the row's verdict
- * still dates from the time of filing. */
+/* Adds to one row of the evidence list the times at which its records were put on the blockchain.
+ * The times come from today's `verification`. The row's verdict is left as it was at filing. */
 static void add_evidence_recording_times(const json_t *verification, json_t *evidence_row)
 {
     const json_t *records = json_object_get(verification, "records");
@@ -175,8 +174,9 @@ static json_t *available_actions_json(const struct filing_review_context *l)
 }
 
 /* Returns the data for correcting a wrongly registered case: the values that the clerk may correct,
- * and whether a referral awaits the judge. Returns NULL if the filing is not a registered suit. */
-static json_t *registration_correction_json(const struct filing_review_context *l)
+ * and whether the clerk has passed the case to a judge for a ruling. NULL if the filing is not a
+ * registered suit. */
+static json_t *case_correction_options_json(const struct filing_review_context *l)
 {
     static const char *const referrals[] = {
         [REFERRAL_NONE] = "none", [REFERRAL_OPEN] = "open", [REFERRAL_DISMISSED] = "dismissed"};
@@ -241,7 +241,7 @@ static enum gz_err load_filing_for_review(struct filing_review_context *l, struc
                                                   l->filing_rules, &l->supplement_comparison);
 }
 
-static struct filing_review_input review_input_of_context(const struct filing_review_context *l)
+static struct filing_review_input build_filing_review_input(const struct filing_review_context *l)
 {
     return (struct filing_review_input){.filing = &l->decoded_suit.filing,
                                         .results = &l->decoded_suit.results,
@@ -255,7 +255,7 @@ static struct filing_review_input review_input_of_context(const struct filing_re
 static enum gz_err add_automatic_check_results_to_json(const struct filing_review_context *l,
                                                        json_t                             *out)
 {
-    const struct filing_review_input                     in = review_input_of_context(l);
+    const struct filing_review_input                     in = build_filing_review_input(l);
     DEFER(review_checklist_fini) struct review_checklist checks = {0};
     TRY(automatic_check_results_build(&in, &checks));
     json_t *members = json_pack(
@@ -336,7 +336,7 @@ static enum gz_err add_review_page_sections(const struct filing_review_context *
                    {"courts", courts_to_transfer_to_json(l)},
                    {"acts", available_actions_json(l)},
                    {"cases", json_incref(l->matching_lost_cases)},
-                   {"registration", registration_correction_json(l)},
+                   {"registration", case_correction_options_json(l)},
                    {"told", docket_entries_lost_in_restore_json(l)},
                    {"requests", pending_motions_json(l)}};
     int failed = 0;
@@ -361,7 +361,7 @@ enum gz_err filing_review_build_json(const struct court_staff_context *d, struct
      * if the disk is full. */
     if (!staff_court_is_appeal_court_for(d, &l.filing))
         (void)!supervision_record_reviewing_clerk(d, &l.filing);
-    const struct filing_review_input in = review_input_of_context(&l);
+    const struct filing_review_input in = build_filing_review_input(&l);
     const struct filing_content     *line = &l.decoded_suit.filing;
     const struct court_status       *status = &l.decoded_suit.status;
     TRY(review_checklist_build(&in, &points));
@@ -420,8 +420,8 @@ enum gz_err filing_review_read_file(const struct court_staff_context *d, struct 
     if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
     TRY(upload_find_in_filing(d->db, f.id, &digest, &u));
     TRY(loan_evidence_batch_exists_for_zip(d->db, f.id, u.id, &is_delivery));
-    /* Only a judge may read the ZIP in which a plaintiff delivered a loan's records, and only
-     * through app/court/desk/loan_records_download.h. */
+    /* The ZIP of loan records that a plaintiff sent is not served here. Only a judge may read it,
+     * through a separate download (app/court/desk/loan_records_download.h). */
     if (is_delivery) return GZ_MISSING;
     TRY(court_filer_load_by_id(d->court, d->db, f.filer_id, &filer));
     *media_type = safe_download_media_type(u.media_type);

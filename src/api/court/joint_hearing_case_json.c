@@ -10,9 +10,8 @@
 
 /* --- JSON for an undecided case: hearing attendance and the judge's findings ------------------ */
 
-/* Returns whether the judge may decide this issue without giving a reason. That holds for the
- * issues of collateral and costs, unless a defendant disputes them. The software never suggests a
- * finding on those two. */
+/* Returns whether the judge may decide this issue without giving a reason. That is allowed for the
+ * issues of collateral and costs, unless a defendant disputes them. */
 static bool is_decidable_without_reason(const struct case_dispute   *c,
                                         const struct disputed_issue *issue)
 {
@@ -21,8 +20,8 @@ static bool is_decidable_without_reason(const struct case_dispute   *c,
            dispute_combined_defendants_stance(c, issue) != DEFENCE_OBJECTS;
 }
 
-static json_t *issue_with_finding_json(const struct case_award     *a,
-                                       const struct disputed_issue *issue)
+static json_t *issue_with_finding_json(const struct case_award_calculation *a,
+                                       const struct disputed_issue         *issue)
 {
     return JSON_OBJECT_OF(
         PUT("key", issue->key), PUT("title", issue->title),

@@ -12,8 +12,9 @@
 #include "host/json_ref.h"
 #include "host/turn.h"
 
-static struct court_staff_context staff_context_of_call(const struct court_staff_api_context *s,
-                                                        struct db *db, const struct page_call *call)
+static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
+                                                            struct db              *db,
+                                                            const struct page_call *call)
 {
     return (struct court_staff_context){
         s->court, db, call->who, account_build_permission_request(&call->who, call->permit.act),
@@ -24,7 +25,7 @@ static enum gz_err get_cases_by_hearing_stage(void *ctx, struct page_call *call,
 {
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return case_list_by_hearing_stage(&d, answer);
 }
 
@@ -34,7 +35,7 @@ static enum gz_err get_joint_hearing_case(void *ctx, struct page_call *call, jso
     DB_SESSION(db, s->court->records->pool);
     DEFER(filing_row_fini) struct filing_row suit = {0};
     DEFER(dispute_fini) struct case_dispute  c = {0};
-    const struct court_staff_context         d = staff_context_of_call(s, db, call);
+    const struct court_staff_context         d = staff_context_for_request(s, db, call);
     const struct bytes                       name = {
                               call->path_values[0].p,
                               call->path_values[0].n + 1 + call->path_values[1].n,
@@ -51,16 +52,17 @@ static enum gz_err load_joint_hearing_from_request(const struct court_staff_api_
                                                    struct cases_heard_together          *out)
 {
     DB_SESSION(db, s->court->records->pool);
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     return cases_heard_together_load(&d, json_object_get(call->body, "cases"), out, &call->why);
 }
 
-static enum gz_err post_judgment_drafts_zip(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_download_judgment_drafts_zip(void *ctx, struct page_call *call,
+                                                     json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
-    const struct court_staff_context d = staff_context_of_call(s, db, call);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
     (void)answer;
     TRY(cases_heard_together_load(&d, json_object_get(call->body, "cases"), &sitting, &call->why));
     TRY(judgment_drafts_write_zip(&d, &sitting, &call->reply->body, &call->why));
@@ -113,7 +115,7 @@ static enum gz_err post_upload_stamped_judgment(void *ctx, struct page_call *cal
         return refuse(&call->why, GZ_MALFORMED, "未收到文件或文件为空：请选择判决书的 PDF");
     TRY(uploaded_judgment_read(pdf, &paper, &call->why));
     DB_SESSION(db, s->court->records->pool);
-    struct court_staff_context d = staff_context_of_call(s, db, call);
+    struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(uploaded_judgment_find_case(&d, &sitting, &paper, &judged, &call->why));
     if (paper.heading.is_draft && !json_member_bool(call->body, "despite_draft"))
         return page_write_problem(
@@ -125,7 +127,7 @@ static enum gz_err post_upload_stamped_judgment(void *ctx, struct page_call *cal
 const struct page_route sitting_page_routes[] = {
     {"GET /api/judgments", get_cases_by_hearing_stage},
     {"GET /api/cases/{organisation}/{reference}/sitting", get_joint_hearing_case},
-    {"POST /api/judgments/drafts", post_judgment_drafts_zip},
+    {"POST /api/judgments/drafts", post_download_judgment_drafts_zip},
     {"POST /api/judgments/sealed", post_upload_stamped_judgment},
 };
 const size_t sitting_page_routes_n = COUNT_OF(sitting_page_routes);

@@ -77,7 +77,7 @@ enum gz_err judgment_drafts_write_zip(const struct court_staff_context  *d,
     TRY(buf_add(&b.omitted, mark));
     for (size_t i = 0; i < s->n; i++) TRY(add_judgment_draft_to_bundle(d, &s->suits[i], &b));
     if (b.n == 0)
-        return append_error_else_refusal_code(
+        return refusal_code_unless_append_failed(
             buf_add(why, bytes_slice(buf_bytes(&b.omitted), mark.n, b.omitted.n)), GZ_CONFLICT);
     if (b.n < s->n)
         files[n++] =

@@ -224,7 +224,8 @@ static enum gz_err add_suit_to_overdue_list(const struct overdue_table          
     TRY(filing_row_get_by_id(c->desk->db, s->suit_id, &f));
     TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
     TRY(supervision_append_responsible_staff_name(c->desk, s, &person));
-    /* After a transfer, the old court must not read the supplements that the new court received. */
+    /* If the suit was transferred to another court, the first court sees only the original filing,
+     * without the material that the plaintiff added later. */
     const bool is_here = bytes_eq(s->court, bytes_str(f.court));
     TRY(is_here ? merged_filing_decode(c->desk, &f, &line)
                 : filing_content_read(c->desk, &f, &line));

@@ -46,7 +46,7 @@ static json_t *recalculated_claim_json(const struct recalculated_claim *from_rec
         PUT("is_penalty_assumed", from_findings->is_penalty_assumed));
 }
 
-enum gz_err recalculated_claim_summary_json(const struct case_award *a, json_t **out)
+enum gz_err recalculated_claim_summary_json(const struct case_award_calculation *a, json_t **out)
 {
     DEFER(recalculated_claim_fini) struct recalculated_claim recorded = {0};
     if (!a->has_claim)
@@ -73,7 +73,7 @@ static json_t *interest_accruals_json(const struct judgment_award *award)
     return list;
 }
 
-json_t *proposed_award_json(const struct case_award *a)
+json_t *proposed_award_json(const struct case_award_calculation *a)
 {
     const struct judgment_award *award = &a->award;
     const size_t                 open_n = a->undecided_issues_n + (a->open_repayments_n > 0);
@@ -99,7 +99,7 @@ enum gz_err reply_with_calculation_sheet(const struct case_dispute    *c,
                                          enum calculation_sheet_format format,
                                          struct page_call             *call)
 {
-    DEFER(case_award_fini) struct case_award                           award = {0};
+    DEFER(case_award_fini) struct case_award_calculation               award = {0};
     DEFER(award_calculation_sheet_fini) struct award_calculation_sheet sheet = {0};
     DEFER(fonts_close) struct fonts                                   *fonts = NULL;
     TRY(case_award_calculate(c, &award));

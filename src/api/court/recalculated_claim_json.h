@@ -6,10 +6,10 @@
 
 /* Sets *out to a new JSON object with the claim as the court recalculates it (API schema
  * ContestSum). */
-enum gz_err recalculated_claim_summary_json(const struct case_award *a, json_t **out);
+enum gz_err recalculated_claim_summary_json(const struct case_award_calculation *a, json_t **out);
 /* Returns a new JSON object with what a judgment would award (API schema Award), or NULL if out of
  * memory. */
-json_t     *proposed_award_json(const struct case_award *a);
+json_t     *proposed_award_json(const struct case_award_calculation *a);
 
 enum calculation_sheet_format { SHEET_AS_JSON, SHEET_AS_PDF };
 /* Replies with the sheet that shows how the court calculates the claim, as a file in the given

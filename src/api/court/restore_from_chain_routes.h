@@ -1,10 +1,10 @@
-/* Routes for importing the court platform's own submissions from the chain. After its database is
- * restored from an older backup, the platform publishes nothing until this import is done
+/* Routes that recover from the blockchain the entries that the court platform's database lost in a
+ * restore from a backup. Until this import is done, the platform writes nothing to the chain
  * (app/evidence/import_submissions.h).
  *
- *   POST /control/import: runs the import from the local socket (api/import_route.h)
- *   GET /api/chain: the fields of court_chain_sync_status_json and "may_import", for the web UI
- *   POST /api/import {"confirmed","unnoted"}: imports if "confirmed" is true, else only counts */
+ * POST /control/import: runs the import from the local socket
+ * GET /api/chain: whether entries are missing, and whether the user may import them
+ * POST /api/import {"confirmed","unnoted"}: imports if "confirmed" is true, else only counts */
 #pragma once
 #include "api/court/court_staff_commands.h"
 #include "api/page_site.h"

@@ -11,8 +11,8 @@
 
 /* Sets *out to the case's common header fields together with the fields of `fields`. Takes
  * ownership of `fields`. */
-static enum gz_err merge_with_case_header(const struct case_with_defendants *c, json_t *fields,
-                                          json_t **out)
+static enum gz_err add_case_header_to_page_json(const struct case_with_defendants *c,
+                                                json_t *fields, json_t **out)
 {
     DEFER(json_unref) json_t *own = fields, *page = NULL;
     TRY(case_page_header_json(c, &page));
@@ -84,10 +84,10 @@ static json_t *ruling_with_service_json(const struct decoded_suit *c, const stru
         PUT("parties", ruling_service_dates_json(c, e)));
 }
 
-/* Lists an undecided case's rulings, newest first, each with the dates of its service on the
- * parties. Of the miscellaneous rulings (RULING_OTHER) only the newest is listed, because service
- * is tracked only for that one. A remand is left out, because the appeal court serves it. The list
- * is empty for a decided case. */
+/* Lists an undecided case's rulings, newest first, each with the dates on which the parties were
+ * served. The list is empty for a decided case. It leaves out:
+ * - a remand, because the appeal court serves it;
+ * - older rulings of the kind RULING_OTHER, because service is tracked only for the newest. */
 static json_t *rulings_with_service_json(const struct decoded_suit *c)
 {
     const struct court_case_progress *progress = &c->status.progress;
@@ -111,7 +111,7 @@ static json_t *jurisdiction_status_json(const struct decoded_suit *c)
         [JURISDICTION_APPEALED] = "appealed",      [JURISDICTION_TO_TRANSFER] = "to_transfer",
         [JURISDICTION_MOVED_OFF_PLATFORM] = "left"};
     const struct jurisdiction_dispute_status j =
-        jurisdiction_dispute_status_on(&c->status.progress, c->today);
+        jurisdiction_dispute_status_on_day(&c->status.progress, c->today);
     const bool                has_court = j.ruling != NULL && j.ruling->court[0] != 0;
     struct filing_rules_court row;
     return JSON_OBJECT_OF(PUT("stage", stages[j.stage]),
@@ -123,7 +123,7 @@ static json_t *jurisdiction_status_json(const struct decoded_suit *c)
 
 enum gz_err rulings_page_build_json(const struct case_with_defendants *c, json_t **out)
 {
-    return merge_with_case_header(
+    return add_case_header_to_page_json(
         c,
         JSON_OBJECT_OF(PUT("challenges", jurisdiction_objections_json(c)),
                        PUT("rulings", rulings_with_service_json(&c->decoded)),
@@ -179,7 +179,7 @@ enum gz_err attendance_page_build_json(const struct case_with_defendants *c, jso
     DEFER(judgment_obstacles_fini) struct judgment_obstacles obstacles = {0};
     if (is_on_trial)
         TRY(judgment_obstacles_find(c, (struct inputs_missing_for_award_amount){0}, &obstacles));
-    return merge_with_case_header(
+    return add_case_header_to_page_json(
         c,
         JSON_OBJECT_OF(PUT_IF(hearing != NULL, "hearing_on", hearing->occurs_on),
                        PUT("is_due", (bool)(is_on_trial && hearing != NULL &&

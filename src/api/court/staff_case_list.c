@@ -12,7 +12,7 @@
 
 /* The groups of the court staff's case lists. The first three sort cases by their next step. They
  * are followed by one group for each stage of a joint hearing of many similar cases. */
-enum case_group {
+enum case_list_group {
     CASES_TO_DECIDE,
     CASES_HEARING,
     CASES_OTHERS,
@@ -20,7 +20,7 @@ enum case_group {
     CASE_GROUPS = CASES_JOINT_HEARING_FIRST + HEARING_STAGE_DONE
 };
 
-static const char *case_group_name(enum case_group group)
+static const char *case_group_name(enum case_list_group group)
 {
     static const char *const names[] = {"decide", "hearing", "others"};
     return group < CASES_JOINT_HEARING_FIRST
@@ -41,16 +41,15 @@ static void case_list_builder_fini(struct case_list_builder *g)
     for (size_t i = 0; i < CASE_GROUPS; i++) top_n_rows_fini(&g->rows[i]);
 }
 
-static enum case_group case_group_of_next_step(const struct cached_case_task *step)
+static enum case_list_group case_group_of_next_step(const struct cached_case_task *step)
 {
-    for (enum case_group group = 0; group < CASE_GROUPS; group++)
+    for (enum case_list_group group = 0; group < CASE_GROUPS; group++)
         if (strcmp(case_group_name(group), step->group) == 0) return group;
     return CASES_OTHERS;
 }
 
-static enum gz_err add_next_step_of_case_to_list_group(struct case_list_builder      *g,
-                                                       enum case_group                group,
-                                                       const struct cached_case_task *step)
+static enum gz_err add_case_step_to_group(struct case_list_builder *g, enum case_list_group group,
+                                          const struct cached_case_task *step)
 {
     if (g->is_judge && step->judge[0] != 0 && strcmp(step->judge, g->lister.desk.user.person) != 0)
         return GZ_OK;
@@ -59,32 +58,30 @@ static enum gz_err add_next_step_of_case_to_list_group(struct case_list_builder 
     return top_n_rows_add(&g->rows[group], bytes_str(step->sort_key), bytes_str(step->json));
 }
 
-/* Adds one case's hearings and next steps to the list. Only the steps for the user's role (judge or
- * clerk) are added. If the case would then not appear at all, one step of the other role is added
- * to the group "others". */
+/* Adds one case's hearings, and its next steps for the user's role (judge or clerk), to the list. A
+ * case that has only steps for the other role is listed once, in the group "others". */
 static enum gz_err add_case_to_groups(void *ctx, const struct filing_list_row *r)
 {
     struct case_list_builder *g = ctx;
     struct cached_case_task   step, waiting = {0};
     struct bytes              steps;
     bool                      is_shown = false;
-    if (r->is_follow_up || !listed_suit_belongs_in_case_list(r)) return GZ_OK;
-    TRY(listed_suit_next_steps(&g->lister, r, &steps));
+    if (r->is_follow_up || !suit_belongs_in_active_case_list(r)) return GZ_OK;
+    TRY(listed_suit_read_next_steps(&g->lister, r, &steps));
     while (cached_case_task_read_next(&steps, &step)) {
-        const enum case_group group = case_group_of_next_step(&step);
+        const enum case_list_group group = case_group_of_next_step(&step);
         if (group >= CASES_JOINT_HEARING_FIRST) {
-            TRY(add_next_step_of_case_to_list_group(g, group, &step));
+            TRY(add_case_step_to_group(g, group, &step));
         } else if (group == CASES_HEARING ||
                    strcmp(step.assignee_role, g->is_judge ? "judge" : "clerk") == 0) {
-            TRY(add_next_step_of_case_to_list_group(g, group, &step));
+            TRY(add_case_step_to_group(g, group, &step));
             is_shown = true;
         } else if (waiting.json == NULL) {
             waiting = step;
         }
     }
-    return is_shown || waiting.json == NULL
-               ? GZ_OK
-               : add_next_step_of_case_to_list_group(g, CASES_OTHERS, &waiting);
+    return is_shown || waiting.json == NULL ? GZ_OK
+                                            : add_case_step_to_group(g, CASES_OTHERS, &waiting);
 }
 
 static enum gz_err add_case_file_import_tasks(struct case_list_builder *g)
@@ -94,11 +91,11 @@ static enum gz_err add_case_file_import_tasks(struct case_list_builder *g)
     TRY(case_file_import_tasks_write_rows(&g->lister.desk, &text));
     for (struct bytes steps = buf_bytes(&text); cached_case_task_read_next(&steps, &step);
          g->import_tasks_n++)
-        TRY(add_next_step_of_case_to_list_group(g, CASES_TO_DECIDE, &step));
+        TRY(add_case_step_to_group(g, CASES_TO_DECIDE, &step));
     return GZ_OK;
 }
 
-static enum gz_err add_defendant_requests_to_rule_on(struct case_list_builder *g)
+static enum gz_err add_defendant_requests_awaiting_ruling(struct case_list_builder *g)
 {
     DEFER(json_unref) json_t        *work = NULL;
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -107,7 +104,7 @@ static enum gz_err add_defendant_requests_to_rule_on(struct case_list_builder *g
     JSON_EACH(row, json_object_get(work, "rows"))
         TRY(case_task_serialise_for_cache(row, row, &text));
     for (struct bytes steps = buf_bytes(&text); cached_case_task_read_next(&steps, &step);)
-        TRY(add_next_step_of_case_to_list_group(g, CASES_TO_DECIDE, &step));
+        TRY(add_case_step_to_group(g, CASES_TO_DECIDE, &step));
     return GZ_OK;
 }
 
@@ -130,13 +127,13 @@ enum gz_err case_list_by_next_step(const struct court_staff_context *d, size_t g
 {
     DEFER(case_list_builder_fini) struct case_list_builder g = {.lister.desk = *d};
     TRY(sort_cases_into_groups(&g, group_max, 1));
-    TRY(g.is_judge ? add_defendant_requests_to_rule_on(&g) : add_case_file_import_tasks(&g));
+    TRY(g.is_judge ? add_defendant_requests_awaiting_ruling(&g) : add_case_file_import_tasks(&g));
     DEFER(json_unref)
     json_t *answer =
         json_pack("{s:I, s:I}", "today", g.hearings_today, "to_judge",
                   (json_int_t)g.rows[CASES_JOINT_HEARING_FIRST + HEARING_STAGE_HEARD].total);
     TRY(json_put(answer, "to_import", json_integer(g.import_tasks_n)));
-    for (enum case_group group = 0; group < CASES_JOINT_HEARING_FIRST; group++)
+    for (enum case_list_group group = 0; group < CASES_JOINT_HEARING_FIRST; group++)
         TRY(json_put(answer, case_group_name(group), top_n_rows_json(&g.rows[group])));
     *out = json_incref(answer);
     return GZ_OK;
@@ -147,7 +144,7 @@ enum gz_err case_list_by_hearing_stage(const struct court_staff_context *d, json
     DEFER(case_list_builder_fini) struct case_list_builder g = {.lister.desk = *d};
     DEFER(json_unref) json_t                              *answer = json_object();
     TRY(sort_cases_into_groups(&g, 1, CASE_LIST_STAGE_MAX));
-    for (enum case_group group = CASES_JOINT_HEARING_FIRST; group < CASE_GROUPS; group++)
+    for (enum case_list_group group = CASES_JOINT_HEARING_FIRST; group < CASE_GROUPS; group++)
         TRY(json_put(answer, case_group_name(group), top_n_rows_json(&g.rows[group])));
     *out = json_incref(answer);
     return GZ_OK;

@@ -85,8 +85,8 @@ static enum gz_err add_uploaded_batch_to_list(void *ctx, const struct delivery *
 /* Returns the name prefix of the upload folders that the caller may see; empty means all folders.
  * An uploaded file may name customers of any sub-branch. So only staff with access to the whole
  * branch see all uploads, and others see their own. */
-static struct bytes visible_folder_prefix(const struct page_call *call,
-                                          char                    prefix_buffer[UPLOAD_PREFIX_SIZE])
+static struct bytes upload_folder_prefix_visible_to_user(const struct page_call *call,
+                                                         char prefix_buffer[UPLOAD_PREFIX_SIZE])
 {
     const bool is_all =
         permission_target_is_in_scope(&call->permit, &(struct permission_target){0});
@@ -104,8 +104,8 @@ static enum gz_err get_uploaded_batches(void *ctx, struct page_call *call, json_
     const struct batch_upload_request_context v = {p->bank, db};
     DEFER(json_unref) json_t                 *list = json_array();
     struct batch_list_builder                 l = {&v, list};
-    TRY(batch_file_delivery_list(db, visible_folder_prefix(call, own), (int64_t)before,
-                                 add_uploaded_batch_to_list, &l));
+    TRY(batch_file_delivery_list(db, upload_folder_prefix_visible_to_user(call, own),
+                                 (int64_t)before, add_uploaded_batch_to_list, &l));
     *answer = json_pack("{s:O, s:b}", "batches", list, "has_more",
                         json_array_size(list) == DELIVERY_PAGE);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -127,17 +127,19 @@ static enum gz_err get_known_file_name_prefixes(void *ctx, struct page_call *cal
     return json_assign_or_fail_if_null(answer, json_pack("{s:o}", "names", list));
 }
 
-static enum gz_err post_recognise_file_names(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_detect_batch_types_by_file_name(void *ctx, struct page_call *call,
+                                                        json_t **answer)
 {
     const struct batch_upload_page_context *p = ctx;
     const json_t                           *names = json_object_get(call->body, "names");
     json_t                                 *files = NULL;
     char                                    own[UPLOAD_PREFIX_SIZE];
     DB_SESSION(db, p->bank->pool);
-    const enum gz_err e = json_array_size(names) == 0 || json_array_size(names) > UPLOAD_BATCHES_MAX
-                              ? GZ_MALFORMED
-                              : batch_types_detect_by_name(
-                                    p->bank, db, names, visible_folder_prefix(call, own), &files);
+    const enum gz_err e =
+        json_array_size(names) == 0 || json_array_size(names) > UPLOAD_BATCHES_MAX
+            ? GZ_MALFORMED
+            : batch_types_detect_by_name(p->bank, db, names,
+                                         upload_folder_prefix_visible_to_user(call, own), &files);
     if (e == GZ_MALFORMED)
         return refuse_with_message(&call->why, e, "每次可提交 1 至 1000 个批量文件");
     TRY(e);
@@ -188,7 +190,7 @@ static enum gz_err build_batch_details_json(const struct batch_upload_request_co
 {
     uint64_t                  waiting = 0;
     DEFER(json_unref) json_t *out = uploaded_batch_json(p, d);
-    if (d->batch.id != 0) TRY(batch_count_unpublished_records(p->db, d->batch.id, &waiting));
+    if (d->batch.id != 0) TRY(batch_count_records_not_cosigned(p->db, d->batch.id, &waiting));
     TRY(json_put(out, "unpublished", json_integer((json_int_t)waiting)));
     TRY(add_file_format_details(field_mapping_of_upload(p, d), d->name, out));
     TRY(add_batch_report_summary(p, d->id, out));
@@ -219,7 +221,7 @@ static enum gz_err get_batch_report_rows(const struct batch_upload_request_conte
 
 /* Adds the header that names the download of rejected rows. The name is the uploaded file's with
  * the suffix 待改 (to be corrected), as in repayment_1-待改.xlsx. */
-static enum gz_err add_rejected_rows_file_name(const char *name, struct buf *headers)
+static enum gz_err add_file_name_header_for_rejected_rows(const char *name, struct buf *headers)
 {
     const char                *dot = strrchr(name, '.');
     const size_t               stem = dot == NULL ? strlen(name) : (size_t)(dot - name);
@@ -234,7 +236,7 @@ static enum gz_err send_rejected_rows_xlsx(const struct batch_upload_request_con
     const enum gz_err e = batch_report_rejected_workbook(p->bank, p->db, d->id, &call->reply->body);
     if (e == GZ_MISSING) return refuse_with_message(&call->why, e, "本批次未接收的行已删除");
     TRY(e);
-    TRY(add_rejected_rows_file_name(d->name, &call->reply->fields));
+    TRY(add_file_name_header_for_rejected_rows(d->name, &call->reply->fields));
     call->reply->status = 200;
     call->reply->content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
     return GZ_OK;
@@ -254,45 +256,46 @@ static enum gz_err find_uploaded_batch(struct db *db, struct page_call *call, st
     return e == GZ_MISSING ? refuse_with_message(&call->why, e, "批次不存在") : e;
 }
 
-enum batch_resource {
-    BATCH_RESOURCE_DETAILS,
-    BATCH_RESOURCE_REJECTED_ROWS,
-    BATCH_RESOURCE_WARNING_ROWS,
-    BATCH_RESOURCE_REJECTED_XLSX
+enum batch_report_part {
+    BATCH_PART_DETAILS,
+    BATCH_PART_REJECTED_ROWS,
+    BATCH_PART_WARNING_ROWS,
+    BATCH_PART_REJECTED_XLSX
 };
 
-static enum gz_err get_batch_resource(const struct batch_upload_page_context *p,
-                                      struct page_call *call, enum batch_resource resource,
-                                      json_t **answer)
+static enum gz_err get_batch_details_or_report_rows(const struct batch_upload_page_context *p,
+                                                    struct page_call                       *call,
+                                                    enum batch_report_part resource,
+                                                    json_t               **answer)
 {
     struct delivery d;
     DB_SESSION(db, p->bank->pool);
     const struct batch_upload_request_context v = {p->bank, db};
     TRY(find_uploaded_batch(db, call, &d));
-    if (resource == BATCH_RESOURCE_DETAILS) return build_batch_details_json(&v, &d, answer);
-    if (resource == BATCH_RESOURCE_REJECTED_XLSX) return send_rejected_rows_xlsx(&v, call, &d);
-    return get_batch_report_rows(
-        &v, call, d.id, resource == BATCH_RESOURCE_REJECTED_ROWS ? "rows" : "noticed", answer);
+    if (resource == BATCH_PART_DETAILS) return build_batch_details_json(&v, &d, answer);
+    if (resource == BATCH_PART_REJECTED_XLSX) return send_rejected_rows_xlsx(&v, call, &d);
+    return get_batch_report_rows(&v, call, d.id,
+                                 resource == BATCH_PART_REJECTED_ROWS ? "rows" : "noticed", answer);
 }
 
 static enum gz_err get_batch_details(void *ctx, struct page_call *call, json_t **answer)
 {
-    return get_batch_resource(ctx, call, BATCH_RESOURCE_DETAILS, answer);
+    return get_batch_details_or_report_rows(ctx, call, BATCH_PART_DETAILS, answer);
 }
 
 static enum gz_err get_rejected_rows(void *ctx, struct page_call *call, json_t **answer)
 {
-    return get_batch_resource(ctx, call, BATCH_RESOURCE_REJECTED_ROWS, answer);
+    return get_batch_details_or_report_rows(ctx, call, BATCH_PART_REJECTED_ROWS, answer);
 }
 
 static enum gz_err get_rows_with_warnings(void *ctx, struct page_call *call, json_t **answer)
 {
-    return get_batch_resource(ctx, call, BATCH_RESOURCE_WARNING_ROWS, answer);
+    return get_batch_details_or_report_rows(ctx, call, BATCH_PART_WARNING_ROWS, answer);
 }
 
 static enum gz_err get_rejected_rows_xlsx(void *ctx, struct page_call *call, json_t **answer)
 {
-    return get_batch_resource(ctx, call, BATCH_RESOURCE_REJECTED_XLSX, answer);
+    return get_batch_details_or_report_rows(ctx, call, BATCH_PART_REJECTED_XLSX, answer);
 }
 
 /* --- receiving uploaded batch files ----------------------------------------------------------- */
@@ -460,7 +463,7 @@ static enum gz_err post_submit_batches(void *ctx, struct page_call *call, json_t
 
 const struct page_route intake_page_routes[] = {
     {"GET /api/intake/names", get_known_file_name_prefixes},
-    {"POST /api/intake/names", post_recognise_file_names},
+    {"POST /api/intake/names", post_detect_batch_types_by_file_name},
     {"GET /api/intake/batches", get_uploaded_batches},
     {"GET /api/intake/batches/{id}", get_batch_details},
     {"GET /api/intake/batches/{id}/rows", get_rejected_rows},

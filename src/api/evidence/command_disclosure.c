@@ -11,7 +11,8 @@
 
 enum { ONE_LOAN_IN_S = 600, LOAN_ID_TEXT_SIZE = 24 };
 
-static enum gz_err conflict_if_same_account(void *wanted_account, int64_t account, struct time at)
+static enum gz_err fail_if_action_is_by_same_account(void *wanted_account, int64_t account,
+                                                     struct time at)
 {
     (void)at;
     return account == *(const int64_t *)wanted_account ? GZ_CONFLICT : GZ_OK;
@@ -19,12 +20,13 @@ static enum gz_err conflict_if_same_account(void *wanted_account, int64_t accoun
 
 /* Stores the action in the history of sensitive actions. GZ_CONFLICT: the same person took the same
  * action within the last ONE_LOAN_IN_S seconds, and nothing is stored. */
-static enum gz_err log_disclosure_or_refuse_quick_repeat(struct db                     *db,
-                                                         const struct sensitive_action *act)
+static enum gz_err log_disclosure_unless_recent_repeat(struct db                     *db,
+                                                       const struct sensitive_action *act)
 {
     struct sensitive_action recent = *act;
     recent.at.s -= ONE_LOAN_IN_S;
-    TRY(sensitive_actions_visit_since(db, &recent, conflict_if_same_account, &recent.account));
+    TRY(sensitive_actions_visit_since(db, &recent, fail_if_action_is_by_same_account,
+                                      &recent.account));
     return sensitive_action_add(db, act);
 }
 
@@ -38,12 +40,12 @@ enum gz_err command_disclose_loan(struct db *db, int64_t matter_id, const char *
     (void)snprintf(loan, sizeof loan, "%lld", (long long)matter_id);
     struct sensitive_action act = {ACT_EVIDENCE_DISCLOSE, loan, who->id, clock_now()};
     DB_BEGIN(db);
-    enum gz_err e = log_disclosure_or_refuse_quick_repeat(db, &act);
+    enum gz_err e = log_disclosure_unless_recent_repeat(db, &act);
     /* GZ_CONFLICT here means that this person has recently disclosed the same loan. That does not
      * count as another loan, so it is allowed. */
     if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
     act.target = "any loan";
-    e = log_disclosure_or_refuse_quick_repeat(db, &act);
+    e = log_disclosure_unless_recent_repeat(db, &act);
     if (e == GZ_CONFLICT) *why = "命令每 10 分钟只能披露一笔贷款：多笔贷款请在页面申请批量导出";
     return e == GZ_OK ? db_commit(db) : e;
 }

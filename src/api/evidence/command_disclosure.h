@@ -1,7 +1,6 @@
-/* Limits how much loan data the command line can disclose. Unmasked data of several loans counts as
- * an export, which a second person must approve in the web UI. So if staff must use real-name
- * accounts (setting `people: named`), a person's commands may disclose only one loan in ten
- * minutes. */
+/* Limits how much loan data the command line shows. Viewing several loans unmasked counts as an
+ * export, which needs a second person's approval in the web UI. So under the setting `people:
+ * named` (real-name accounts), a person's commands may show only one loan in ten minutes. */
 #pragma once
 #include "store/db/db.h"
 

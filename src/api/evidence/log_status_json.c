@@ -13,8 +13,8 @@ void log_seen_take(const struct bank *bank, struct log_seen *out)
 
 static const char *log_state_name(enum log_state s)
 {
-    /* The API's name for each value of enum log_state. LOG_HELD shares the name "asking" with
-     * LOG_ASKING, because in both states the evidence log does not yet accept entries. */
+    /* The API's name for each state of the evidence log. "asking" appears twice, because the API
+     * does not distinguish the two states in which the log does not yet accept entries. */
     static const char *const names[] = {"asking", "running", "contradicted", "failed", "asking"};
     return names[s];
 }
@@ -51,8 +51,8 @@ static json_t *witness_status_json(const struct log_witness_status    *witness,
 json_t *log_seen_json(const struct bank *bank, const struct log_seen *snapshot)
 {
     const struct log_status *s = &snapshot->log;
-    const unsigned needed = policy_count_witnesses_for_quorum(log_service_policy(bank->log));
-    json_t        *witnesses = json_array();
+    const unsigned           needed = policy_witness_quorum_size(log_service_policy(bank->log));
+    json_t                  *witnesses = json_array();
     for (size_t i = 0; i < s->witnesses_n; i++)
         (void)json_array_append_new(
             witnesses,

@@ -1,8 +1,8 @@
 #include "api/evidence/publishing_page.h"
 
-/* The texts of the banner that tells staff why publishing has stopped. Staff cannot fix the
- * problem, so each text says who can and where the instructions are. */
-static const struct outage_banner {
+/* The texts of the banner that tells staff why new records are no longer written to the blockchain.
+ * Staff cannot fix the problem, so each text says who can and where the instructions are. */
+static const struct blockchain_outage_banner {
     const char *name, *title, *remedy;
 } banners[] = {
     [PUBLISHING_COPY] = {"copy", "新记录暂不能完成存证：本行数据由旧副本恢复",
@@ -14,11 +14,11 @@ static const struct outage_banner {
     [PUBLISHING_REFUSED] = {"refused", "新记录暂不能完成存证：账本拒绝本行的交易",
                             "请运维人员按银行进程日志中 publish 的 alarm 排除故障，再重启进程"}};
 
-static enum gz_err get_publishing_outage_banner(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_blockchain_outage_banner(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct publishing_page *p = ctx;
-    const enum publishing_stop    stop = p->stop(p->ctx);
-    const struct outage_banner   *w = &banners[stop];
+    const struct publishing_page          *p = ctx;
+    const enum publishing_stop             stop = p->stop(p->ctx);
+    const struct blockchain_outage_banner *w = &banners[stop];
     (void)call;
     if (stop == PUBLISHING_GOES_ON) *answer = json_pack("{s:n}", "stop");
     else
@@ -29,6 +29,6 @@ static enum gz_err get_publishing_outage_banner(void *ctx, struct page_call *cal
 }
 
 const struct page_route publishing_page_routes[] = {
-    {"GET /api/publishing", get_publishing_outage_banner},
+    {"GET /api/publishing", get_blockchain_outage_banner},
 };
 const size_t publishing_page_routes_n = COUNT_OF(publishing_page_routes);

@@ -1,13 +1,13 @@
-/* The banner above every staff page that explains why new records are not being published to the
- * evidence log (data/api/pages/bank/publishing.json). */
+/* The banner above every staff page that explains why new records are not being written to the
+ * blockchain's evidence log (data/api/pages/bank/publishing.json). */
 #pragma once
 #include "api/page_site.h"
 
 enum publishing_stop {
     PUBLISHING_GOES_ON,
-    /* The bank's server was restored from a backup. It publishes nothing until an operator confirms
-     * that the original server is not still running, because two servers would fork the evidence
-     * log. */
+    /* The bank's server was restored from a backup. It writes nothing to the chain until an
+     * operator confirms that the original server is off, because two servers would fork the
+     * evidence log. */
     PUBLISHING_COPY,
     /* The bank's database is older than the evidence log. Restore a newer backup, or import the
      * missing entries from the log. */

@@ -42,7 +42,7 @@ static void signed_request_state_fini(struct signed_request_state *c)
 
 /* --- error replies to signed requests --------------------------------------------------------- */
 
-static enum gz_err reply_with_problem(struct signed_request_state *c, struct problem p)
+static enum gz_err reply_with_problem_json(struct signed_request_state *c, struct problem p)
 {
     p.request_id = c->request.id;
     api_request_count_refusal(&c->admission);
@@ -52,7 +52,7 @@ static enum gz_err reply_with_problem(struct signed_request_state *c, struct pro
 static enum gz_err refuse_signed_request(struct signed_request_state *c, enum problem_kind kind,
                                          const char *detail)
 {
-    return reply_with_problem(c, (struct problem){kind, .detail = detail});
+    return reply_with_problem_json(c, (struct problem){kind, .detail = detail});
 }
 
 static enum gz_err refuse_bad_signature(struct signed_request_state *c)
@@ -60,7 +60,7 @@ static enum gz_err refuse_bad_signature(struct signed_request_state *c)
     struct http_signature_result *s = &c->admission.signature;
     TRY(buf_add_byte(&s->detail, 0));
     c->reply->authenticate = "Signature";
-    return reply_with_problem(
+    return reply_with_problem_json(
         c, (struct problem){PROBLEM_SIGNATURE, http_signature_error_code(s->failed_rule),
                             .title = http_signature_error_title(s),
                             .caller_state = http_signature_key_rejection_reason(s),

@@ -1,5 +1,5 @@
 /* The HTTP listener at which registered systems submit evidence in signed requests. It
- * authenticates the caller, sets http_request.caller and runs the handlers of evidence_routes.h. */
+ * authenticates each caller, then passes the request on to the evidence API's handlers. */
 #pragma once
 #include "api/evidence/evidence_routes.h"
 #include "app/people/caller_gate.h"

@@ -23,10 +23,10 @@ static json_t *loan_number_or_null_json(const struct buf *number)
 }
 
 /* Appends a record that matches no loan to `rows`, unless the caller may not see the record. */
-static enum gz_err add_unmatched_row(const struct bank *bank, struct db *db,
-                                     const struct permission_request    *who,
-                                     const struct unmatched_loan_record *s,
-                                     int64_t report_cutoff_ms, json_t *rows)
+static enum gz_err add_unmatched_record_if_visible(const struct bank *bank, struct db *db,
+                                                   const struct permission_request    *who,
+                                                   const struct unmatched_loan_record *s,
+                                                   int64_t report_cutoff_ms, json_t *rows)
 {
     DEFER(unmatched_record_details_fini) struct unmatched_record_details n = {0};
     const struct unmatched_record_message *message = unmatched_record_message_of(s->reason);
@@ -82,7 +82,8 @@ static enum gz_err get_unmatched_records(void *ctx, struct page_call *call, json
     for (size_t n = 0; (e = unmatched_record_next(db, &q, &s)) == GZ_OK;
          n++, q.after_id = s.record_id) {
         if (n == UNMATCHED_EXAMINED_MAX || json_array_size(rows) == UNMATCHED_PAGE_ROWS) break;
-        TRY(add_unmatched_row(p->bank, db, &call->permit, &s, report_cutoff_ms, rows));
+        TRY(add_unmatched_record_if_visible(p->bank, db, &call->permit, &s, report_cutoff_ms,
+                                            rows));
     }
     if (e != GZ_OK && e != GZ_MISSING) return e;
     *answer = json_pack("{s:O, s:o}", "strays", rows, "next",

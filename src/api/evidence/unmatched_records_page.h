@@ -10,7 +10,7 @@ struct unmatched_records_page_context {
      * Beijing. */
     int                files_in_minute;
     void              *ctx;
-    /* Called when staff have entered a record by hand, so that it gets published to the evidence
+    /* Called after staff enter a record by hand, to start writing it to the blockchain's evidence
      * log. */
     void (*on_record_added)(void *ctx);
 };

@@ -209,7 +209,8 @@ static enum gz_err add_document_seal_rows(struct stamping_status_json_context *r
 
 static json_t *first_defendant_name_json(const struct suit_seal_checklist *s)
 {
-    const struct suit_party *first = s->n == 0 ? NULL : suit_facts_of(s->parsed)->defendants.first;
+    const struct suit_party *first =
+        s->n == 0 ? NULL : parsed_suit_get_facts(s->parsed)->defendants.first;
     return first == NULL || first->name.n == 0
                ? json_string("")
                : json_stringn((const char *)first->name.p, first->name.n);

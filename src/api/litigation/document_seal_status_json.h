@@ -1,5 +1,5 @@
-/* Encodes a suit's documents with the state of their official seals (盖章) and the available
- * actions: SealedSuit of data/api/pages/bank/seals.json. */
+/* Encodes as JSON whether each document of a suit bears the bank's official seal, and the actions
+ * that stamp it (schema SealedSuit in data/api/pages/bank/seals.json). */
 #pragma once
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "litigation/motion_state.h"

@@ -86,7 +86,7 @@ static enum gz_err append_filing_known_only_to_court(void                       
 enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out)
 {
     DEFER(json_unref) json_t *list = json_array();
-    TRY(filings_known_only_to_court_list_for_staff(db, append_filing_known_only_to_court, list));
+    TRY(filings_known_only_to_court_list_unresolved(db, append_filing_known_only_to_court, list));
     *out = json_incref(list);
     return GZ_OK;
 }
@@ -199,8 +199,8 @@ static enum gz_err add_loan_changes_to_task(const struct litigation_context *l,
     return suit_changes_add_to_json(&c, task);
 }
 
-static enum gz_err add_fee_payment_to_task(const struct litigation_context *l, const struct suit *s,
-                                           json_t *task)
+static enum gz_err add_unconfirmed_fee_to_task_json(const struct litigation_context *l,
+                                                    const struct suit *s, json_t *task)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     bool                                          has_entries;
@@ -224,7 +224,7 @@ static enum gz_err add_details_to_filing_tasks(const struct litigation_context *
             filing_staff_task_from_name(json_member_bytes(task, "task"));
         if (named != FILING_TASK_CHANGED && named != FILING_TASK_FEE) continue;
         TRY(suit_get(l->db, json_member_bytes(filing, "reference"), &s));
-        const enum gz_err e = (named == FILING_TASK_FEE ? add_fee_payment_to_task
+        const enum gz_err e = (named == FILING_TASK_FEE ? add_unconfirmed_fee_to_task_json
                                                         : add_loan_changes_to_task)(l, &s, task);
         if (e != GZ_ERASED) TRY(e);
     }

@@ -21,9 +21,9 @@ enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out);
 /* Adds "papers":[{"name","pdf": Base64}] to a result of filings_of_suits_json: the receipts of its
  * filings and the documents that the courts have issued. */
 enum gz_err filings_add_documents_to_json(const struct bank *bank, struct db *db, json_t *answer);
-/* Closes a staff task on a filing. request["task"] names it. request["reason"] is needed only to
- * proceed with a suit although its loan has changed. GZ_MISSING: the filing has no such task. For
- * other errors, *why says what to do. */
+/* Marks the filing's to-do task request["task"] as done. If the task warns that the loan has
+ * changed, request["reason"] must say why the suit goes ahead anyway. GZ_MISSING: the filing has no
+ * such task. For other errors, *why says what to do. */
 enum gz_err filing_finish_task(struct db *db, const struct account *by, struct bytes reference,
                                const json_t *request, struct buf *why);
 /* Adds details to the staff tasks in a result of filings_of_suits_json: what changed in the loan

@@ -62,8 +62,8 @@ static enum gz_err describe_repayment_split(struct loan_sums s, struct buf *out)
 
 void repayment_form_add_total_and_split_fields(struct form_field *fields, size_t n)
 {
-    static const struct form_condition by_books = {"split", {BY_BOOKS}};
-    size_t                             first = n;
+    static const struct form_field_display_condition by_books = {"split", {BY_BOOKS}};
+    size_t                                           first = n;
     for (size_t i = 0; i < n; i++)
         for (size_t k = 0; k < PARTS; k++) {
             if (strcmp(fields[i].key, part_fields[k].key) != 0) continue;
@@ -83,8 +83,9 @@ static int64_t form_amount_in_fen(const struct form *form, const char *key)
     return money_fen(sum);
 }
 
-/* Checks that the parts typed from the bank's books add up to the total, and describes the split.
- * `by_contract` is NULL if the contract gives no split. */
+/* Checks that the principal and interest amounts that staff typed in add up to the repayment's
+ * total, and describes that split. `by_contract` is the split that the loan contract prescribes, or
+ * NULL. */
 static enum gz_err check_typed_repayment_split(struct form            *form,
                                                const struct loan_sums *by_contract,
                                                struct buf *preview, struct buf *why)

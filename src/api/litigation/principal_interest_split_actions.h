@@ -14,9 +14,9 @@
  * array needs space for both. The fields for principal, interest and so on then appear only if the
  * user chooses to copy the split from the bank's books. */
 void        repayment_form_add_total_and_split_fields(struct form_field *fields, size_t n);
-/* Reads a repayment's total from the request. If the user chose the contract's split, sets
- * principal, interest and the other parts in `body`, a copy of call->body. Describes the split in
- * *preview. A body without `total` (older clients) stays unchanged. */
+/* Splits a repayment's total into principal and interest, and describes the split in *preview. If
+ * the user chose to split by the contract, the amounts are written to `body`, a copy of call->body.
+ * A body without `total`, as older clients send it, stays unchanged. */
 enum gz_err repayment_split_into_principal_interest(const struct litigation_context *l,
                                                     const struct loan_facts         *f,
                                                     struct page_call *call, json_t *body,

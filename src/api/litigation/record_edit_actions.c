@@ -276,8 +276,9 @@ static bool can_add_record_to_loan(const struct new_record_form_definition *a,
  * instead of a party. */
 static void add_debt_sale_fields(struct form_field *fields, size_t n)
 {
-    static const struct form_condition of_party = {"status", {"破产受理", "死亡", "注销"}},
-                                       of_sale = {"status", {"债权转让"}};
+    static const struct form_field_display_condition of_party = {"status",
+                                                                 {"破产受理", "死亡", "注销"}},
+                                                     of_sale = {"status", {"债权转让"}};
     if (n == 0) return;
     for (size_t i = 0; i < n; i++)
         if (bytes_starts(bytes_str(fields[i].key), BYTES_LIT("party."))) fields[i].when = &of_party;
@@ -379,9 +380,8 @@ static struct manual_record_context manual_record_context_of(const struct litiga
     return (struct manual_record_context){l->bank, l->db, &call->who, &call->permit, call->now};
 }
 
-/* Submits a loan's sale or write-off for review. Older clients send no field "buyer", and name the
- * buyer as the record's party or not at all. So "buyer" must be filled in only if the client sends
- * that field. */
+/* Submits a loan's sale or write-off for review. A sale must name its buyer. Older clients are
+ * exempt: they send no field "buyer", so the record's party, if any, is taken as the buyer. */
 static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigation_context *l,
                                                             const struct loan_facts         *f,
                                                             struct page_call                *call,
@@ -403,11 +403,11 @@ static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigat
         "buyer", json_member_str(body, buyer), "until", json_member_str(body, "notified_on"));
     if (request_body == NULL) return GZ_MEMORY;
     TRY(loan_deadlines_read(l, &call->permit, f->matter_id, date_in_beijing(call->now), &loan));
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request x = {.context = manual_record_context_of(l, call),
-                                                 .deadlines = &loan,
-                                                 .input = request_body,
-                                                 .why = &call->why};
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {.context = manual_record_context_of(l, call),
+                                        .deadlines = &loan,
+                                        .input = request_body,
+                                        .why = &call->why};
     TRY(read_form_field_upload(call, "file/1", &x.scan));
     TRY(request_loan_status_change(&x));
     memcpy(out->record_id, x.record, sizeof out->record_id);
@@ -435,7 +435,7 @@ static enum gz_err run_add_record_action(const struct litigation_context *l,
     TRY(copy_form_values_to_record(kind, a, body, call, fields));
     TRY(read_form_field_upload(call, "file/1", &added.files[0]));
     TRY(read_form_field_upload(call, "file/2", &added.files[1]));
-    return enter_loan_record(&x, &added, out->record_id, &call->why);
+    return enter_loan_record_by_hand(&x, &added, out->record_id, &call->why);
 }
 
 static enum gz_err dispatch_record_edit_action(const struct litigation_context *l,

@@ -238,7 +238,8 @@ enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **
 {
     DEFER(json_unref) json_t *suits = json_array();
     DEFER(json_unref) json_t *loans = json_array();
-    TRY(loans_in_default_each(l, add_overdue_loan_row, &(struct suit_list_builder){l, loans}));
+    TRY(for_each_unsued_loan_in_default(l, add_overdue_loan_row,
+                                        &(struct suit_list_builder){l, loans}));
     TRY(suit_list(l->db, add_suit_list_row, &(struct suit_list_builder){l, suits}));
     json_t *found = NULL;
     TRY(filings_known_only_to_court_json(l->db, &found));
@@ -316,8 +317,8 @@ static enum gz_err draft_suits_for_queued_loans(struct bulk_suit_drafting_state 
     return e;
 }
 
-static enum gz_err queue_loan_for_drafting(struct bulk_suit_drafting_state *x, struct bytes loan,
-                                           struct buf *why)
+static enum gz_err queue_loan_for_suit_drafting(struct bulk_suit_drafting_state *x,
+                                                struct bytes loan, struct buf *why)
 {
     x->queued_loans[x->n] = (struct parallel_draft_job){0};
     TRY(buf_add(&x->queued_loans[x->n].loan_identifier, loan));
@@ -333,11 +334,11 @@ static enum gz_err draft_suits_for_overdue_loans(struct bulk_suit_drafting_state
                                                  struct buf                      *why)
 {
     DEFER(json_unref) json_t *ids = json_array();
-    TRY(loans_in_default_each(x->l, collect_overdue_loan_id, ids));
+    TRY(for_each_unsued_loan_in_default(x->l, collect_overdue_loan_id, ids));
     JSON_EACH(item, ids) {
         struct matter m;
         TRY(matter_get_id(x->l->db, json_integer_value(item), &m));
-        TRY(queue_loan_for_drafting(x, bytes_str(m.handle), why));
+        TRY(queue_loan_for_suit_drafting(x, bytes_str(m.handle), why));
     }
     return GZ_OK;
 }
@@ -346,7 +347,8 @@ static enum gz_err draft_suits_for_selected_loans(struct bulk_suit_drafting_stat
                                                   const json_t *loans, struct buf *why)
 {
     x->is_user_selection = true;
-    JSON_EACH(loan, loans) TRY(queue_loan_for_drafting(x, bytes_str(json_string_value(loan)), why));
+    JSON_EACH(loan, loans)
+        TRY(queue_loan_for_suit_drafting(x, bytes_str(json_string_value(loan)), why));
     return GZ_OK;
 }
 
@@ -365,7 +367,7 @@ enum gz_err suit_draft_command_json(const struct litigation_context *l, const st
                                     .typed_fields = json_object_get(request, "answers"),
                                     .override_reasons = json_object_get(request, "decisions")};
     const enum gz_err e = loans != NULL ? draft_suits_for_selected_loans(x, loans, why)
-                          : no != NULL  ? queue_loan_for_drafting(x, bytes_str(no), why)
+                          : no != NULL  ? queue_loan_for_suit_drafting(x, bytes_str(no), why)
                                         : draft_suits_for_overdue_loans(x, why);
     const enum gz_err last = draft_suits_for_queued_loans(x, why);
     if (e == GZ_OK && last == GZ_OK) *out = json_pack("{s:O}", "drafts", x->rows);

@@ -1,4 +1,4 @@
-/* Encodes suits as JSON for the commands of suit_commands.h. All results are new references. */
+/* Builds the JSON responses of the commands that list, show and draft suits, as new references. */
 #pragma once
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/litigation/litigation_context.h"
@@ -30,8 +30,7 @@ enum gz_err suit_show_command_json(const struct litigation_context *l, struct by
 enum gz_err suit_show_many_command_json(const struct litigation_context *l,
                                         const json_t *references, bool with_documents, json_t **out,
                                         struct buf *why);
-/* Drafts suits for the loans that the request names, like the command "draft" of POST
- * /control/cases. If the request has "loans", a list of loan IDs, the response reports on each of
- * them. */
+/* Runs the command that drafts suits for the loans that the request names. If the request has
+ * "loans", a list of loan IDs, the response reports on each of them. */
 enum gz_err suit_draft_command_json(const struct litigation_context *l, const struct account *by,
                                     const json_t *request, json_t **out, struct buf *why);

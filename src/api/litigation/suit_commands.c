@@ -75,9 +75,10 @@ static enum gz_err run_suit_review_command(const struct suit_command_context *c,
 
 /* --- commands that check, stamp, file and follow up a suit at the court ----------------------- */
 
-static enum gz_err run_court_precheck_command(const struct suit_command_context *c,
-                                              const struct account *who, const json_t *request,
-                                              json_t **answer, struct buf *why)
+static enum gz_err run_command_to_validate_suit_at_court(const struct suit_command_context *c,
+                                                         const struct account              *who,
+                                                         const json_t *request, json_t **answer,
+                                                         struct buf *why)
 {
     (void)who;
     return suit_precheck_at_court(c->l, c->site->court,
@@ -215,7 +216,7 @@ static const struct {
             {"POST /control/cases:approve", run_suit_review_command, false},
             {"POST /control/cases:return", run_suit_review_command, false},
             {"POST /control/cases:drop", run_suit_review_command, false},
-            {"POST /control/cases:check", run_court_precheck_command, true},
+            {"POST /control/cases:check", run_command_to_validate_suit_at_court, true},
             {"POST /control/cases:seal", run_command_to_stamp_suit_documents, false},
             {"POST /control/cases:file", run_file_suit_command, true},
             {"POST /control/cases:status", run_suit_status_command, false},

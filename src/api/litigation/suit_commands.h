@@ -47,7 +47,7 @@ struct case_site {
     bool (*wants_import)(void *ctx);
     enum gz_err (*import)(void *ctx, const json_t *order, json_t **answer);
 };
-/* Handler for http_route "/control/cases", ctx = struct case_site *. A refusal's detail says what
- * to do. */
+/* Handles the suit commands sent to /control/cases. `ctx` is a struct case_site *. An error
+ * response tells the user what to do. */
 enum gz_err suit_commands_handle_request(void *ctx, const struct http_request *r,
                                          struct http_reply *reply);

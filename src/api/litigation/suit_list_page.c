@@ -75,7 +75,7 @@ static enum gz_err validate_and_select_loan_to_draft(const struct litigation_con
     return json_append(chosen, json_string(loan_id));
 }
 
-static enum gz_err check_bulk_draft_request(const json_t *body, struct buf *why)
+static enum gz_err validate_request_to_draft_suits(const json_t *body, struct buf *why)
 {
     const json_t *loans = json_object_get(body, "loans"),
                  *decisions = json_object_get(body, "decisions");
@@ -96,7 +96,7 @@ static enum gz_err draft_suits_for_loans(void *ctx, struct page_call *call, json
     DEFER(json_unref) json_t              *request = json_pack("{s:O}", "loans", chosen);
     struct list_summary_rebuild_result     r = {0};
     TRY(litigation_pages_require_feature_available(p, call));
-    TRY(check_bulk_draft_request(call->body, &call->why));
+    TRY(validate_request_to_draft_suits(call->body, &call->why));
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     JSON_EACH(loan, loans)

@@ -26,7 +26,7 @@ static const char *why_alarm_note_refused(enum gz_err e)
     return "处理记录写入磁盘失败，告警未结束：请检查数据目录的空间与权限后重新登记";
 }
 
-static enum gz_err refuse_alarm_note(enum gz_err e, struct http_reply *reply)
+static enum gz_err reply_with_alarm_note_error(enum gz_err e, struct http_reply *reply)
 {
     DEFER(json_unref)
     json_t *problem = json_pack("{si ss ss ss}", "status", err_status(e), "code", err_name(e),
@@ -62,7 +62,7 @@ enum gz_err alarm_handle_control_request(void *ctx, const struct http_request *r
     enum gz_err               e = alarm_note_decode(request, &note);
     if (e == GZ_OK) e = alarm_acknowledge_with_note(&note);
     return e == GZ_OK ? reply_with_alarms(alarm_encode_standing(), reply)
-                      : refuse_alarm_note(e, reply);
+                      : reply_with_alarm_note_error(e, reply);
 }
 
 enum gz_err alarm_handle_status_request(void *ctx, const struct http_request *r,

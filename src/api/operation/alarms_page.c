@@ -28,13 +28,13 @@ static const struct {
 static const struct form_field note_fields[] = {
     {"reason", "处理情况", TYPED_LONG, .hint = "请勿填写客户信息或密码"}, {0}};
 
-struct alarms_view {
+struct alarms_page_data {
     const struct page_call *call;
     struct alarm_list       list;
     json_t                 *indicators, *notes;
 };
 
-static void alarms_view_fini(struct alarms_view *v)
+static void alarms_view_fini(struct alarms_page_data *v)
 {
     alarm_list_fini(&v->list);
     json_decref(v->indicators);
@@ -72,7 +72,7 @@ static json_t *alarm_history_event_json(const char *at, const char *label, const
 
 /* Returns an alarm's history, newest first. If a note could not be written to disk, only its author
  * and time are shown. */
-static json_t *alarm_history_json(const struct alarms_view *v, const struct alarm *a)
+static json_t *alarm_history_json(const struct alarms_page_data *v, const struct alarm *a)
 {
     char    since[TIME_TEXT_SIZE], noted[TIME_TEXT_SIZE];
     json_t *story = json_array();
@@ -94,7 +94,7 @@ static json_t *alarm_history_json(const struct alarms_view *v, const struct alar
     return story;
 }
 
-static json_t *alarm_actions_json(const struct alarms_view *v, const struct alarm *a)
+static json_t *alarm_actions_json(const struct alarms_page_data *v, const struct alarm *a)
 {
     if (!account_role_allows(&v->call->who, ACT_ALARM_NOTE)) return json_array();
     const struct ui_action_button note = {
@@ -126,7 +126,7 @@ static json_t *alarm_state_text(const struct alarm *a, const json_t *indicator)
                            : json_sprintf("%s色%s", alarm_level_label(a->level), noted);
 }
 
-static json_t *alarm_item_json(const struct alarms_view *v, const struct alarm *a)
+static json_t *alarm_item_json(const struct alarms_page_data *v, const struct alarm *a)
 {
     const struct alarm_row *row = alarm_row_of(a->code);
     const json_t           *indicator = indicator_row_for_alarm(v->indicators, a);
@@ -142,7 +142,7 @@ static json_t *alarm_item_json(const struct alarms_view *v, const struct alarm *
         PUT("story", alarm_history_json(v, a)));
 }
 
-static json_t *alarms_by_level_json(const struct alarms_view *v)
+static json_t *alarms_by_level_json(const struct alarms_page_data *v)
 {
     DEFER(json_unref) json_t *groups = json_array();
     for (enum alarm_level level = ALARM_RED; level > ALARM_NONE; level--) {
@@ -158,7 +158,7 @@ static json_t *alarms_by_level_json(const struct alarms_view *v)
 
 /* Counts the alarms of the levels red and orange that concern one of these staff roles and have no
  * operator's note yet. */
-static size_t count_urgent_alarms(const struct alarms_view *v, unsigned roles)
+static size_t count_urgent_alarms(const struct alarms_page_data *v, unsigned roles)
 {
     size_t n = 0;
     for (const struct alarm *a = v->list.alarms; a < v->list.alarms + v->list.n; a++) {
@@ -169,7 +169,7 @@ static size_t count_urgent_alarms(const struct alarms_view *v, unsigned roles)
     return n;
 }
 
-static json_t *alarms_page_title(const struct alarms_view *v, size_t own_role_count)
+static json_t *alarms_page_title(const struct alarms_page_data *v, size_t own_role_count)
 {
     const size_t urgent = count_urgent_alarms(v, ALARM_ALL_ROLES);
     if (v->list.n == 0) return json_string("暂无告警");
@@ -182,9 +182,9 @@ static json_t *alarms_page_title(const struct alarms_view *v, size_t own_role_co
 
 static enum gz_err get_alarms(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct alarms_page_context          *p = ctx;
-    DEFER(json_unref) json_t                  *sample = take_metrics_and_alarms_sample();
-    DEFER(alarms_view_fini) struct alarms_view v = {.call = call};
+    const struct alarms_page_context               *p = ctx;
+    DEFER(json_unref) json_t                       *sample = take_metrics_and_alarms_sample();
+    DEFER(alarms_view_fini) struct alarms_page_data v = {.call = call};
     TRY(alarm_list_init(&v.list));
     v.indicators = indicator_rows_json(json_object_get(sample, "indicators"));
     v.notes = v.list.n == 0 ? NULL : alarm_read_operator_notes();

@@ -7,19 +7,19 @@
 #include "host/json_type_conversions.h"
 #include "litigation/working_day_calendar.h"
 
-struct procedure_fact_list_builder {
-    const struct procedure_view  *view;
-    const struct compliance_case *procedure_case;
-    json_t                       *facts;
+struct case_detail_rows_builder {
+    const struct compliance_page_context *view;
+    const struct compliance_case         *procedure_case;
+    json_t                               *facts;
     /* The text of the detail row that is being built for the page. */
-    struct buf                   *text;
-    bool                          is_for_customer;
+    struct buf                           *text;
+    bool                                  is_for_customer;
 };
 
-/* Appends `text` to the value being built, and adds the result to the page as a line labelled
- * `name`. An empty value is left out. */
-static enum gz_err append_labelled_fact(const struct procedure_fact_list_builder *s,
-                                        const char *name, const char *text)
+/* Adds a row labelled `name` to the page. Its value is the content of the buffer s->text followed
+ * by `text`, and the buffer is then emptied. An empty row is left out. */
+static enum gz_err append_detail_row(const struct case_detail_rows_builder *s, const char *name,
+                                     const char *text)
 {
     TRY(buf_add_str(s->text, text));
     if (s->text->n == 0) return GZ_OK;
@@ -28,65 +28,64 @@ static enum gz_err append_labelled_fact(const struct procedure_fact_list_builder
     return json_append(s->facts, fact);
 }
 
-static void set_field_of_last_fact(const struct procedure_fact_list_builder *s, const char *key,
-                                   json_t *value)
+static void set_field_of_last_detail_row(const struct case_detail_rows_builder *s, const char *key,
+                                         json_t *value)
 {
     json_object_set_new(json_array_get(s->facts, json_array_size(s->facts) - 1), key, value);
 }
 
-static enum gz_err add_regulator_report_fact(const struct procedure_fact_list_builder *s,
-                                             const char *to, const char *title)
+static enum gz_err add_due_regulator_report_row(const struct case_detail_rows_builder *s,
+                                                const char *to, const char *title)
 {
     DEFER(wiped_buf_fini) struct buf draft = {0};
     TRY(buf_add_all(s->text, "向", to, "报送"));
-    TRY(append_labelled_fact(s, "须报送", title));
+    TRY(append_detail_row(s, "须报送", title));
     TRY(compliance_draft_regulator_report(s->view->user.db, s->procedure_case,
                                           s->view->user.permit.head_branch, to, title, &draft));
-    set_field_of_last_fact(s, "draft", json_stringn((const char *)draft.p, draft.n));
+    set_field_of_last_detail_row(s, "draft", json_stringn((const char *)draft.p, draft.n));
     return GZ_OK;
 }
 
-static enum gz_err add_grievance_facts(const struct procedure_fact_list_builder *s)
+static enum gz_err add_grievance_detail_rows(const struct case_detail_rows_builder *s)
 {
     static const char *const authorities[] = {
         [VIA_PBC] = "人民银行", [VIA_NFRA] = "金融监管局", [VIA_PCAC] = "中国支付清算协会"};
     const struct procedure *p = &s->procedure_case->state_machine;
     char                    day[DATE_TEXT_SIZE];
     if (p->grievance.appeal_deadline != 0)
-        TRY(append_labelled_fact(s, "其他途径",
-                                 "可申请调解、仲裁，提起诉讼，或向人民银行、金融监管局反映"));
-    if (s->is_for_customer)
-        return append_labelled_fact(s, "请注意", "如有诉讼，法院的期限照常计算");
+        TRY(append_detail_row(s, "其他途径",
+                              "可申请调解、仲裁，提起诉讼，或向人民银行、金融监管局反映"));
+    if (s->is_for_customer) return append_detail_row(s, "请注意", "如有诉讼，法院的期限照常计算");
     if (grievance_is_late(p, procedure_day_of(s->view->now.s)))
-        TRY(append_labelled_fact(s, "办理时效", "已超过承诺的答复期限"));
+        TRY(append_detail_row(s, "办理时效", "已超过承诺的答复期限"));
     if (p->state == GRIEVANCE_CLOSED)
-        TRY(append_labelled_fact(s, "至少保存至",
-                                 date_encode(grievance_keep_until(p->last_event_at.s), day)));
+        TRY(append_detail_row(s, "至少保存至",
+                              date_encode(grievance_keep_until(p->last_event_at.s), day)));
     if (p->state < GRIEVANCE_ANSWERED || authorities[p->grievance.channel] == NULL ||
         !procedure_may_read_case_texts(s->view, s->procedure_case))
         return GZ_OK;
-    return add_regulator_report_fact(s, authorities[p->grievance.channel], "办理情况报告");
+    return add_due_regulator_report_row(s, authorities[p->grievance.channel], "办理情况报告");
 }
 
-static enum gz_err add_compensation_facts(const struct procedure_fact_list_builder *s)
+static enum gz_err add_compensation_detail_rows(const struct case_detail_rows_builder *s)
 {
     const struct compensation_claim *c = &s->procedure_case->state_machine.compensation;
     if (compliance_case_is_compensation_fund(&s->procedure_case->row)) {
         TRY(append_yuan_amount(c->fund_fen, s->text));
-        return append_labelled_fact(s, "余额", c->fund_fen < 0 ? "（本行垫付，须补足）" : "");
+        return append_detail_row(s, "余额", c->fund_fen < 0 ? "（本行垫付，须补足）" : "");
     }
-    TRY(append_labelled_fact(
+    TRY(append_detail_row(
         s, "来自投诉", json_member_str(json_array_get(s->procedure_case->events, 0), "grievance")));
     TRY(append_yuan_amount(c->claimed_fen, s->text));
-    TRY(append_labelled_fact(s, "申请金额", ""));
+    TRY(append_detail_row(s, "申请金额", ""));
     if (c->approver.n == 0 &&
         (s->is_for_customer || s->procedure_case->state_machine.state != COMPENSATION_FOUND))
         return GZ_OK;
     TRY(append_yuan_amount(c->amount_fen, s->text));
-    return append_labelled_fact(s, "补偿金额", s->is_for_customer ? "。如不同意，可以投诉" : "");
+    return append_detail_row(s, "补偿金额", s->is_for_customer ? "。如不同意，可以投诉" : "");
 }
 
-static enum gz_err add_incident_facts(const struct procedure_fact_list_builder *s)
+static enum gz_err add_incident_detail_rows(const struct case_detail_rows_builder *s)
 {
     static const char *const calls[] = {"总行（立即）；", "分行行长（15 分钟内）；",
                                         "负责人、消保岗（15 分钟内），法院运维人员；", "",
@@ -94,48 +93,48 @@ static enum gz_err add_incident_facts(const struct procedure_fact_list_builder *
     const struct procedure  *p = &s->procedure_case->state_machine;
     const unsigned           grade = incident_severity_grade(&p->incident);
     struct due_incident_report due[INCIDENT_REPORTS];
-    TRY(append_labelled_fact(s, "事件级别", incident_grade_label(&p->incident)));
+    TRY(append_detail_row(s, "事件级别", incident_grade_label(&p->incident)));
     TRY(incident_append_impact_text(p->incident.facts, s->text));
-    TRY(append_labelled_fact(s, "影响", ""));
+    TRY(append_detail_row(s, "影响", ""));
     if (p->state == INCIDENT_CLOSED) return GZ_OK;
     for (size_t i = grade - 1; i < COUNT_OF(calls); i++) TRY(buf_add_str(s->text, calls[i]));
-    TRY(append_labelled_fact(s, "须联络",
-                             grade == INCIDENT_LOWEST_GRADE - 1 ? "；负责人（1 小时内）" : ""));
+    TRY(append_detail_row(s, "须联络",
+                          grade == INCIDENT_LOWEST_GRADE - 1 ? "；负责人（1 小时内）" : ""));
     TRY(buf_add(s->text, s->view->incident_call_list));
-    TRY(append_labelled_fact(s, "联络名单", ""));
+    TRY(append_detail_row(s, "联络名单", ""));
     if (incident_affects_data(&p->incident) && !p->incident.has_warned)
-        TRY(append_labelled_fact(s, "须告知", "事件涉及数据，尚未告知受影响的客户"));
+        TRY(append_detail_row(s, "须告知", "事件涉及数据，尚未告知受影响的客户"));
     for (size_t i = 0, n = incident_list_due_reports(p, due); i < n; i++) {
         TRY(append_beijing_date_time(due[i].due_s, s->text));
         TRY(buf_add_str(s->text, " 前"));
-        TRY(add_regulator_report_fact(s, report_rule_choices[due[i].authority].word,
-                                      report_kind_choices[due[i].kind].word));
+        TRY(add_due_regulator_report_row(s, report_rule_choices[due[i].authority].word,
+                                         report_kind_choices[due[i].kind].word));
     }
     return GZ_OK;
 }
 
-static enum gz_err add_shutdown_facts(const struct procedure_fact_list_builder *s)
+static enum gz_err add_shutdown_detail_rows(const struct case_detail_rows_builder *s)
 {
     const struct service_shutdown_plan *x = &s->procedure_case->state_machine.exit;
-    const int64_t ends = shutdown_customer_agreement_end_day(x, x->customers.last_received_on);
+    const int64_t ends = shutdown_service_end_day_for_customer(x, x->customers.last_received_on);
     char          day[DATE_TEXT_SIZE];
     if (s->procedure_case->state_machine.state == EXIT_ABANDONED)
-        return append_labelled_fact(s, "通知", "退出计划已取消，服务照常");
+        return append_detail_row(s, "通知", "退出计划已取消，服务照常");
     TRY(compliance_draft_service_shutdown_notice(s->procedure_case, s->text));
-    TRY(append_labelled_fact(s, "通知", ""));
-    if (ends != 0) TRY(append_labelled_fact(s, "服务保留至", date_encode(date_of_days(ends), day)));
+    TRY(append_detail_row(s, "通知", ""));
+    if (ends != 0) TRY(append_detail_row(s, "服务保留至", date_encode(date_of_days(ends), day)));
     if (s->is_for_customer) return GZ_OK;
     if (s->procedure_case->state_machine.state == EXIT_FINISHED)
-        TRY(append_labelled_fact(s, "后续事项",
-                                 "请法院将本行除名或停止共签，再停止进程，删除签名私钥"));
+        TRY(append_detail_row(s, "后续事项",
+                              "请法院将本行除名或停止共签，再停止进程，删除签名私钥"));
     TRY(buf_addf(s->text, "共 %lld 人，未通知 %lld 人，未送达 %lld 人",
                  (long long)x->customers.customers_n, (long long)x->customers.unsent,
                  (long long)x->customers.unreceived));
-    TRY(append_labelled_fact(s, "客户", ""));
-    return add_regulator_report_fact(s, "人民银行", "报告");
+    TRY(append_detail_row(s, "客户", ""));
+    return add_due_regulator_report_row(s, "人民银行", "报告");
 }
 
-static enum gz_err add_contract_number_to_case_details(const struct procedure_fact_list_builder *s)
+static enum gz_err add_contract_number_to_case_details(const struct case_detail_rows_builder *s)
 {
     DEFER(wiped_buf_fini) struct buf number = {0};
     const struct account            *who = s->view->user.account;
@@ -144,12 +143,12 @@ static enum gz_err add_contract_number_to_case_details(const struct procedure_fa
                           procedure_may_read_case_texts(s->view, s->procedure_case);
     TRY(append_contract_number_of_loan(&s->view->user, s->procedure_case->row.matter_id, &number));
     TRY(mask_add(is_clear ? MASK_NONE : MASK_LAST6, buf_bytes(&number), s->text));
-    return append_labelled_fact(s, "合同编号", "");
+    return append_detail_row(s, "合同编号", "");
 }
 
 /* Adds the customer's name. A loan may have several borrowers and guarantors, so staff need the
  * name to reply or to pay. */
-static enum gz_err add_customer_fact(const struct procedure_fact_list_builder *s)
+static enum gz_err add_customer_name_row(const struct case_detail_rows_builder *s)
 {
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
     const struct compliance_user_context    *u = &s->view->user;
@@ -165,10 +164,10 @@ static enum gz_err add_customer_fact(const struct procedure_fact_list_builder *s
     struct bytes name = loan_field_value(&facts, person.party, "person.name");
     if (name.n == 0) name = loan_field_value(&facts, person.party, "name");
     TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, name, s->text));
-    return append_labelled_fact(s, "客户", "");
+    return append_detail_row(s, "客户", "");
 }
 
-static enum gz_err add_case_details_shown_only_to_staff(const struct procedure_fact_list_builder *s)
+static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail_rows_builder *s)
 {
     const struct compliance_case *f = s->procedure_case;
     struct account                a;
@@ -176,38 +175,39 @@ static enum gz_err add_case_details_shown_only_to_staff(const struct procedure_f
         TRY(account_get(s->view->user.db, f->state_machine.accused_accounts.of[i], &a));
         TRY(buf_add_all(s->text, i > 0 ? "、" : "", a.person));
     }
-    TRY(append_labelled_fact(s, "须回避", ""));
+    TRY(append_detail_row(s, "须回避", ""));
     if (f->row.kind <= PROCEDURE_COMPENSATION && !compliance_case_is_compensation_fund(&f->row) &&
         f->row.person[0] == 0)
-        TRY(append_labelled_fact(s, "告知方式", "未关联手机银行，每步进展须另行告知客户"));
+        TRY(append_detail_row(s, "告知方式", "未关联手机银行，每步进展须另行告知客户"));
     for (size_t i = 0; i < json_array_size(f->events); i++) {
         if (json_object_get(json_array_get(f->events, i), "file") == NULL) continue;
         TRY(buf_add_str(
             s->text,
             procedure_tables[f->row.kind].forms[compliance_case_event_at(f, i).kind].label));
-        TRY(append_labelled_fact(s, "附件", "时上传的文件"));
-        set_field_of_last_fact(s, "href",
-                               json_sprintf("/api/%s/%s/files/%zu",
-                                            procedure_tables[f->row.kind].list_name, f->row.number,
-                                            i + 1));
+        TRY(append_detail_row(s, "附件", "时上传的文件"));
+        set_field_of_last_detail_row(s, "href",
+                                     json_sprintf("/api/%s/%s/files/%zu",
+                                                  procedure_tables[f->row.kind].list_name,
+                                                  f->row.number, i + 1));
     }
     return GZ_OK;
 }
 
-enum gz_err procedure_add_case_facts(const struct procedure_view  *v,
-                                     const struct compliance_case *f, json_t *facts)
+enum gz_err procedure_add_case_detail_rows(const struct compliance_page_context *v,
+                                           const struct compliance_case *f, json_t *facts)
 {
-    static enum gz_err (*const of_kind[])(const struct procedure_fact_list_builder *) = {
-        add_grievance_facts, add_compensation_facts, add_incident_facts, add_shutdown_facts};
-    DEFER(wiped_buf_fini) struct buf         text = {0};
-    const struct procedure_fact_list_builder s = {v, f, facts, &text,
-                                                  compliance_user_is_customer(&v->user)};
-    const int64_t                            due = procedure_next_deadline_day(&f->state_machine);
+    static enum gz_err (*const of_kind[])(const struct case_detail_rows_builder *) = {
+        add_grievance_detail_rows, add_compensation_detail_rows, add_incident_detail_rows,
+        add_shutdown_detail_rows};
+    DEFER(wiped_buf_fini) struct buf      text = {0};
+    const struct case_detail_rows_builder s = {v, f, facts, &text,
+                                               compliance_user_is_customer(&v->user)};
+    const int64_t                         due = procedure_next_deadline_day(&f->state_machine);
     if (f->row.matter_id != 0) TRY(add_contract_number_to_case_details(&s));
-    if (f->row.matter_id != 0 && f->row.person[0] != 0) TRY(add_customer_fact(&s));
+    if (f->row.matter_id != 0 && f->row.person[0] != 0) TRY(add_customer_name_row(&s));
     TRY(of_kind[f->row.kind](&s));
     if (due != 0 && f->row.kind != PROCEDURE_EXIT &&
         !holidays_are_known_for_year(date_of_days(due).year))
-        TRY(append_labelled_fact(&s, "期限说明", "该年的节假日安排尚未收录，暂只扣除周末"));
+        TRY(append_detail_row(&s, "期限说明", "该年的节假日安排尚未收录，暂只扣除周末"));
     return procedure_may_read_case_texts(v, f) ? add_case_details_shown_only_to_staff(&s) : GZ_OK;
 }

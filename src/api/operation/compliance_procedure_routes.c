@@ -30,16 +30,16 @@ static enum procedure_kind procedure_kind_from_path(const struct page_call *call
     }
 }
 
-static struct procedure_view procedure_view_for_request(const struct procedure_route_context *site,
-                                                        struct db *db, const struct page_call *call)
+static struct compliance_page_context procedure_view_for_request(
+    const struct procedure_route_context *site, struct db *db, const struct page_call *call)
 {
-    return (struct procedure_view){{site->bank, db, &call->who, call->permit},
-                                   call->now,
-                                   buf_bytes(&site->incident_call_list),
-                                   json_member_bool(call->body, "late")};
+    return (struct compliance_page_context){{site->bank, db, &call->who, call->permit},
+                                            call->now,
+                                            buf_bytes(&site->incident_call_list),
+                                            json_member_bool(call->body, "late")};
 }
 
-static enum gz_err find_requested_procedure_case(const struct procedure_view *v,
+static enum gz_err find_requested_procedure_case(const struct compliance_page_context *v,
                                                  struct page_call *call, struct procedure_row *row)
 {
     enum gz_err e = compliance_case_find_by_number(v->user.db, procedure_kind_from_path(call),
@@ -53,7 +53,7 @@ static enum gz_err list_procedure_cases(void *ctx, struct page_call *call, json_
 {
     const struct procedure_route_context *site = ctx;
     DB_SESSION(db, site->bank->pool);
-    const struct procedure_view v = procedure_view_for_request(site, db, call);
+    const struct compliance_page_context v = procedure_view_for_request(site, db, call);
     return procedure_list_json(&v, procedure_kind_from_path(call), answer);
 }
 
@@ -62,7 +62,7 @@ static enum gz_err get_procedure_case(void *ctx, struct page_call *call, json_t 
     const struct procedure_route_context *site = ctx;
     struct procedure_row                  row;
     DB_SESSION(db, site->bank->pool);
-    const struct procedure_view v = procedure_view_for_request(site, db, call);
+    const struct compliance_page_context v = procedure_view_for_request(site, db, call);
     TRY(find_requested_procedure_case(&v, call, &row));
     return procedure_worklist_item_json(&v, &row, answer);
 }
@@ -75,7 +75,7 @@ static enum gz_err run_procedure_case_action(const struct procedure_route_contex
                                                 .body = call->body};
     const struct state_machine_event_rule *rows = procedure_machines[r.row.kind]->event_rules;
     DB_SESSION(db, site->bank->pool);
-    const struct procedure_view v = procedure_view_for_request(site, db, call);
+    const struct compliance_page_context v = procedure_view_for_request(site, db, call);
     if (!permission_target_is_in_scope(&call->permit, NULL))
         return refuse(&call->why, GZ_DENIED, "此操作须由分行的人员办理");
     if (!is_new) TRY(find_requested_procedure_case(&v, call, &r.row));
@@ -139,7 +139,7 @@ static enum gz_err get_procedure_case_attachment(void *ctx, struct page_call *ca
     uint64_t                                           step;
     (void)answer;
     DB_SESSION(db, site->bank->pool);
-    const struct procedure_view v = procedure_view_for_request(site, db, call);
+    const struct compliance_page_context v = procedure_view_for_request(site, db, call);
     TRY(find_requested_procedure_case(&v, call, &f.row));
     TRY(compliance_case_load(site->bank, db, &f));
     if (!procedure_may_read_case_texts(&v, &f) ||

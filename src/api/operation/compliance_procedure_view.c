@@ -11,12 +11,13 @@
 
 enum { ENDED_LISTED_S = 90 * 24 * 3600, TITLE_CHARACTERS = 24 };
 
-static bool is_customer_view(const struct procedure_view *v)
+static bool is_customer_view(const struct compliance_page_context *v)
 {
     return compliance_user_is_customer(&v->user);
 }
 
-bool procedure_may_read_case_texts(const struct procedure_view *v, const struct compliance_case *f)
+bool procedure_may_read_case_texts(const struct compliance_page_context *v,
+                                   const struct compliance_case         *f)
 {
     const struct account *who = v->user.account;
     if (is_customer_view(v) ||
@@ -31,8 +32,8 @@ bool procedure_may_read_case_texts(const struct procedure_view *v, const struct 
            account_role_allows(who, ACT_COMPENSATION_APPROVE);
 }
 
-static struct compliance_event_display_options what_user_may_see_of_case_step(
-    const struct procedure_view *v, const struct compliance_case *f,
+static struct compliance_event_display_options case_event_visibility_for_user(
+    const struct compliance_page_context *v, const struct compliance_case *f,
     const struct procedure_event *e)
 {
     const bool is_all = procedure_may_read_case_texts(v, f) ||
@@ -43,13 +44,14 @@ static struct compliance_event_display_options what_user_may_see_of_case_step(
     return (struct compliance_event_display_options){is_all || is_reason_shown, is_all};
 }
 
-static json_t *staff_name_json(const struct procedure_view *v, struct bytes name)
+static json_t *staff_name_json(const struct compliance_page_context *v, struct bytes name)
 {
     struct account a;
     return name.n > 0 && account_get(v->user.db, name, &a) == GZ_OK ? json_string(a.person) : NULL;
 }
 
-static json_t *actor_name_json(const struct procedure_view *v, const json_t *event)
+static json_t *name_of_event_author_json(const struct compliance_page_context *v,
+                                         const json_t                         *event)
 {
     const bool is_by_customer = json_member_is(event, "role", "customer");
     if (is_customer_view(v)) return json_string(is_by_customer ? "您" : "银行");
@@ -58,8 +60,8 @@ static json_t *actor_name_json(const struct procedure_view *v, const json_t *eve
     return staff_name_json(v, json_member_bytes(event, "by"));
 }
 
-static enum gz_err add_case_history(const struct procedure_view *v, const struct compliance_case *f,
-                                    json_t *history)
+static enum gz_err add_case_history(const struct compliance_page_context *v,
+                                    const struct compliance_case *f, json_t *history)
 {
     for (size_t i = json_array_size(f->events); i-- > 0;) {
         DEFER(buf_fini) struct buf          text = {0};
@@ -71,12 +73,12 @@ static enum gz_err add_case_history(const struct procedure_view *v, const struct
         if (is_customer_view(v) && is_internal) continue;
         TRY(buf_reserve(&text, 1));
         TRY(compliance_case_append_event_as_text(v->user.db, f, i,
-                                                 what_user_may_see_of_case_step(v, f, &e), &text));
-        json_array_append_new(history,
-                              json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
-                                        strlen("2026-03-05T09:30"), "what",
-                                        is_customer_view(v) ? form->phone_label : form->label, "by",
-                                        actor_name_json(v, event), "says", text.p, text.n));
+                                                 case_event_visibility_for_user(v, f, &e), &text));
+        json_array_append_new(
+            history, json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
+                               strlen("2026-03-05T09:30"), "what",
+                               is_customer_view(v) ? form->phone_label : form->label, "by",
+                               name_of_event_author_json(v, event), "says", text.p, text.n));
     }
     return GZ_OK;
 }
@@ -84,9 +86,8 @@ static enum gz_err add_case_history(const struct procedure_view *v, const struct
 /* Builds a dummy event that is never stored. It only tests whether a compliance case, such as a
  * customer complaint, would now accept this kind of event. If the event must name a shutdown step
  * or an incident report, the dummy names the next one due. */
-static struct procedure_event dummy_event_to_test_if_action_allowed(const struct procedure_view *v,
-                                                                    const struct procedure      *p,
-                                                                    unsigned event_kind)
+static struct procedure_event dummy_event_to_test_if_action_allowed(
+    const struct compliance_page_context *v, const struct procedure *p, unsigned event_kind)
 {
     struct procedure_event     e = {.kind = event_kind,
                                     .by = compliance_user_as_actor(&v->user, v->now)};
@@ -100,9 +101,9 @@ static struct procedure_event dummy_event_to_test_if_action_allowed(const struct
     return e;
 }
 
-static enum gz_err offer_procedure_case_action(const struct procedure_view *v,
-                                               const struct procedure *p, unsigned event_kind,
-                                               json_t *actions)
+static enum gz_err add_compliance_case_button(const struct compliance_page_context *v,
+                                              const struct procedure *p, unsigned event_kind,
+                                              json_t *actions)
 {
     DEFER(form_fini) struct form        form = {0};
     const struct compliance_event_form *f = &procedure_tables[p->kind].forms[event_kind];
@@ -134,8 +135,8 @@ static enum gz_err offer_procedure_case_action(const struct procedure_view *v,
     return json_append(actions, act);
 }
 
-static enum gz_err offer_procedure_case_actions(const struct procedure_view *v, struct procedure *p,
-                                                json_t *actions)
+static enum gz_err add_compliance_case_buttons(const struct compliance_page_context *v,
+                                               struct procedure *p, json_t *actions)
 {
     uint8_t person[PERSON_HASH_SIZE];
     if (p->kind == PROCEDURE_EXIT && is_customer_view(v)) {
@@ -144,24 +145,25 @@ static enum gz_err offer_procedure_case_actions(const struct procedure_view *v, 
     }
     p->exit.customer_notice_sent_on = p->exit.customers.first_sent_on;
     for (unsigned kind = 1; procedure_machines[p->kind]->event_rules[kind].name != NULL; kind++)
-        TRY(offer_procedure_case_action(v, p, kind, actions));
+        TRY(add_compliance_case_button(v, p, kind, actions));
     return GZ_OK;
 }
 
-static json_t *case_title_json(const struct procedure_view *v, const struct compliance_case *f)
+static json_t *case_title_json(const struct compliance_page_context *v,
+                               const struct compliance_case         *f)
 {
     if (compliance_case_is_compensation_fund(&f->row)) return json_string("风险准备金");
     const struct procedure_event first = compliance_case_event_at(f, 0);
     const char                  *reason = json_member_str(json_array_get(f->events, 0), "reason");
     size_t                       n = 0;
-    if (!what_user_may_see_of_case_step(v, f, &first).shows_reason)
+    if (!case_event_visibility_for_user(v, f, &first).shows_reason)
         return json_sprintf("%s %s", procedure_tables[f->row.kind].label, f->row.number);
     for (size_t i = 0; i < TITLE_CHARACTERS && reason[n] != 0 && reason[n] != '\n'; i++)
         (void)text_next_rune(bytes_str(reason), &n);
     return json_sprintf("%.*s%s", (int)n, reason, reason[n] != 0 ? "…" : "");
 }
 
-static enum gz_err procedure_case_item_json(const struct procedure_view *v,
+static enum gz_err procedure_case_item_json(const struct compliance_page_context *v,
                                             struct compliance_case *f, json_t **out)
 {
     const struct compliance_state_info *state = compliance_case_state_info(&f->state_machine);
@@ -175,8 +177,8 @@ static enum gz_err procedure_case_item_json(const struct procedure_view *v,
         due == 0 ? NULL : json_of_date_or_null(date_of_days(due)), "who",
         staff_name_json(v, f->state_machine.grievance.handler), "facts", "acts", "story");
     if (*out == NULL) return GZ_MEMORY;
-    /* The text tells a customer that the next step is the bank's. The customer would otherwise take
-     * the bank's deadline for their own. */
+    /* Prefix the next step with "by the bank", so that a customer does not mistake the bank's
+     * deadline for their own. */
     if (is_customer_view(v) && state->next_task_label != NULL &&
         state->responsible_permission != ACT_NONE)
         json_object_set_new(*out, "next", json_sprintf("由银行%s", state->next_task_label));
@@ -184,12 +186,12 @@ static enum gz_err procedure_case_item_json(const struct procedure_view *v,
         json_object_set_new(
             *out, "hour",
             json_sprintf("%.5s", format_beijing_rfc3339(reports[0].due_s, at) + DATE_TEXT_SIZE));
-    TRY(offer_procedure_case_actions(v, &f->state_machine, json_object_get(*out, "acts")));
-    TRY(procedure_add_case_facts(v, f, json_object_get(*out, "facts")));
+    TRY(add_compliance_case_buttons(v, &f->state_machine, json_object_get(*out, "acts")));
+    TRY(procedure_add_case_detail_rows(v, f, json_object_get(*out, "facts")));
     return add_case_history(v, f, json_object_get(*out, "story"));
 }
 
-enum gz_err procedure_worklist_item_json(const struct procedure_view *v,
+enum gz_err procedure_worklist_item_json(const struct compliance_page_context *v,
                                          const struct procedure_row *row, json_t **out)
 {
     DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
@@ -198,8 +200,8 @@ enum gz_err procedure_worklist_item_json(const struct procedure_view *v,
 }
 
 struct procedure_cases_by_status {
-    const struct procedure_view *v;
-    json_t                      *open, *waiting, *reserve_fund, *ended;
+    const struct compliance_page_context *v;
+    json_t                               *open, *waiting, *reserve_fund, *ended;
 };
 
 static enum gz_err add_compliance_case_to_list_by_status(const struct procedure_cases_by_status *g,
@@ -257,7 +259,7 @@ static enum gz_err add_incident_warnings_to_list(void *warnings, const struct pr
     return GZ_OK;
 }
 
-enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_kind kind,
+enum gz_err procedure_list_json(const struct compliance_page_context *v, enum procedure_kind kind,
                                 json_t **out)
 {
     static const char *const contexts[] = {
@@ -277,7 +279,7 @@ enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_k
         TRY(add_compliance_case_to_list_by_status(&g, &row));
     }
     if (kind != PROCEDURE_EXIT || procedure_row_of_exit(v->user.db, &row) == GZ_MISSING)
-        TRY(offer_procedure_case_action(v, &(struct procedure){.kind = kind}, 0, begin));
+        TRY(add_compliance_case_button(v, &(struct procedure){.kind = kind}, 0, begin));
     const size_t n = json_array_size(open);
     *out = json_pack(
         "{so ss sO s[{ss sO} {ss sO} {ss sO} {ss sO}] so*}", "title",

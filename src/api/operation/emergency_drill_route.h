@@ -8,7 +8,7 @@
 struct emergency_drill_route_context {
     const struct bank *bank;
     void              *ctx;
-    /* Called after a drill's report is stored, so that it gets published on the chain. */
+    /* Called after a drill's report is stored, to start putting it on the chain. */
     void (*on_recorded)(void *ctx);
 };
 enum gz_err emergency_drill_handle_request(

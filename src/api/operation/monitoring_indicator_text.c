@@ -92,8 +92,8 @@ static json_t *indicator_json(const struct metric_definition *row, const char *k
 }
 
 /* Returns whether the monitoring indicator with this key ("METRIC:LABEL") raised the alarm. The
- * alarm's subject must equal the whole key, or only its LABEL for a metric of type
- * METRIC_FIGURE. */
+ * alarm's subject is compared with the whole key, or with LABEL alone for a plain numeric metric
+ * (METRIC_FIGURE). */
 static bool is_alarm_from_indicator(const char *key, const struct alarm *a)
 {
     for (enum metric m = 0; m < METRICS; m++) {

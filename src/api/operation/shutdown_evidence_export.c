@@ -13,8 +13,8 @@
 #include "store/people/exit_customer.h"
 
 /* Returns e, and appends the sentence to *why if e equals `expected`. */
-static enum gz_err add_reason_if_error_is(enum gz_err e, enum gz_err expected, const char *sentence,
-                                          struct buf *why)
+static enum gz_err add_message_if_error_matches(enum gz_err e, enum gz_err expected,
+                                                const char *sentence, struct buf *why)
 {
     if (e == expected) TRY(buf_add_str(why, sentence));
     return e;
@@ -23,9 +23,9 @@ static enum gz_err add_reason_if_error_is(enum gz_err e, enum gz_err expected, c
 static enum gz_err load_shutdown_package_inputs(struct shutdown_package_inputs *p, struct buf *why)
 {
     const struct bank *bank = p->bank;
-    TRY(add_reason_if_error_is(service_shutdown_write_notice(bank, p->db, &p->notice), GZ_MISSING,
-                               "本服务没有退出计划，因此没有证据包。", why));
-    TRY(add_reason_if_error_is(
+    TRY(add_message_if_error_matches(service_shutdown_write_notice(bank, p->db, &p->notice),
+                                     GZ_MISSING, "本服务没有退出计划，因此没有证据包。", why));
+    TRY(add_message_if_error_matches(
         web_files_read_uncompressed(SELF_CHECKING_TEMPLATE, &p->html_template), GZ_MISSING,
         "本程序编译时未包含网页，无法生成证据包。请改用完整的安装包。", why));
     return policy_of_log_write(bank->log, bank->origin, bank->policy_text, &p->trust_policy);
@@ -47,10 +47,10 @@ static enum gz_err export_all_evidence_packages(const struct bank               
     enum gz_err e = witness_clock_is_trusted(bank->clock)
                         ? service_shutdown_write_export(&p, sealing, folder, report)
                         : GZ_BUSY;
-    e = add_reason_if_error_is(
+    e = add_message_if_error_matches(
         e, GZ_BUSY, "新记录尚未处理完，或时钟尚不可信。请查看 guzheng status 后重试。", why);
-    return add_reason_if_error_is(e, GZ_IO,
-                                  "读写失败。请确认银行进程可以写入该目录，且磁盘空间充足。", why);
+    return add_message_if_error_matches(
+        e, GZ_IO, "读写失败。请确认银行进程可以写入该目录，且磁盘空间充足。", why);
 }
 
 enum gz_err shutdown_export_handle_request(const struct procedure_route_context *route_context,
@@ -80,13 +80,13 @@ static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *ca
     struct shutdown_package_inputs p = {.bank = bank, .db = db};
     TRY(text_from_hex(bytes_str(call->who.name), person, sizeof person));
     TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
-    /* A customer who has not been sent the notice of the service's shutdown gets no evidence
-     * package, because the package contains that still confidential notice. */
-    TRY(add_reason_if_error_is(
+    /* The evidence package includes the notice of the service's shutdown. That notice is
+     * confidential until it is sent, so a customer who has not been sent it gets no package. */
+    TRY(add_message_if_error_matches(
         customer_counts.unsent == customer_counts.customers_n ? GZ_MISSING : GZ_OK, GZ_MISSING,
         "您没有收到服务终止的通知，因此没有证据包。", &call->why));
     TRY(load_shutdown_package_inputs(&p, &call->why));
-    TRY(add_reason_if_error_is(
+    TRY(add_message_if_error_matches(
         service_shutdown_write_customer_package(&p, person, &call->reply->body, &is_partial),
         GZ_BUSY, "您有新的记录正在存证，请稍后再下载。", &call->why));
     call->reply->status = 200;

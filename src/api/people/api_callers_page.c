@@ -15,7 +15,7 @@ struct api_caller_status_caption {
     const char *state, *colour, *next_step;
     int         group;
 };
-struct api_callers_view {
+struct api_callers_page_builder {
     const struct api_callers_page_context *page;
     const struct page_call                *call;
     struct db                             *db;
@@ -76,7 +76,7 @@ static json_t *describe_access_conditions(const struct api_caller_settings *t)
         describe_caller_keys(t));
 }
 
-static void add_caller_fact(json_t *facts, const char *name, const char *suffix, json_t *text)
+static void add_caller_detail_row(json_t *facts, const char *name, const char *suffix, json_t *text)
 {
     json_array_append_new(facts, json_pack("{s:s+, s:o}", "name", name, suffix, "says", text));
 }
@@ -88,7 +88,7 @@ static json_t *describe_caller_usage(struct api_caller_usage u)
 
 /* Lists a calling system's conditions of access and its usage. A proposed value appears below the
  * one that it would replace. */
-static json_t *caller_facts_json(const struct caller *c, struct api_caller_usage usage)
+static json_t *caller_detail_rows_json(const struct caller *c, struct api_caller_usage usage)
 {
     const bool was_approved = c->terms.access.rights != 0;
     DEFER(json_unref)
@@ -98,13 +98,14 @@ static json_t *caller_facts_json(const struct caller *c, struct api_caller_usage
     const char               *label;
     json_object_foreach(now, label, value) {
         json_t *next = json_object_get(proposed, label);
-        add_caller_fact(facts, label, "", json_incref(value));
+        add_caller_detail_row(facts, label, "", json_incref(value));
         if (!json_equal(value, next))
-            add_caller_fact(facts, label, "（待批准）", json_incref(next));
+            add_caller_detail_row(facts, label, "（待批准）", json_incref(next));
     }
     if (c->assessed_day != 0)
-        add_caller_fact(facts, "安全评估日期", "", json_of_date(date_of_days(c->assessed_day)));
-    add_caller_fact(facts, "调用情况", "", describe_caller_usage(usage));
+        add_caller_detail_row(facts, "安全评估日期", "",
+                              json_of_date(date_of_days(c->assessed_day)));
+    add_caller_detail_row(facts, "调用情况", "", describe_caller_usage(usage));
     return facts;
 }
 
@@ -159,8 +160,8 @@ static struct api_caller_status_caption status_caption_of_caller(const struct ca
 
 /* Returns the date on which an active calling system's keys or security assessment expire, or NULL
  * for an inactive system. Also tracks the earliest key expiry in v. */
-static json_t *caller_expiry_json_and_track_earliest(struct api_callers_view *v,
-                                                     const struct caller     *c)
+static json_t *caller_expiry_json_and_track_earliest(struct api_callers_page_builder *v,
+                                                     const struct caller             *c)
 {
     const int64_t keys = api_caller_last_key_expiry_day(&c->terms);
     const int64_t assessment = c->assessed_day + CALLER_ASSESSMENT_DAYS;
@@ -174,7 +175,7 @@ static json_t *caller_expiry_json_and_track_earliest(struct api_callers_view *v,
 
 static enum gz_err add_caller_to_page_group(void *ctx, const struct caller *c)
 {
-    struct api_callers_view               *v = ctx;
+    struct api_callers_page_builder       *v = ctx;
     DEFER(json_unref) json_t              *story = json_array();
     const struct api_caller_status_caption caption = status_caption_of_caller(c);
     const struct api_caller_usage          usage =
@@ -187,13 +188,13 @@ static enum gz_err add_caller_to_page_group(void *ctx, const struct caller *c)
         PUT("says", c->proposal.purpose), PUT("state", caption.state), PUT("tone", caption.colour),
         PUT("next", caption.next_step),
         PUT_IF_ANY("due", caller_expiry_json_and_track_earliest(v, c)),
-        PUT("facts", caller_facts_json(c, usage)),
+        PUT("facts", caller_detail_rows_json(c, usage)),
         PUT("acts", caller_actions_json(v->call, c, json_array_size(story))),
         PUT("story", json_incref(story)));
     return json_append(v->groups[caption.group], item);
 }
 
-static json_t *callers_page_title(const struct api_callers_view *v)
+static json_t *callers_page_title(const struct api_callers_page_builder *v)
 {
     const struct date day = date_of_days(v->first_expiry_day);
     if (v->first_expiry_day == 0) return json_string("暂无可调用的接入方");
@@ -206,7 +207,7 @@ static enum gz_err get_api_callers(void *ctx, struct page_call *call, json_t **a
     const struct api_callers_page_context *p = ctx;
     DEFER(json_unref) json_t              *groups = json_array();
     DB_SESSION(db, p->pool);
-    struct api_callers_view v = {p, call, .db = db};
+    struct api_callers_page_builder v = {p, call, .db = db};
     for (size_t i = 0; i < CALLER_GROUPS; i++) {
         json_array_append_new(groups, json_pack("{s:s, s:[]}", "name", names[i], "items"));
         v.groups[i] = json_object_get(json_array_get(groups, i), "items");

@@ -59,8 +59,8 @@ static bool has_human_readable_object(const json_t *line)
 }
 
 /* Returns the one number or name that says best what an audit log line is about. */
-static const char *label_of_what_log_line_is_about(struct audit_log_case_number_lookup *o,
-                                                   const json_t *line, const json_t *view)
+static const char *audit_line_subject_label(struct audit_log_case_number_lookup *o,
+                                            const json_t *line, const json_t *view)
 {
     const char    *object = json_member_str(line, "thing"), *loan = json_member_str(line, "loan");
     struct account account;
@@ -87,5 +87,5 @@ enum gz_err audit_line_add_contract_and_case(struct audit_log_case_number_lookup
     TRY(json_put(line_json, "reference", json_string(json_member_str(of_case, "reference"))));
     TRY(json_put(line_json, "case_number", json_string(json_member_str(of_case, "case_number"))));
     return json_put(line_json, "object",
-                    json_string(label_of_what_log_line_is_about(o, audit_line, line_json)));
+                    json_string(audit_line_subject_label(o, audit_line, line_json)));
 }

@@ -1,6 +1,5 @@
-/* Finds the contract and case that an audit log line is about, and the log objects that a contract
- * or case number stands for. These numbers are never stored in the log, because it is unencrypted
- * and is kept after a loan's data are destroyed. */
+/* Looks up the contract and case numbers for audit log lines, and the reverse for searches. The log
+ * itself never stores these numbers, because it is unencrypted and outlives a loan's data. */
 #pragma once
 #include "app/audit/audit_search.h"
 #include "app/bank.h"
@@ -21,7 +20,8 @@ struct audit_log_case_number_lookup {
     struct deadline_cache  *deadlines;
     /* Caches of contract numbers, cases, and the case numbers that staff have typed in. */
     json_t                 *contracts, *cases, *entered_case_numbers;
-    /* The loan whose contract number the auditor has typed. Other contract numbers are masked. */
+    /* The loan that the auditor searched for by contract number. Only its number is shown
+     * unmasked. */
     char                    typed_loan[AUDIT_NAME_SIZE];
     /* True once the auditor's search term has matched a loan or a case. */
     bool                    has_search_match;

@@ -31,8 +31,8 @@ static enum gz_err load_case_numbers_typed_by_staff(struct audit_log_case_number
 {
     if (o->entered_case_numbers != NULL || o->suit_cache == NULL) return GZ_OK;
     o->entered_case_numbers = json_object();
-    return suit_list_cache_each(o->suit_cache, &all_loans, &(struct list_cache_cursor){0},
-                                cache_case_number_typed_by_staff, o->entered_case_numbers);
+    return suit_list_cache_for_each_suit(o->suit_cache, &all_loans, &(struct list_cache_cursor){0},
+                                         cache_case_number_typed_by_staff, o->entered_case_numbers);
 }
 
 static enum gz_err add_loan_to_search(struct audit_log_case_number_lookup *o, int64_t loan_row_id,
@@ -68,8 +68,9 @@ static enum gz_err add_loan_if_suit_has_searched_case_number(
     return add_loan_if_case_number_matches(ctx, m->history->id, m->suit->case_number);
 }
 
-/* Finds the loans whose suit has the case number that the auditor typed. It searches the loans'
- * histories, because only they know the suits that were filed on paper without a draft. */
+/* Finds the loans whose suit has the case number that the auditor typed. The loans' histories are
+ * searched, because a suit that was filed on paper and never drafted here is recorded nowhere
+ * else. */
 static enum gz_err find_loans_by_searched_case_number(struct audit_log_case_number_lookup *o,
                                                       struct audit_search                 *search)
 {

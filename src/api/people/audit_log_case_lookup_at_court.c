@@ -18,8 +18,8 @@ static enum gz_err suit_is_about_contract(struct suit_list_context     *l,
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     DEFER(json_unref) json_t                *line = NULL;
-    /* The suit's cached search terms are only a first filter, because they also match names and
-     * identity numbers, which an auditor may not search for. */
+    /* This quick match against cached search terms also accepts names and identity numbers, which
+     * an auditor may not search for. So a hit is checked against the contract number below. */
     TRY(listed_suit_matches_search(l, row, normalised_contract_no, is_match));
     if (!*is_match) return GZ_OK;
     TRY(filing_row_get_by_id(l->desk.db, row->id, &suit));
@@ -47,8 +47,9 @@ static enum gz_err find_suits_of_contract(struct audit_log_case_number_lookup *o
     return GZ_OK;
 }
 
-/* Extends the search to everything that the suit's defendants and their agents did. Their audit log
- * lines name no object, but each such user belongs to one suit. */
+/* Extends an audit log search to everything that the suit's defendants and their agents did. Their
+ * log lines do not name the suit, so they are matched by user: each such user belongs to only one
+ * suit. */
 static enum gz_err add_suit_parties_to_search(struct db *db, int64_t suit_id,
                                               struct audit_search *search)
 {
@@ -75,7 +76,8 @@ enum gz_err audit_resolve_search_term_at_court(struct audit_log_case_number_look
     if (found.n == 0) TRY(audit_find_filings_or_loans_by_case_no(o->db, typed, &found));
     if (found.n == 0) TRY(find_suits_of_contract(o, typed, &found));
     for (size_t i = 0; i < audit_id_list_count(&found); i++)
-        TRY(audit_find_related_filing_ids(o->db, audit_id_list_at(&found, i), &search->filings));
+        TRY(audit_find_all_filings_of_same_suit(o->db, audit_id_list_at(&found, i),
+                                                &search->filings));
     for (size_t i = 0; i < audit_id_list_count(&search->filings); i++) {
         DEFER(filing_row_fini) struct filing_row f = {0};
         TRY(filing_row_get_by_id(o->db, audit_id_list_at(&search->filings, i), &f));

@@ -3,15 +3,14 @@
 #pragma once
 #include "api/people/audit_log_case_lookup.h"
 
-/* These two add to search->subjects the loans or filings that the auditor's search term names. They
- * add nothing if the term names no case. */
+/* Finds the loans (at the bank) or filings (at a court) that the auditor's search term names, and
+ * adds their IDs, if any, to search->subjects. */
 enum gz_err audit_resolve_search_term_at_bank(struct audit_log_case_number_lookup *o,
                                               struct audit_search                 *search);
 enum gz_err audit_resolve_search_term_at_court(struct audit_log_case_number_lookup *o,
                                                struct audit_search                 *search);
-/* These two functions look up the case that an audit log line is about, cache it in o->cases, and
- * return its key in `cache_key`. The bank's version also caches the loan's contract number in
- * o->contracts (JSON null if the loan's data were destroyed). */
+/* Finds the case that an audit log line is about, caches it in o->cases, and writes the key to
+ * `cache_key`. The function for the bank also caches the loan's contract number. */
 enum gz_err audit_cache_case_of_log_line_at_bank(struct audit_log_case_number_lookup *o,
                                                  const json_t                        *audit_line,
                                                  char cache_key[AUDIT_NAME_SIZE]);

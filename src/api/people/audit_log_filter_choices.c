@@ -28,7 +28,7 @@ json_t *audit_filter_actions_json(void)
     return list;
 }
 
-static bool listeners_serve_route(const char *key, unsigned listeners)
+static bool is_route_served_by_listeners(const char *key, unsigned listeners)
 {
     const size_t n = strcspn(key, ":(#");
     for (const struct route *route = route_table; route < route_table + route_table_n; route++)
@@ -44,12 +44,11 @@ static bool action_can_occur_on_server(const struct audit_action_display_name *n
      * occur at a court. */
     const bool is_shared = name->group == AUDIT_GROUP_SIGN_IN || name->group == AUDIT_GROUP_ACCOUNT;
     const unsigned listeners = is_court ? COURT_LISTENERS : ~(unsigned)COURT_LISTENERS;
-    /* A court's audit page does not offer the bank's actions on suits as filters. The route check
-     * below would wrongly admit the hand-over of suits, because its route belongs to the accounts
-     * page, which courts have too. */
+    /* Actions on suits occur only at the bank. They are excluded here, because one of them, handing
+     * over suits, uses a route that courts serve too and would pass the check below. */
     if (is_court && name->group == AUDIT_GROUP_CASE) return false;
     for (const char *const *key = name->keys; *key != NULL; key++)
-        if (strchr(*key, '/') != NULL ? listeners_serve_route(*key, listeners)
+        if (strchr(*key, '/') != NULL ? is_route_served_by_listeners(*key, listeners)
                                       : is_shared || !is_court)
             return true;
     return false;

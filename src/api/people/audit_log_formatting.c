@@ -75,7 +75,7 @@ enum gz_err audit_line_display_json(struct audit_log_case_number_lookup *objects
                                                "event",  "door",   "from",    "thing", "loan",
                                                "result", "reason", "request", "item"};
     const json_t                  *json = line->json;
-    const struct logged_action_key act = audit_line_identify_logged_action(json);
+    const struct logged_action_key act = audit_line_get_action(json);
     const struct audit_action_display_name *name = audit_action_find_display_name(act);
     char                                    actor[AUDIT_NAME_SIZE];
     struct account                          account;

@@ -15,18 +15,18 @@
 
 enum { LOG_PAGE_LINES = 100, LOG_EXPORT_LINES = 100000 };
 
-static json_t *log_time_json(struct time t)
+static json_t *time_json_or_null_if_unset(struct time t)
 {
     return t.s == 0 ? NULL : json_of_time(t);
 }
 
-static json_t *published_log_hash_json(const struct recorded_audit_log_hash *r)
+static json_t *log_hash_on_chain_json(const struct recorded_audit_log_hash *r)
 {
     char hash[2 * HASH_SIZE + 1];
     if (r->head.lines_n == 0) return NULL;
     text_to_hex(BYTES_OF(r->head.hash.b), hash);
     return json_pack("{sI ss ss so}", "count", (json_int_t)r->head.lines_n, "hash", hash, "record",
-                     r->uuid, "at", log_time_json(r->at));
+                     r->uuid, "at", time_json_or_null_if_unset(r->at));
 }
 
 static enum gz_err encode_audit_log_integrity(const struct audit_log_page_context *page,
@@ -39,8 +39,9 @@ static enum gz_err encode_audit_log_integrity(const struct audit_log_page_contex
     *answer = json_pack("{ss ss% sI so* so* so*}", "verdict",
                         is_unknown ? "unknown" : audit_chain_verdict_name(s.verdict), "says",
                         text.p, text.n, "count", (json_int_t)s.last_verified.lines_n, "verified_at",
-                        log_time_json(s.verified_at), "compared_at", log_time_json(s.compared_at),
-                        "head", published_log_hash_json(&s.published_anchor));
+                        time_json_or_null_if_unset(s.verified_at), "compared_at",
+                        time_json_or_null_if_unset(s.compared_at), "head",
+                        log_hash_on_chain_json(&s.published_anchor));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

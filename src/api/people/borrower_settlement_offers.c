@@ -89,10 +89,10 @@ static json_t *refused_or_expired_offer_json(const struct repayment_settlement *
                      m->text);
 }
 
-/* Returns why the borrower cannot propose a settlement on the phone, or NULL. If a court's decision
- * is not yet served, the debt must stay hidden, because it would reveal the outcome. */
-static const char *why_cannot_propose_settlement(const struct customer_loan_with_suit *p,
-                                                 const struct refreshed_settlement    *c)
+/* Returns why the borrower cannot propose a settlement in the mobile app, or NULL. Proposing shows
+ * the debt, so it is refused while that would reveal a court decision that is not yet served. */
+static const char *why_cannot_propose_settlement(const struct customer_loan_with_suit  *p,
+                                                 const struct settlement_being_updated *c)
 {
     const bool may_know = c->debt.basis == DEBT_CONTRACT ||
                           p->payment_due.due.ground == GROUND_PLAN_KEPT ||
@@ -103,7 +103,7 @@ static const char *why_cannot_propose_settlement(const struct customer_loan_with
 /* Adds the repayments that this borrower claims to have made in their defence to the suit.
  * Repayments claimed by other defendants are left out. */
 static enum gz_err add_repayments_alleged_by_borrower(const struct borrower_settlement_context *o,
-                                                      const struct refreshed_settlement        *c,
+                                                      const struct settlement_being_updated    *c,
                                                       json_t *answer)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -114,8 +114,8 @@ static enum gz_err add_repayments_alleged_by_borrower(const struct borrower_sett
 
 enum gz_err customer_app_get_settlement(void *site, struct page_call *call, json_t **answer)
 {
-    DEFER(borrower_loan_fini) struct borrower_settlement_context o = {0};
-    DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
+    DEFER(borrower_loan_fini) struct borrower_settlement_context         o = {0};
+    DEFER(settlement_being_updated_fini) struct settlement_being_updated c = {0};
     TRY(open_borrower_loan(site, call, &o));
     TRY(settlement_load_and_update(o.litigation, o.loan.facts.matter_id, &c));
     const char *obstacle = why_cannot_propose_settlement(&o.loan, &c);
@@ -127,9 +127,10 @@ enum gz_err customer_app_get_settlement(void *site, struct page_call *call, json
     return add_repayments_alleged_by_borrower(&o, &c, *answer);
 }
 
-static enum gz_err check_may_propose(struct borrower_settlement_context *o, struct buf *why)
+static enum gz_err check_may_propose_settlement(struct borrower_settlement_context *o,
+                                                struct buf                         *why)
 {
-    DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
+    DEFER(settlement_being_updated_fini) struct settlement_being_updated c = {0};
     TRY(settlement_load_and_update(o->litigation, o->loan.facts.matter_id, &c));
     const char *obstacle = why_cannot_propose_settlement(&o->loan, &c);
     if (obstacle == NULL) return GZ_OK;
@@ -153,7 +154,8 @@ enum gz_err customer_app_post_settlement_action(void *site, struct page_call *ca
     DEFER(borrower_loan_fini) struct borrower_settlement_context o = {0};
     TRY(open_borrower_loan(site, call, &o));
     TRY(require_id_check_for_binding_offer(o.litigation->db, call));
-    if (call->permit.act == ACT_SETTLEMENT_PROPOSE) TRY(check_may_propose(&o, &call->why));
+    if (call->permit.act == ACT_SETTLEMENT_PROPOSE)
+        TRY(check_may_propose_settlement(&o, &call->why));
     /* This permission is not limited to a sub-branch, because a borrower belongs to none. That is
      * safe: the signed-in customer has already been found among the loan's parties. */
     const struct permission_request permit =

@@ -14,10 +14,11 @@
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
 
-/* Builds the request's context. Customers hold the same permissions as staff, but may use them only
- * on the phone routes, which check whose loan it is. */
-static enum gz_err begin_privacy_call(const struct privacy_pages *p, struct db *db,
-                                      struct page_call *call, struct privacy_request_context *x)
+/* Builds the context of a request about consents or personal data. It notes whether the request
+ * came from the mobile app, the only place where customers may use their permissions. */
+static enum gz_err init_privacy_request_context(const struct privacy_pages *p, struct db *db,
+                                                struct page_call               *call,
+                                                struct privacy_request_context *x)
 {
     *x = (struct privacy_request_context){
         p->bank,
@@ -42,7 +43,7 @@ static enum gz_err begin_privacy_call(const struct privacy_pages *p, struct db *
 #define PRIVACY_CALL(x)                                                                            \
     DB_SESSION(db, ((const struct privacy_pages *)ctx)->bank->pool);                               \
     struct privacy_request_context x;                                                              \
-    TRY(begin_privacy_call(ctx, db, call, &(x)))
+    TRY(init_privacy_request_context(ctx, db, call, &(x)))
 
 static enum gz_err signal_privacy_records_ready_for_chain(const struct privacy_pages *p)
 {
@@ -57,12 +58,12 @@ static int64_t parse_id_from_path(struct bytes path_value)
     return text_to_u64(path_value, INT64_MAX, &n) == GZ_OK && n > 0 ? (int64_t)n : -1;
 }
 
-struct opened_data_subject {
+struct loan_and_data_subject {
     struct loan_facts   loan;
     struct data_subject subject;
 };
 
-static void opened_data_subject_fini(struct opened_data_subject *o)
+static void loan_and_data_subject_fini(struct loan_and_data_subject *o)
 {
     data_subject_fini(&o->subject);
     loan_facts_fini(&o->loan);
@@ -78,9 +79,9 @@ static enum gz_err open_loan_for_staff(const struct privacy_request_context *x, 
     return e == GZ_MISSING ? refuse(x->why, e, "贷款不存在，或属于其他支行") : e;
 }
 
-static enum gz_err open_loan_and_signed_in_customer(const struct privacy_request_context *x,
-                                                    struct bytes                          loan_id,
-                                                    struct opened_data_subject           *out)
+static enum gz_err load_loan_of_signed_in_customer(const struct privacy_request_context *x,
+                                                   struct bytes                          loan_id,
+                                                   struct loan_and_data_subject         *out)
 {
     uint8_t person[PERSON_HASH_SIZE];
     int64_t id;
@@ -92,10 +93,11 @@ static enum gz_err open_loan_and_signed_in_customer(const struct privacy_request
 }
 
 static enum gz_err open_data_subject(const struct privacy_request_context *x,
-                                     const struct page_call *call, struct opened_data_subject *out)
+                                     const struct page_call               *call,
+                                     struct loan_and_data_subject         *out)
 {
     if (x->is_on_phone) {
-        const enum gz_err e = open_loan_and_signed_in_customer(x, call->path_values[0], out);
+        const enum gz_err e = load_loan_of_signed_in_customer(x, call->path_values[0], out);
         return e == GZ_MISSING ? refuse(x->why, e, "没有找到这笔贷款。请回到首页再看一次。") : e;
     }
     TRY(open_loan_for_staff(x, call->path_values[0], &out->loan));
@@ -113,7 +115,7 @@ static enum gz_err open_data_subject(const struct privacy_request_context *x,
 static enum gz_err get_customer_consents(void *ctx, struct page_call *call, json_t **answer)
 {
     PRIVACY_CALL(x);
-    DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
+    DEFER(loan_and_data_subject_fini) struct loan_and_data_subject o = {0};
     TRY(open_data_subject(&x, call, &o));
     return data_subject_consents_json(&x, &o.subject, answer);
 }
@@ -137,8 +139,8 @@ static enum gz_err get_loan_consents(void *ctx, struct page_call *call, json_t *
 static enum gz_err post_consent_action(void *ctx, struct page_call *call, json_t **answer)
 {
     PRIVACY_CALL(x);
-    DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
-    struct consent_event_side_effects                          effects = {0};
+    DEFER(loan_and_data_subject_fini) struct loan_and_data_subject o = {0};
+    struct consent_event_side_effects                              effects = {0};
     TRY(open_data_subject(&x, call, &o));
     if (json_member_is(x.body, "act", "ask")) return personal_data_request_submit(&x, &o.subject);
     TRY(consent_run_requested_action(&x, &o.subject, &effects));
@@ -150,7 +152,7 @@ static enum gz_err post_consent_action(void *ctx, struct page_call *call, json_t
 static enum gz_err get_customer_personal_data(void *ctx, struct page_call *call, json_t **answer)
 {
     PRIVACY_CALL(x);
-    DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
+    DEFER(loan_and_data_subject_fini) struct loan_and_data_subject o = {0};
     TRY(open_data_subject(&x, call, &o));
     TRY(personal_data_build_summary_json(&x, &o.subject, answer));
     TRY(customer_app_add_dates_sent_to_court(&x, &o.subject, *answer));
@@ -160,7 +162,7 @@ static enum gz_err get_customer_personal_data(void *ctx, struct page_call *call,
 static enum gz_err get_personal_data_as_json(void *ctx, struct page_call *call, json_t **answer)
 {
     PRIVACY_CALL(x);
-    DEFER(opened_data_subject_fini) struct opened_data_subject o = {0};
+    DEFER(loan_and_data_subject_fini) struct loan_and_data_subject o = {0};
     TRY(open_data_subject(&x, call, &o));
     TRY(personal_data_build_export_json(&x, &o.subject, answer));
     return customer_app_add_dates_sent_to_court(&x, &o.subject, *answer);

@@ -9,7 +9,7 @@
 struct privacy_pages {
     const struct bank *bank;
     void              *ctx;
-    /* Called after new records are stored, so that they get published on the chain. */
+    /* Called after new records are stored, to start putting them on the chain. */
     void (*recorded)(void *ctx);
 };
 extern const struct page_route privacy_staff_routes[], privacy_phone_routes[];

@@ -15,14 +15,14 @@ json_t *privacy_masked_text_json(const struct privacy_request_context *x, enum m
     return json_of_bytes(buf_bytes(&shown));
 }
 
-struct subject_loans {
+struct loan_ids_of_person {
     int64_t ids[PERSON_LOANS_MAX];
     size_t  n;
 };
 
 static enum gz_err collect_loan_id_of_person(void *loans, const struct person_loan *p)
 {
-    struct subject_loans *l = loans;
+    struct loan_ids_of_person *l = loans;
     if (l->n == 0 || l->ids[l->n - 1] != p->matter_id) l->ids[l->n++] = p->matter_id;
     return GZ_OK;
 }
@@ -30,7 +30,7 @@ static enum gz_err collect_loan_id_of_person(void *loans, const struct person_lo
 enum gz_err data_subject_loans_json(const struct privacy_request_context *x,
                                     const uint8_t person[PERSON_HASH_SIZE], json_t **out)
 {
-    struct subject_loans loans = {0};
+    struct loan_ids_of_person loans = {0};
     TRY(person_list_loan_roles(x->db, person, collect_loan_id_of_person, &loans));
     *out = json_pack("{s[]}", "loans");
     for (size_t i = 0; i < loans.n; i++) {
@@ -55,8 +55,8 @@ static json_t *consent_items_json(struct consent_items items)
     return list;
 }
 
-/* Returns the text of an agreement's version, or NULL if the bank has not published that
- * version. */
+/* Returns one version of a consent agreement's text, or NULL if the bank has not released that
+ * version to customers. */
 static json_t *agreement_text_json(struct all_consent_agreement_versions *texts, enum agreement a,
                                    struct bytes version)
 {

@@ -134,8 +134,8 @@ static enum gz_err load_and_add_loan_to_home(struct customer_home_page_builder *
     TRY(mark_court_data_stale_if_updates_missing(h->context->db, matter_id, &h->freshness));
     TRY(customer_loan_with_suit_load(h->context, h->now, &f, &me, &p));
     TRY(add_served_suit_to_home(h, &p));
-    /* If an unrelated borrower has the same contract number, the loan's figures may be that
-     * person's, so the loan is not shown. */
+    /* Hide the loan if an unrelated borrower's records carry the same contract number, because the
+     * amounts could then be that other person's. */
     const bool has_stranger = loan_has_conflicting_borrowers(&p.facts);
     if (!has_stranger) TRY(add_loan_row_to_home(h, &p));
     h->unreadable_count += has_stranger || p.is_status_unreadable;

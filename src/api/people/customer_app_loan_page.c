@@ -1,5 +1,5 @@
-/* One loan for its borrower or guarantor: the repayment plan, the repayments and the amount owed
- * today. */
+/* Shows a borrower or guarantor one loan in the mobile app: its repayment plan, the repayments made
+ * and the amount owed today. */
 #include "api/people/customer_app_loan_page.h"
 
 #include "app/litigation/history/loan_debt.h"
@@ -103,9 +103,9 @@ static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result
     return json_object_update_new(loan, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Adds the overdue amount under the contract alone, because including a suit's costs would reveal
- * the suit before it is served. Adds nothing during a settlement plan, after a court's decision, or
- * if the debt is sold. */
+/* Adds the amount that is overdue under the contract. Court costs are left out, because they would
+ * reveal a suit that is not yet served. Nothing is added under a settlement plan or a court's
+ * decision, or if the debt was sold. */
 static enum gz_err add_overdue_sum(const struct customer_loan_with_suit *p,
                                    struct customer_loan_query query, json_t *loan)
 {

@@ -1,4 +1,4 @@
-/* The endpoints below /phone/api/loans/, which data/api/pages/phone/loan.json describes. */
+/* The mobile app's endpoints for one of the customer's loans (data/api/pages/phone/loan.json). */
 #pragma once
 #include "api/people/customer_app_handlers.h"
 

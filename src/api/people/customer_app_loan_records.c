@@ -10,7 +10,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-static json_t *customer_visible_fields_of_record_kind_json(const struct kind *kind)
+static json_t *record_schema_for_customer_json(const struct kind *kind)
 {
     json_t *fields = json_array();
     for (const struct kind_field *x = kind->fields; x < kind->fields + kind->fields_n; x++)
@@ -43,7 +43,7 @@ enum gz_err customer_app_get_loan_records(void *site, struct page_call *call, js
         if (kind == NULL || !party_may_see_record(&l.facts, &l.customer, r)) continue;
         if (json_object_getn(kinds, (const char *)r->kind.p, r->kind.n) == NULL)
             json_object_setn_new(kinds, (const char *)r->kind.p, r->kind.n,
-                                 customer_visible_fields_of_record_kind_json(kind));
+                                 record_schema_for_customer_json(kind));
         const struct bytes due = loan_field_value(&l.facts, r, "due_date");
 
         json_t *row = json_pack(

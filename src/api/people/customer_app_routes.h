@@ -18,7 +18,7 @@
 struct customer_app_context {
     const struct bank      *bank;
     struct settings_shelf  *shelf; /* The current litigation settings; may be NULL. */
-    /* The pool of litigation contexts, which the handlers for settlement offers need; may be
+    /* Resources for working on suits, which the handlers for settlement offers borrow; may be
      * NULL. */
     struct litigation_pool *litigations;
     void                   *ctx;

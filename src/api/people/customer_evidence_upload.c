@@ -10,8 +10,8 @@
 
 enum { TITLE_MAX = 60 };
 
-/* Returns what the phone needs to encrypt a file for the court. *out stays NULL if the court has
- * published no key. */
+/* Returns the court's public key and the other values that the mobile app needs to encrypt a file
+ * for the court. *out stays NULL if the bank has no such key. */
 static enum gz_err read_court_encryption_key_json(const struct customer_app_loan *l, json_t **out)
 {
     DEFER(buf_fini) struct buf vkey = {0};

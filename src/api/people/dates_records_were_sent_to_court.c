@@ -11,9 +11,9 @@ struct dates_sent_to_court_list_builder {
     json_t                                *list;
 };
 
-/* Lists one occasion on which the loan's records were sent to a court. Records sent for a later
- * suit stay hidden until that suit too is served on the customer. Equal entries of one day share a
- * row. */
+/* Adds one delivery of the loan's records to a court to the customer's list. A delivery for a suit
+ * that is not yet served on the customer is left out. Identical deliveries on one day are listed
+ * once. */
 static enum gz_err add_date_records_were_sent_to_court(void                                   *ctx,
                                                        const struct audited_delivery_to_court *d)
 {

@@ -22,9 +22,8 @@ static bool is_name_of_several_parties(const struct customer_loan_with_suit *p, 
     return n > 1 || loan_has_two_parties_named(&p->facts, name);
 }
 
-/* Collects the customer's identity number and names, which are used to recognise the customer's own
- * identity documents among the evidence. A name that two parties share is left out. A person who
- * only represents a firm gets no names. */
+/* Collects the customer's identity number and names, to recognise their own identity documents
+ * among the evidence. A name that two parties share is left out, because it would be ambiguous. */
 static struct document_viewer_identity identity_of_customer(const struct customer_loan_with_suit *p)
 {
     static const char *const        fields[] = {"name", "person.name", "enterprise.name"};
@@ -37,8 +36,8 @@ static struct document_viewer_identity identity_of_customer(const struct custome
     return reader;
 }
 
-/* Returns the title under which an item appears in the suit's list of evidence. Callers use it only
- * to recognise identity documents, so it may be inexact for other items. */
+/* Returns an item's title in the suit's list of evidence. The title is exact only for identity
+ * documents, because it is used only to recognise those. */
 static struct bytes name_in_evidence_list(const struct customer_loan_with_suit *p,
                                           const json_t                         *item)
 {
@@ -58,9 +57,9 @@ static struct bytes name_in_evidence_list(const struct customer_loan_with_suit *
     return is_identity ? BYTES_LIT("身份材料") : called;
 }
 
-/* Returns whether the record `r` shows another person's identity document. `r` is either the
- * evidence item's own record (`item_record`) or a record that it cites. Both are NULL if the loan
- * lacks the record. */
+/* Returns whether the loan record `r` shows the identity document of somebody other than the
+ * customer. `item_record` is the evidence item's record, and `r` is that record or one that it
+ * cites. Both may be NULL. */
 static bool shows_other_persons_id_document(const struct customer_loan_with_suit *p,
                                             const json_t                         *item,
                                             const struct voucher_record          *item_record,
@@ -99,9 +98,9 @@ bool evidence_is_others_id_document(const struct customer_loan_with_suit *p, con
     return false;
 }
 
-/* Returns how promptly an evidence item was recorded on the chain: the court's finding if there is
- * one, or else the bank's own calculation. The bank's result is used only to warn, never to
- * reassure, because the defendant's phone cannot verify the records behind it. */
+/* Returns how soon after its event an evidence item was recorded on the chain. The court's finding
+ * is preferred. Without one, the bank's own calculation is shown only if it is a warning, because
+ * the defendant's phone cannot verify it. */
 json_t *customer_app_evidence_recording_delay_json(const struct customer_app_request    *s,
                                                    const struct customer_loan_with_suit *p,
                                                    const json_t *evidence_item)

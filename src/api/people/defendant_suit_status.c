@@ -1,4 +1,4 @@
-/* The state of a suit for its defendant, as both the home page and the suit's page show it. */
+/* Encodes a suit's current stage, hearing and deadlines for the defendant's mobile app. */
 #include "api/people/customer_app_handlers.h"
 #include "app/court_ruling_json.h"
 #include "host/json_object_builder.h"
@@ -45,10 +45,10 @@ static json_t *service_date_of_earlier_suit_json(const struct suit_served_on_def
                      defendant_case_stage_name(s->earlier_stage));
 }
 
-/* Returns the date of service that the court stated, if that date was still in the future when the
- * court entered it. Deadlines then count from the day of entry instead. Otherwise returns JSON
- * null. */
-static json_t *service_date_if_entered_in_advance_json(const struct suit_served_on_defendant *s)
+/* A court may enter a date of service that is still in the future, in which case deadlines count
+ * from the day of entry. Returns that future date for display, or JSON null if this did not
+ * happen. */
+static json_t *postdated_service_date_json(const struct suit_served_on_defendant *s)
 {
     DOCKET_EACH(e, &s->on_file.status.progress.docket) {
         const bool may_concern_customer =
@@ -94,7 +94,7 @@ json_t *customer_app_suit_status_json(const struct customer_loan_with_suit *p)
         PUT_IF_ANY("ruling", latest_served_ruling_json(s)));
     if (json_object_update(all, s->case_updates) != 0 || json_object_update(all, p->debt) != 0)
         return NULL;
-    json_object_set_new(all, "served_ahead", service_date_if_entered_in_advance_json(s));
+    json_object_set_new(all, "served_ahead", postdated_service_date_json(s));
     json_object_set_new(all, "answer_days", json_integer(at->answer_days));
     json_object_set_new(all, "appeal_days", json_integer(at->appeal_days));
     /* The case's step-by-step history is left out of this summary, because only the suit's detail

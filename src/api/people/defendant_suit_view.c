@@ -52,9 +52,9 @@ enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, s
     e = find_suit_served_on_defendant(s->bank, s->db, out->facts.matter_id, &who, &out->served);
     out->is_status_unreadable = e == GZ_CORRUPT;
     if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
-    const struct borrower_or_guarantor_loan_view loan = {
-        s->suit_settings, &out->facts, &out->customer,
-        out->is_status_unreadable ? NULL : out->history, &out->served};
+    const struct loan_as_seen_by_debtor loan = {s->suit_settings, &out->facts, &out->customer,
+                                                out->is_status_unreadable ? NULL : out->history,
+                                                &out->served};
     TRY(payment_instructions_calculate(&loan, &out->payment_due));
     if (out->served.suit == NULL) return GZ_OK;
     TRY(court_data_freshness_get(s->db, now, &out->freshness));
@@ -67,7 +67,7 @@ bool served_suit_is_pending(const struct suit_served_on_defendant *s)
     return s->on_file.status.progress.state == COURT_ACCEPTED;
 }
 
-/* Lists the defendants. A sole trader without a trade name is sued under the operator's name. */
+/* Lists the defendants. A sole trader without a trade name appears under the proprietor's name. */
 static json_t *defendants_json(const struct customer_loan_with_suit *p)
 {
     const struct person_viewing_suit who = suit_viewer_from_loan_party(&p->facts, &p->customer);
@@ -188,10 +188,10 @@ static json_t *penalty_start_date_json(const json_t *suit)
     return first == NULL ? json_null() : json_copy((json_t *)(uintptr_t)first);
 }
 
-/* Returns the date from which penalty interest has accrued at its current daily amount, which is
- * the amount that continues after the claim's cutoff date. Returns JSON null if the amount changes
- * at the cutoff, as when an instalment falls due on that day. */
-static json_t *daily_penalty_start_json(const json_t *suit)
+/* Returns the date since which the penalty interest per day has been the amount that continues
+ * after the claim's cutoff date. Returns JSON null if the daily amount changes on the cutoff date
+ * itself. */
+static json_t *current_daily_penalty_since_json(const json_t *suit)
 {
     const char   *cutoff = json_member_str(json_object_get(suit, "claim"), "cutoff"), *since = "";
     const json_t *result = json_object_get(suit, "result"), *note;
@@ -227,7 +227,7 @@ static enum gz_err claim_amounts_json(const json_t *suit, json_t **out)
     TRY(claim_calculate_daily_penalty(suit, &daily));
     TRY(add_principal_drawn_and_repaid(suit, claim));
     json_object_set_new(claim, "daily", json_of_money(daily));
-    json_object_set_new(claim, "daily_from", daily_penalty_start_json(suit));
+    json_object_set_new(claim, "daily_from", current_daily_penalty_since_json(suit));
     json_object_set_new(claim, "daily_all",
                         claim_calculate_daily_interest(suit, &daily) == GZ_OK ? json_of_money(daily)
                                                                               : json_null());

@@ -26,7 +26,7 @@ static struct staff_absence_context absence_context_of(struct db *db, const stru
                                           date_in_beijing(call->now)};
 }
 
-static enum gz_err add_absence_row(const struct staff_absence_context *d, json_t *rows)
+static enum gz_err add_leave_of_absence_row(const struct staff_absence_context *d, json_t *rows)
 {
     DEFER(staff_absences_fini) struct staff_absences all = {0};
     DEFER(form_fini) struct form                     form = {0};
@@ -94,7 +94,7 @@ static enum gz_err get_own_account(void *ctx, struct page_call *call, json_t **a
     TRY(staff_read_lifecycle(db, &s));
     *answer = json_pack("{s[]}", "rows");
     json_t *rows = json_object_get(*answer, "rows");
-    if (account_role_allows(&call->who, ACT_SUIT_ENTER)) TRY(add_absence_row(&desk, rows));
+    if (account_role_allows(&call->who, ACT_SUIT_ENTER)) TRY(add_leave_of_absence_row(&desk, rows));
     if (s.lifecycle.trained_until != 0)
         TRY(add_account_page_row(rows, "培训", valid_until_text(s.lifecycle.trained_until), NULL));
     TRY(add_password_row(&s, rows));

@@ -28,7 +28,7 @@ static void set_worklist_item_state(json_t *item, const char *state, const char 
 }
 
 /* Adds a labelled fact unless `text` is empty. Takes ownership of `text`. */
-static void add_worklist_item_fact(json_t *item, const char *name, json_t *text)
+static void add_detail_row_to_worklist_item(json_t *item, const char *name, json_t *text)
 {
     if (json_string_length(text) > 0)
         json_array_append_new(json_object_get(item, "facts"),
@@ -52,12 +52,12 @@ static void add_worklist_item_action(json_t *item, struct ui_action_button act)
 
 /* --- building the worklist of requests about personal data ------------------------------------ */
 
-struct data_request_groups {
+struct open_and_answered_data_requests {
     const struct privacy_request_context *x;
     json_t                               *open, *answered;
 };
 
-static enum gz_err add_open_data_request(const struct data_request_groups   *g,
+static enum gz_err add_open_data_request(const struct open_and_answered_data_requests *g,
                                          const struct personal_data_request *r, json_t *item)
 {
     static const char *const steps[] = {
@@ -76,10 +76,11 @@ static enum gz_err add_open_data_request(const struct data_request_groups   *g,
     json_object_set_new(item, "due", json_of_date(due));
     json_member_set(item, "who", BYTES_LIT("消保岗"));
     if (r->row.type != DATA_REQUEST_CREDIT && !holidays_are_known_for_year(due.year))
-        add_worklist_item_fact(item, "期限说明", json_string("当年节假日尚未录入，暂只扣除周末"));
+        add_detail_row_to_worklist_item(item, "期限说明",
+                                        json_string("当年节假日尚未录入，暂只扣除周末"));
     if (r->row.type == DATA_REQUEST_ERASE) {
         TRY(loan_get_retention_end_date(g->x, r->row.loan_id, &until));
-        add_worklist_item_fact(item, "保存期限至", json_of_date(until));
+        add_detail_row_to_worklist_item(item, "保存期限至", json_of_date(until));
     }
     personal_data_request_add_answer_fields(&form, r->row.type);
     if (account_role_allows(g->x->user, ACT_CONSENT_ANSWER))
@@ -96,20 +97,21 @@ static enum gz_err add_open_data_request(const struct data_request_groups   *g,
 
 static enum gz_err add_data_request_to_group(void *groups, const struct personal_data_request *r)
 {
-    const struct data_request_groups *g = groups;
+    const struct open_and_answered_data_requests *g = groups;
     DEFER(json_unref)
     json_t *item = new_privacy_worklist_item(
         r->row.id, r->number, privacy_masked_text_json(g->x, MASK_NAME, bytes_str(r->name)));
     char link[LOAN_LINK_SIZE];
     json_member_set(item, "says", bytes_str(data_wish_choices[r->row.type].word));
-    add_worklist_item_fact(item, "请求类型", json_string(data_wish_choices[r->row.type].word));
-    add_worklist_item_fact(item, "合同编号",
-                           privacy_masked_text_json(g->x, MASK_LAST6, bytes_str(r->contract_no)));
-    add_worklist_item_fact(item, "具体内容",
-                           privacy_masked_text_json(g->x, MASK_HIDDEN, bytes_str(r->text)));
-    add_worklist_item_fact(item, "答复内容",
-                           privacy_masked_text_json(g->x, MASK_HIDDEN, bytes_str(r->answer_text)));
-    add_worklist_item_fact(item, "存证编号", json_string(r->record));
+    add_detail_row_to_worklist_item(item, "请求类型",
+                                    json_string(data_wish_choices[r->row.type].word));
+    add_detail_row_to_worklist_item(
+        item, "合同编号", privacy_masked_text_json(g->x, MASK_LAST6, bytes_str(r->contract_no)));
+    add_detail_row_to_worklist_item(
+        item, "具体内容", privacy_masked_text_json(g->x, MASK_HIDDEN, bytes_str(r->text)));
+    add_detail_row_to_worklist_item(
+        item, "答复内容", privacy_masked_text_json(g->x, MASK_HIDDEN, bytes_str(r->answer_text)));
+    add_detail_row_to_worklist_item(item, "存证编号", json_string(r->record));
     if (r->entered_by[0] == 0)
         add_worklist_item_event(item, r->row.requested_s, "在手机上提出", "客户本人");
     else add_worklist_item_event(item, r->row.requested_s, "柜面登记", r->entered_by);
@@ -136,7 +138,7 @@ enum gz_err data_request_list_json(const struct privacy_request_context *x, json
     DEFER(json_unref) json_t *answered = json_array();
     TRY(personal_data_requests_each(x, REQUESTS_ANSWERED_SINCE, x->now.s - ANSWERED_LISTED_S,
                                     add_data_request_to_group,
-                                    &(struct data_request_groups){x, open, answered}));
+                                    &(struct open_and_answered_data_requests){x, open, answered}));
     const size_t                  n = json_array_size(open);
     const struct ui_action_button find = {"find", .name = "查找贷款", .link_path = "/loans"};
     *out = json_pack("{so ss s[o] s[{ss sO} {ss sO}]}", "title",
@@ -195,10 +197,10 @@ static enum gz_err describe_agreement_version(const struct privacy_request_conte
         {"可选用途", r->optional_purposes}, {"正文", r->body}};
     struct account by;
     json_member_set(item, "says", t->version);
-    add_worklist_item_fact(item, "启用日期", json_of_date(r->effective_from));
+    add_detail_row_to_worklist_item(item, "启用日期", json_of_date(r->effective_from));
     for (size_t i = 0; i < COUNT_OF(facts); i++)
-        add_worklist_item_fact(item, facts[i][0], json_string(facts[i][1]));
-    add_worklist_item_fact(item, "SM3", json_stringn((const char *)t->sm3.p, t->sm3.n));
+        add_detail_row_to_worklist_item(item, facts[i][0], json_string(facts[i][1]));
+    add_detail_row_to_worklist_item(item, "SM3", json_stringn((const char *)t->sm3.p, t->sm3.n));
     TRY(account_get_by_id(x->db, r->written_by, &by));
     add_worklist_item_event(item, r->written_s, "起草", by.person);
     if (r->published_by == 0) return GZ_OK;

@@ -93,8 +93,8 @@ static bool was_pending_request_shown_to_approver(const struct accounts_request 
     return s->request_event_id <= json_member_int(x->call->body, "seen");
 }
 
-static enum gz_err apply_event_to_unactivated_accounts(struct accounts_request *x,
-                                                       enum account_event_kind  kind)
+static enum gz_err apply_bulk_action_to_accounts(struct accounts_request *x,
+                                                 enum account_event_kind  kind)
 {
     DEFER(wiped_buf_fini) struct buf list = {0};
     size_t                           done = 0;
@@ -142,7 +142,7 @@ static enum gz_err invite_staff_member(struct accounts_request *x)
     return append_submitted_for_approval_message(x, &answers.event.post);
 }
 
-static enum gz_err refuse_account_action(struct accounts_request *x)
+static enum gz_err refuse_unknown_account_action(struct accounts_request *x)
 {
     return refuse(&x->call->why, GZ_MALFORMED, "没有此项操作：请刷新页面");
 }
@@ -150,14 +150,14 @@ static enum gz_err refuse_account_action(struct accounts_request *x)
 static enum gz_err run_bulk_or_invite_action(struct accounts_request *x)
 {
     if (json_member_is(x->call->body, "act", "allow"))
-        return apply_event_to_unactivated_accounts(x, ACCOUNT_APPROVE);
+        return apply_bulk_action_to_accounts(x, ACCOUNT_APPROVE);
     if (json_member_is(x->call->body, "act", "deny"))
-        return apply_event_to_unactivated_accounts(x, ACCOUNT_DENY);
+        return apply_bulk_action_to_accounts(x, ACCOUNT_DENY);
     if (json_member_is(x->call->body, "act", "reset"))
-        return apply_event_to_unactivated_accounts(x, ACCOUNT_RESET);
+        return apply_bulk_action_to_accounts(x, ACCOUNT_RESET);
     if (json_member_is(x->call->body, "act", "import")) return import_staff_from_request(x);
     return json_member_is(x->call->body, "act", "invite") ? invite_staff_member(x)
-                                                          : refuse_account_action(x);
+                                                          : refuse_unknown_account_action(x);
 }
 
 static enum gz_err hand_over_staff_suits(struct accounts_request *x, const struct staff_member *s,
@@ -184,7 +184,7 @@ static enum gz_err run_single_account_action(struct accounts_request *x)
         return hand_over_staff_suits(x, &s, HANDOVER_ACCESS_LOST);
     while (kind <= ACCOUNT_LEAVE && !json_member_is(call->body, "act", account_rows[kind].name))
         kind++;
-    if (kind > ACCOUNT_LEAVE) return refuse_account_action(x);
+    if (kind > ACCOUNT_LEAVE) return refuse_unknown_account_action(x);
     if (kind == ACCOUNT_INVITE) return invite_staff_member(x);
     if (kind == ACCOUNT_APPROVE && !was_pending_request_shown_to_approver(x, &s))
         return refuse(&call->why, GZ_CONFLICT, "申请内容已变更：请刷新页面，核对后再审批");

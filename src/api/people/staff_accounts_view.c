@@ -105,8 +105,8 @@ static json_t *account_action_json(const struct accounts_view_input *from,
         .fields_json = json_incref(form.fields)});
 }
 
-/* Offers to hand over the suits that the person can no longer work on, if anybody can take them.
- * *message is left empty if there are none. */
+/* Adds a button to hand over the suits that this staff member can no longer work on, if a colleague
+ * can take them. *message receives a sentence about those suits, if there are any. */
 static enum gz_err add_button_to_hand_over_suits(const struct accounts_view_input *from,
                                                  const struct staff_member *s, struct buf *message,
                                                  json_t *actions)
@@ -185,7 +185,7 @@ static json_t *role_and_unit_text(const struct account_role_and_unit *post)
     return json_sprintf("%s，%s", role_label(post->role), post->unit);
 }
 
-static void add_staff_fact(json_t *facts, const char *name, json_t *text)
+static void add_staff_detail_row(json_t *facts, const char *name, json_t *text)
 {
     json_array_append_new(facts, json_pack("{ss so}", "name", name, "says", text));
 }
@@ -199,14 +199,14 @@ static json_t *day_in_chinese_json(int64_t days)
 static json_t *staff_details_json(const struct staff_account_status *a)
 {
     json_t *facts = json_array();
-    add_staff_fact(facts, "登录名", json_string(a->name));
-    add_staff_fact(facts, "角色与机构", role_and_unit_text(&a->post));
+    add_staff_detail_row(facts, "登录名", json_string(a->name));
+    add_staff_detail_row(facts, "角色与机构", role_and_unit_text(&a->post));
     if (a->pending_request == REQUESTED_MOVE)
-        add_staff_fact(facts, "申请调至", role_and_unit_text(&a->requested_post));
+        add_staff_detail_row(facts, "申请调至", role_and_unit_text(&a->requested_post));
     if (a->trained_until != 0)
-        add_staff_fact(facts, "培训有效期", day_in_chinese_json(a->trained_until));
+        add_staff_detail_row(facts, "培训有效期", day_in_chinese_json(a->trained_until));
     if (a->last_used_on != 0 && people_are_named())
-        add_staff_fact(facts, "最近登录", day_in_chinese_json(a->last_used_on));
+        add_staff_detail_row(facts, "最近登录", day_in_chinese_json(a->last_used_on));
     return facts;
 }
 
@@ -244,8 +244,8 @@ static bool is_staff_branch_name_unknown(const struct staff_organisation   *orga
                                          const struct staff_account_status *a)
 {
     return organisation->units != NULL && a->state != ACCOUNT_LEFT &&
-           !known_branches_is_confirmed_name(organisation->units,
-                                             bytes_str(role_and_unit_after_approval(a)->unit));
+           !known_branches_is_in_contracts_or_config(
+               organisation->units, bytes_str(role_and_unit_after_approval(a)->unit));
 }
 
 /* Sets the columns of the person's row in the table of staff. */
@@ -336,8 +336,8 @@ static void add_bulk_account_actions(const struct accounts_view_input *from,
     }
 }
 
-static json_t *page_level_actions_json(const struct accounts_view_input *from,
-                                       const struct staff_member *all, size_t n)
+static json_t *accounts_page_buttons_json(const struct accounts_view_input *from,
+                                          const struct staff_member *all, size_t n)
 {
     static const struct form_field file[] = {
         {"file", "人员名单", TYPED_FILE, .accept = ".xlsx,.csv,.txt",
@@ -384,7 +384,7 @@ enum gz_err accounts_page_json(const struct accounts_view_input *from, json_t **
     const size_t               n = list.n / sizeof *all;
     size_t                     waiting = 0;
     *out = json_pack("{ss% so s[]}", "context", context.p, context.n, "begin",
-                     page_level_actions_json(from, all, n), "groups");
+                     accounts_page_buttons_json(from, all, n), "groups");
     json_t *groups = json_object_get(*out, "groups");
     for (size_t i = 0; i < STAFF_GROUPS; i++)
         json_array_append_new(groups, json_pack("{ss s[]}", "name", names[i], "items"));

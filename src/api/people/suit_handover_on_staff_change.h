@@ -1,5 +1,5 @@
-/* The open suits of a person on the accounts page, and their hand-over when the person leaves,
- * changes role or branch, or is suspended. Administrators see only the number of suits. */
+/* Hands a staff member's open suits to a colleague when the person leaves, changes role or branch,
+ * or is suspended. Administrators see only how many suits there are. */
 #pragma once
 #include "app/form/input_form.h"
 #include "app/litigation/lists/reassign_suits.h"
@@ -44,8 +44,8 @@ struct suit_handover_request {
      * reason. */
     struct suit_reassignment             reassignment;
 };
-/* Hands the person's suits to the successor that the request's body names, and appends the result
- * to *message. If the person leaves or changes role or branch, the successor is optional, because
- * an account must be closed at once. Call inside a transaction. */
+/* Hands a staff member's suits to the successor named in the request, and appends the outcome to
+ * *message. The successor may be omitted if the person leaves or moves, so that their access can
+ * end at once. Call inside a transaction. */
 enum gz_err suit_handover_to_successor(const struct suit_handover_request *x, struct buf *message,
                                        struct buf *why);

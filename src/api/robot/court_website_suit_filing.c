@@ -23,7 +23,7 @@ static const char file_flow[] = "court-filing", supplement_flow[] = "court-suppl
 
 /* Builds the parameters of the robot's filing script: {"申请" (filing): {…, "材料" (documents):
  * {…}}}. All documents of a supplement go into one upload field. */
-static json_t *filing_flow_parameters(const struct website_filing_order *order)
+static json_t *filing_script_parameters(const struct robot_order_to_file_on_website *order)
 {
     const struct website_filing_package *p = order->package;
     if (order->receipt_number[0] == 0) return json_pack("{s:O}", "申请", p->form_values);
@@ -33,12 +33,13 @@ static json_t *filing_flow_parameters(const struct website_filing_order *order)
                      "补充的材料", names, "说明", "已按要求补正，补充材料见附件。");
 }
 
-static enum gz_err create_filing_robot_task(void *ctx, const struct website_filing_order *order,
-                                            int64_t *task)
+static enum gz_err create_filing_robot_task(void                                        *ctx,
+                                            const struct robot_order_to_file_on_website *order,
+                                            int64_t                                     *task)
 {
     const struct robot_task_context *o = ctx;
     const struct time                now = clock_now();
-    DEFER(json_unref) json_t        *parameters = filing_flow_parameters(order);
+    DEFER(json_unref) json_t        *parameters = filing_script_parameters(order);
     const char               *flow = order->receipt_number[0] == 0 ? file_flow : supplement_flow;
     struct robot_task_request asked = {.flows_n = 1, .flows = &flow, .login = order->login};
     DEFER(robot_task_fini) struct robot_task t = {0};

@@ -54,7 +54,7 @@ static enum gz_err convert_picture_to_pdf(struct website_upload_file *file)
 /* Builds the parameters of the robot's script. The motion's remark on the website carries a marker
  * by which a robot finds the motion again in the website's list. The marker ends in a full stop, so
  * that motion 1 does not match motion 10. */
-static json_t *motion_script_parameters(const struct website_filing_order *order)
+static json_t *motion_script_parameters(const struct robot_order_to_file_on_website *order)
 {
     const struct website_filing_package *p = order->package;
     json_t                              *names = json_array();
@@ -71,7 +71,8 @@ static json_t *motion_script_parameters(const struct website_filing_order *order
 }
 
 enum gz_err motion_robot_task_create(void *task_context, struct db *db,
-                                     const struct website_filing_order *order, int64_t *task_id)
+                                     const struct robot_order_to_file_on_website *order,
+                                     int64_t                                     *task_id)
 {
     struct robot_task_context                o = *(const struct robot_task_context *)task_context;
     struct website_filing_package           *p = order->package;

@@ -1,6 +1,5 @@
-/* Creates the robot task that files a motion on a court's website. The two functions implement
- * struct motion_robot_callbacks. `task_context` is a struct robot_task_context, whose own db is not
- * used. */
+/* Checks and creates the robot task that files a motion on a court's website. `task_context` is a
+ * struct robot_task_context. The functions use the session `db`, not the one in that struct. */
 #pragma once
 #include "app/litigation/filing/file_suit.h"
 
@@ -10,4 +9,5 @@
 enum gz_err motion_robot_check_can_file(void *task_context, struct db *db, const char *website,
                                         const char *motion_kind, struct buf *why);
 enum gz_err motion_robot_task_create(void *task_context, struct db *db,
-                                     const struct website_filing_order *order, int64_t *task_id);
+                                     const struct robot_order_to_file_on_website *order,
+                                     int64_t                                     *task_id);

@@ -295,7 +295,8 @@ static enum gz_err find_robot_action_route(enum route_listener        listener,
     return refuse(why, GZ_DENIED, "该套接字仅供机器人领取任务和返回结果");
 }
 
-static enum gz_err require_flows_loaded(const struct robot_route_context *site, struct buf *why)
+static enum gz_err require_robot_scripts_loaded(const struct robot_route_context *site,
+                                                struct buf                       *why)
 {
     if (site->office.scripts != NULL) return GZ_OK;
     return refuse(why, GZ_MISSING, "无可用流程：请查看银行进程的日志");
@@ -309,7 +310,7 @@ static enum gz_err handle_robot_request(struct robot_route_context *site,
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
     struct routed              found;
-    enum gz_err                e = require_flows_loaded(site, &why);
+    enum gz_err                e = require_robot_scripts_loaded(site, &why);
     if (e == GZ_OK) e = find_robot_action_route(listener, r, request, &found, &why);
     if (e == GZ_OK) e = run_robot_action(site, found.route, request, &answer, &why);
     if (e == GZ_OK && answer == NULL) answer = json_object();

@@ -117,7 +117,7 @@ static enum gz_err get_task_details(void *ctx, struct page_call *call, json_t **
     return e == GZ_OK ? mask_customer_data_in_json(&call->who, *answer) : e;
 }
 
-static enum gz_err get_robot_flows(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_robot_scripts(void *ctx, struct page_call *call, json_t **answer)
 {
     struct robot_page_context                                *p = ctx;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
@@ -125,7 +125,7 @@ static enum gz_err get_robot_flows(void *ctx, struct page_call *call, json_t **a
     return robot_script_list_json(&v, answer);
 }
 
-static enum gz_err get_robot_flow(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_robot_script(void *ctx, struct page_call *call, json_t **answer)
 {
     struct robot_page_context                                *p = ctx;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
@@ -349,8 +349,8 @@ const struct page_route robots_page_routes[] = {
     {"GET /api/robots/tasks/{id}", get_task_details},
     {"GET /api/robots/pictures/{id}", get_task_screenshot},
     {"GET /api/robots/questions/{id}", get_robot_question_image},
-    {"GET /api/robots/flows", get_robot_flows},
-    {"GET /api/robots/flows/{id}", get_robot_flow},
+    {"GET /api/robots/flows", get_robot_scripts},
+    {"GET /api/robots/flows/{id}", get_robot_script},
     {"POST /api/robots/collect", post_collect_loan_data},
     {"POST /api/robots/reply", post_answer_to_robot},
     {"POST /api/robots/stop", post_stop_tasks},

@@ -10,7 +10,7 @@
 enum { WEEK_MS = 7 * 24 * 3600 * 1000 };
 
 /* The recent results of one robot script (flow), counted over the loans that the user may see. */
-struct flow_statistics {
+struct script_run_statistics {
     struct robot_page_request *view;
     struct bytes               flow;
     int64_t                    since_ms, done, stopped, open, robot_ms;
@@ -21,7 +21,7 @@ struct flow_statistics {
 
 static enum gz_err count_task_in_statistics(void *ctx, const struct robot_task_metadata *h)
 {
-    struct flow_statistics *r = ctx;
+    struct script_run_statistics *r = ctx;
     if (!bytes_eq(bytes_str(h->script_name), r->flow)) return GZ_OK;
     if (!loan_access_checker_may_see(&r->view->access_checker, h->matter_id)) return GZ_OK;
     if (h->state == ROBOT_WAITING || h->state == ROBOT_RUNNING) r->open++;
@@ -35,7 +35,7 @@ static enum gz_err count_task_in_statistics(void *ctx, const struct robot_task_m
     return GZ_OK;
 }
 
-static enum gz_err ended_task_json(const struct flow_statistics     *r,
+static enum gz_err ended_task_json(const struct script_run_statistics *r,
                                    const struct robot_task_metadata *h, json_t **out)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
@@ -81,17 +81,17 @@ static enum gz_err permission_to_use_court_website_json(const struct robot_task_
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static const char *flow_file_name(const struct flow *f)
+static const char *script_file_name(const struct flow *f)
 {
     const char *slash = strrchr(f->path, '/');
     return slash == NULL ? f->path : slash + 1;
 }
 
-static enum gz_err add_flow_statistics_to_json(struct robot_page_request *v, const char *flow_id,
-                                               json_t *flow)
+static enum gz_err add_script_statistics_to_json(struct robot_page_request *v, const char *flow_id,
+                                                 json_t *flow)
 {
-    const int64_t          now_ms = time_to_ms(v->call->now);
-    struct flow_statistics r = {
+    const int64_t                now_ms = time_to_ms(v->call->now);
+    struct script_run_statistics r = {
         .view = v, .flow = bytes_str(flow_id), .since_ms = now_ms - WEEK_MS};
     json_t *last = NULL, *failure = NULL;
     TRY(robot_task_metadata_list(v->task_context.db, r.since_ms, count_task_in_statistics, &r));
@@ -105,8 +105,8 @@ static enum gz_err add_flow_statistics_to_json(struct robot_page_request *v, con
     return json_put(flow, "week", week);
 }
 
-static enum gz_err robot_flow_details_json(struct robot_page_request *v, const char *flow_id,
-                                           const struct flow *f, json_t **out)
+static enum gz_err robot_script_details_json(struct robot_page_request *v, const char *flow_id,
+                                             const struct flow *f, json_t **out)
 {
     const struct robot_task_context  *o = &v->task_context;
     DEFER(json_unref) json_t         *accounts = json_array();
@@ -122,10 +122,10 @@ static enum gz_err robot_flow_details_json(struct robot_page_request *v, const c
                        PUT("system", f->system), PUT("purpose", flow_purpose_name(f->purpose)),
                        PUT("needs_permission", (bool)(f->purpose != FLOW_COLLECT)),
                        PUT("minutes", json_integer((int)f->manual_work_minutes)),
-                       PUT("file", flow_file_name(f)), PUT("accounts", json_incref(accounts)),
+                       PUT("file", script_file_name(f)), PUT("accounts", json_incref(accounts)),
                        PUT("permission", permission), PUT("held", buf_bytes(&held)));
     if (flow == NULL) return GZ_MEMORY;
-    TRY(add_flow_statistics_to_json(v, flow_id, flow));
+    TRY(add_script_statistics_to_json(v, flow_id, flow));
     *out = json_incref(flow);
     return GZ_OK;
 }
@@ -138,7 +138,7 @@ enum gz_err robot_script_list_json(struct robot_page_request *v, json_t **out)
         const char        *id;
         const struct flow *f = flow_library_at(library, i, &id);
         json_t            *one = NULL;
-        TRY(robot_flow_details_json(v, id, f, &one));
+        TRY(robot_script_details_json(v, id, f, &one));
         json_array_append_new(flows, one);
     }
     return json_assign_or_fail_if_null(out, json_pack("{s:O}", "flows", flows));
@@ -152,7 +152,7 @@ enum gz_err robot_script_with_source_json(struct robot_page_request *v, struct b
         const char        *own;
         const struct flow *f = flow_library_at(library, i, &own);
         if (!bytes_eq(bytes_str(own), id)) continue;
-        TRY(robot_flow_details_json(v, own, f, out));
+        TRY(robot_script_details_json(v, own, f, out));
         return json_put(*out, "text", json_stringn((const char *)f->source.p, f->source.n));
     }
     return GZ_MISSING;

@@ -132,7 +132,7 @@ static enum gz_err robot_task_steps_json(const struct robot_task_context *o,
 
 /* Returns {"file","line","text"} for the line of the robot's script at which a task ended, or JSON
  * null. */
-static json_t *flow_source_line_json(const struct flow *f, const json_t *line)
+static json_t *script_source_line_json(const struct flow *f, const json_t *line)
 {
     const int64_t n = json_integer_value(line);
     if (f == NULL || n <= 0) return json_null();
@@ -205,7 +205,7 @@ enum gz_err robot_task_details_json(struct robot_page_request *v, int64_t task, 
     const json_t      *result = json_object_get(text, "result");
     *out = JSON_OBJECT_OF(
         PUT("task", json_incref(head)), PUT("steps", json_incref(steps)),
-        PUT("place", flow_source_line_json(f, json_object_get(text, "line"))),
+        PUT("place", script_source_line_json(f, json_object_get(text, "line"))),
         PUT("parts", json_incref(parts)), PUT("readings", scraped_pages_json(result)),
         PUT("unknown", task_result_array_or_empty(result, "unknown")),
         PUT("lacking", task_result_array_or_empty(result, "lacking")),

@@ -8,9 +8,9 @@
 
 enum { TASKS_MAX = 2000, DAY_MS = 24 * 3600 * 1000 };
 
-/* Returns why a robot's task has not started, as a new string: either its start time is still
- * ahead, or something blocks it. Returns NULL if the reason stored with the task already says
- * everything. */
+/* Returns why a robot's task has not started, as a new string: its start time is still ahead, or
+ * something blocks it. Returns NULL if there is nothing to add to the reason already stored with
+ * the task. */
 static json_t *waiting_reason_json(const struct robot_task_context *o, const struct flow *f,
                                    const struct robot_task *t, const json_t *text)
 {

@@ -171,7 +171,7 @@ static void count_task_ended_today(struct robot_overview_totals     *x,
     x->robot_ms += h->ended_ms - h->begun_ms;
 }
 
-static void count_current_task_group_by_state(struct robot_overview_totals *x)
+static void add_task_group_to_state_counts(struct robot_overview_totals *x)
 {
     if (x->task_group_id != 0) x->groups_by_state[x->group_state]++;
 }
@@ -186,7 +186,7 @@ static enum gz_err count_task_in_totals(void *ctx, const struct robot_task_metad
     if (!loan_access_checker_may_see(&x->view->access_checker, h->matter_id)) return GZ_OK;
     const enum task_group_state s =
         task_has_open_question(x, h->id) ? ROUND_ASKS : task_group_state_of(h->state);
-    if (h->task_group_id != x->task_group_id) count_current_task_group_by_state(x);
+    if (h->task_group_id != x->task_group_id) add_task_group_to_state_counts(x);
     if (h->task_group_id != x->task_group_id || s < x->group_state) x->group_state = s;
     x->task_group_id = h->task_group_id;
     if (h->state == ROBOT_WAITING) add_to_json_counter(x->waiting_by_flow, h->script_name, 1);
@@ -274,7 +274,7 @@ static enum gz_err gather_overview_totals(struct robot_overview_totals *x)
     TRY(robot_question_list_pending(robot_context_of(x)->db, add_robot_question_to_overview, x));
     TRY(robot_task_metadata_list(robot_context_of(x)->db, x->today_start_ms, count_task_in_totals,
                                  x));
-    count_current_task_group_by_state(x);
+    add_task_group_to_state_counts(x);
     return GZ_OK;
 }
 

@@ -74,12 +74,11 @@ static void add_data_conflicts_to_json(const struct screening_results *findings,
                 json_array_append_new(conflicts, screening_result_json(one));
 }
 
-/* Returns whether the values that a robot read from one source include this label. If a file holds
- * several documents, the labels of the later ones end in a suffix with the document's position. For
- * such a label the value must match too, so that the first document's value is not mistaken for
- * it. */
-static bool values_from_source_include_label(const json_t *source_values, const char *label,
-                                             const json_t *value)
+/* Returns whether a robot read a value with this label from the source. If the label ends in a
+ * document's position within a multi-document file, that suffix is dropped, and the stored value
+ * must equal `value` too. */
+static bool was_label_read_from_source(const json_t *source_values, const char *label,
+                                       const json_t *value)
 {
     const char *place = strstr(label, "（第");
     if (place == NULL) return collected_item_get_value(source_values, label)[0] != 0;
@@ -94,8 +93,7 @@ static bool is_scanned_value_confirmed(const json_t *sources, const json_t *unre
     const char *label = json_string_value(json_object_get(unrecognised_value, "label"));
     JSON_EACH(card, sources) {
         if (json_object_get(card, "record") != NULL &&
-            values_from_source_include_label(card, label,
-                                             json_object_get(unrecognised_value, "value")) &&
+            was_label_read_from_source(card, label, json_object_get(unrecognised_value, "value")) &&
             json_equal(json_object_get(card, "system"),
                        json_object_get(unrecognised_value, "system")))
             return true;

@@ -29,7 +29,7 @@ enum gz_err audit_action_cache_put(struct audit_action_cache *cache, const struc
 {
     static const uint16_t                   unread = CODE_UNREAD;
     const struct audit_action_display_name *name =
-        audit_action_find_display_name(audit_line_identify_logged_action(line->json));
+        audit_action_find_display_name(audit_line_get_action(line->json));
     TURN_TAKE(cache->lock);
     if (line->line_number < 1 || line->line_number > count_cached_lines(cache) + GAP_MAX)
         return GZ_OK;

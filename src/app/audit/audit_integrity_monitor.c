@@ -183,7 +183,7 @@ static enum gz_err put_log_hash_on_chain_if_due(struct audit_integrity_monitor *
     return GZ_OK;
 }
 
-static enum gz_err refresh_last_published_log_hash(struct audit_integrity_monitor *w, struct db *db)
+static enum gz_err check_if_log_hash_reached_chain(struct audit_integrity_monitor *w, struct db *db)
 {
     struct recorded_audit_log_hash r;
     if (w->unpublished_anchor_id == 0) return GZ_OK;
@@ -202,7 +202,7 @@ enum gz_err audit_monitor_verify_new_lines(struct audit_integrity_monitor *w)
     TRY(check_log_against_recorded_hash(db, w->working_state.last_verified, 0, &w->working_state));
     TRY(verify_new_lines(w, db, &walk));
     schedule_putting_log_hash_on_chain(w, &walk);
-    TRY(refresh_last_published_log_hash(w, db));
+    TRY(check_if_log_hash_reached_chain(w, db));
     copy_integrity_result_for_other_threads(w);
     return put_log_hash_on_chain_if_due(w, db);
 }

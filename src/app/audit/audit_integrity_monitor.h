@@ -36,8 +36,8 @@ struct audit_integrity_monitor {
     pthread_mutex_t            check_lock;
     struct audit_log_integrity working_state;
     struct audit_chain_head    last_head;
-    /* The ID of the newest record of the audit log's hash while it awaits the courts' signatures on
-     * the chain, and the time when the next such record is due. 0 means none. */
+    /* The ID of the audit log hash record that awaits the courts' signatures on the chain, and the
+     * time when the next hash is due to be recorded. Each is 0 if there is none. */
     int64_t                    unpublished_anchor_id, anchor_due_ms;
     pthread_mutex_t            lock;
     struct audit_log_integrity latest_result;

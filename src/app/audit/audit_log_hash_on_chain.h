@@ -1,5 +1,5 @@
-/* Anchors the audit log: puts its line count and last hash on the chain, as records of kind
- * audit.head. Call these functions outside a transaction, and without holding the lock declared in
+/* Puts the audit log's line count and last hash on the chain, so that later tampering can be
+ * detected. Call these functions outside a transaction, and without holding the lock declared in
  * key_gate.h. */
 #pragma once
 #include "app/bank.h"
@@ -12,8 +12,8 @@ struct recorded_audit_log_hash {
     struct time             at;
     bool                    is_published;
 };
-/* Stores the audit log's line count and last hash as a record for the chain, and sets *record_id to
- * the record's ID. The caller must then wake the thread that publishes records. */
+/* Stores the audit log's line count and last hash as a record for the chain, and sets *record_id.
+ * The caller must then wake the thread that puts stored records on the chain. */
 enum gz_err audit_log_store_hash_for_chain(const struct bank *bank, struct db *db,
                                            const struct audit_chain_head *head, int64_t *record_id);
 /* Reads a stored record of the audit log's line count and hash. If the record is already on the

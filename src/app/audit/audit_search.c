@@ -176,8 +176,8 @@ static enum gz_err check_line_against_search(void *ctx, const struct audit_line 
 {
     struct audit_search_state *run = ctx;
     run->is_match =
-        action_matches_search(run->search, audit_action_find_display_name(
-                                               audit_line_identify_logged_action(line->json))) &&
+        action_matches_search(run->search,
+                              audit_action_find_display_name(audit_line_get_action(line->json))) &&
         filing_matches_search(run->search, json_member_int(line->json, "filing"));
     return GZ_OK;
 }

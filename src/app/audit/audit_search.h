@@ -5,8 +5,7 @@
 
 /* An auditor's search criteria. The struct points into itself, so it must not be copied. */
 struct audit_search {
-    /* The database query. Its `subject` is set in turn to each loan or filing that is searched
-     * for. */
+    /* The database query, which is run once for each loan or filing searched for. */
     struct audit_query query;
     char               actor[AUDIT_NAME_SIZE], action[AUDIT_NAME_SIZE];
     /* the audited object (such as a loan or filing) to search for, as the auditor typed it */
@@ -15,10 +14,9 @@ struct audit_search {
                               *action_name; /* the action searched for; NULL matches any */
     /* the group of actions searched for; AUDIT_GROUPS_N matches any */
     enum audit_action_category group;
-    /* `subjects` holds the IDs under which the audit log names the loan or filing searched for, and
-     * `parties` the logged names of its defendants and agents. The caller fills both arrays of
-     * char[AUDIT_NAME_SIZE]. A line matches if it is about such an ID or was caused by such a
-     * party. */
+    /* A line matches if it is about one of the `subjects` (IDs of loans or filings), or was caused
+     * by one of the `parties` (defendants and their agents). The caller fills both, as arrays of
+     * char[AUDIT_NAME_SIZE]. */
     struct buf                 subjects, parties;
     /* At a court, the IDs (int64_t) of the filings searched for. If there are any, lines about
      * other filings are left out, even if those filings have the same reference. */

@@ -6,9 +6,9 @@
 #pragma once
 #include "app/audit_entry.h"
 
-/* How many client networks and customer accounts get their own count of refused requests, per
- * listener and hour. Further networks share one audit log line, and attempts on further customer
- * accounts are counted by network. Staff accounts are few, so they have no limit. */
+/* Refused requests are counted per client network and per customer account. These limits cap the
+ * number of such counters for each HTTP listener and hour. Beyond them, accounts are counted by
+ * network, and networks share one counter. */
 enum { TALLY_NETWORKS_MAX = 50, TALLY_CUSTOMERS_MAX = 50 };
 
 /* Stands for the client's address in an audit log line that counts refusals from several

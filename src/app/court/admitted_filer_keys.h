@@ -10,9 +10,10 @@ struct admitted_filer_key {
     struct http_signing_key key; /* the public key; its name is the organisation's name */
     /* the key ID in request signatures: "organisation+ID" */
     char                    keyid[HTTP_KEYID_MAX + 1];
-    const char *callback_url; /* the agreed callback URL, which signatures cover; "": none */
-    /* the URL actually called back: the agreed one, or a gateway's http:// URL */
-    const char *callback_send_url;
+    /* The filer's registered webhook URL, included in signatures; "": none */
+    const char             *callback_url;
+    /* where callbacks are really sent: callback_url, or the http:// URL of a gateway */
+    const char             *callback_send_url;
 };
 struct admitted_filer_keys {
     size_t                           n;

@@ -18,9 +18,8 @@ static bool participant_field_matches_name(const json_t *participant, const char
     return own.n > 0 && texts_compare_leniently(own, bytes_str(name)) == TEXTS_SAME;
 }
 
-/* Returns the 1-based position of the only party whose name or identity number is `name`, or NULL.
- * Agents are skipped, because an agent is no party and may share a party's name. So are the roles
- * that are never sent to the case system. */
+/* Returns the 1-based position of the party whose name or identity number is `name`, or NULL unless
+ * exactly one matches. Agents, and roles that the case system does not know, are not searched. */
 static json_t *party_position_by_name(const json_t *mapping, const char *name,
                                       const json_t *participants)
 {

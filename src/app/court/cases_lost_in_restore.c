@@ -76,7 +76,7 @@ enum gz_err lost_cases_write_warning(const json_t *cases, struct buf *out)
                     n == 1 ? "该案" : "其中一件");
 }
 
-/* --- matching a suit to a lost case by the clerk's answer ------------------------------------- */
+/* --- matching a new suit to a case lost in a database restore --------------------------------- */
 
 struct search_for_case_lost_in_restore {
     struct bytes                clerk_answer;

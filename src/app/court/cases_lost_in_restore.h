@@ -9,10 +9,9 @@
 #include "store/court/case_system_suit_queue.h"
 #include "store/court/filing_row.h"
 
-/* Stores an event that the courts' case system has reported about a filing that this platform does
- * not know. e->case_number is the case number that it assigns, or empty. Fills in e->court from
- * that number, and e->registration_day from `event_time` ("YYYY-MM-DD …", or NULL). Call inside a
- * transaction. */
+/* Stores a case system event about a filing that this platform does not know. It first derives
+ * e->court from e->case_number, and e->registration_day from `event_time` ("YYYY-MM-DD …", or
+ * NULL). Call inside a transaction. */
 enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event *e,
                                                      const char *event_time);
 /* Lists the cases that a court's case system has and this platform has lost in a restore, as
@@ -26,11 +25,10 @@ enum gz_err lost_cases_list_matching_suit(struct db *db, const struct filing_row
  * and that the new suit may be one of them. The list must not be empty. */
 enum gz_err lost_cases_write_warning(const json_t *cases, struct buf *out);
 
-/* When a clerk approves a suit, applies the clerk's answer to whether it is one of the cases lost
- * in a database restore. `answer` is the matching case's number, "new" for none, or empty if not
- * given. For a match, *handover is marked so that the suit is not sent again. Call inside a
- * transaction. GZ_CONFLICT: an answer is required. GZ_MISSING: no unmatched case has this number.
- * Both come with a message in *why. */
+/* Applies the clerk's answer to whether a new suit is a case lost in a database restore. `answer`
+ * is that case's number, "new", or empty. A matched suit is marked in *handover as already sent to
+ * the case system. Call inside a transaction. GZ_CONFLICT: an answer is required. GZ_MISSING: no
+ * lost case has this number. */
 enum gz_err lost_cases_apply_match_chosen_by_clerk(struct db *db, const struct filing_row *suit,
                                                    struct bytes                    answer,
                                                    struct case_system_queued_suit *handover,

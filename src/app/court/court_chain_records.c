@@ -70,8 +70,9 @@ static void add_field_to_record_draft(struct court_chain_record_draft *item,
     item->values[item->n++] = v;
 }
 
-/* Starts a new record for the chain. All records of one suit share a grouping key, which is written
- * to `matter`. The public ID of that group reveals nothing about the suit. */
+/* Starts a new chain record about a suit. The buffer `matter` receives the internal key that groups
+ * all records of this suit. The chain shows a different ID for the group, which reveals nothing
+ * about the suit. */
 static struct intake_item new_chain_record_for_suit(const struct filing_row *f,
                                                     const struct kind       *kind,
                                                     char                     matter[MATTER_SIZE])
@@ -92,8 +93,8 @@ struct court_record_attachment court_attachment_of_receipt(struct bytes receipt)
 struct court_record_attachment court_attachment_of_exhibit(const char *file_name, struct bytes file)
 {
     const char *type = content_type_of(file);
-    /* A defendant's exhibit of no recognised file type can only be a Guzheng evidence
-     * certificate. */
+    /* The only upload of an unrecognised file type that a defendant can make is an evidence
+     * certificate issued by this system. */
     if (type[0] == 0) type = "application/vnd.guzheng.certificate+json";
     return (struct court_record_attachment){
         "party.exhibit", {.file_name = bytes_str(file_name), .media_type = type, .original = file}};
@@ -277,7 +278,7 @@ enum gz_err court_receipts_alarm_if_not_on_chain(const struct court *c, struct d
     DEFER(record_fini) struct record         r = {0};
     struct log_status                        log;
     const int64_t     due_ms = time_to_ms(time_add_s(now, -FILING_RECEIPT_PUBLISH_WITHIN_S));
-    const enum gz_err e = filing_row_newest_before(db, due_ms, &f);
+    const enum gz_err e = filing_row_newest_received_before(db, due_ms, &f);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     TRY(record_get(db, bytes_str(f.receipt_id), &r));

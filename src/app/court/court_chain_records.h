@@ -9,8 +9,8 @@
 
 /* Converts Unix milliseconds, the precision of receipts and database rows, to a time. */
 struct time court_time_of_ms(int64_t ms);
-/* Fills in the receipt's chain, court and publication deadline, signs it with the court's key, and
- * appends the signed text. */
+/* Adds to a filing's receipt the names of the chain and the court, and the deadline for putting it
+ * on the chain. Then signs it with the court's key, and appends the signed text to *out. */
 enum gz_err court_receipt_sign(const struct court *c, struct filing_receipt receipt,
                                struct buf *out);
 /* Appends the signed receipt for the filing `f`. All members of `f` except its status must be
@@ -72,8 +72,7 @@ struct court_decision {
  * suit. Call inside a transaction. */
 enum gz_err court_decision_put_on_chain(const struct court *c, struct db *db,
                                         const struct filing_row *f, const struct court_decision *d);
-/* Raises an alarm if a filing's receipt is not on the chain within one hour, as the receipt
- * promises. Receipts are published in order, so only the newest one older than an hour is
- * checked. */
+/* Raises an alarm if a filing's receipt is not on the chain within the promised hour. Receipts go
+ * on the chain in order, so it suffices to check the newest one that is over an hour old. */
 enum gz_err court_receipts_alarm_if_not_on_chain(const struct court *c, struct db *db,
                                                  struct time now);

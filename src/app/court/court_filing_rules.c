@@ -34,22 +34,22 @@ void court_rules_close(struct court_filing_rule_versions **r)
     *r = NULL;
 }
 
-static int64_t policy_start_day(const struct court_rules_version_entry *p)
+static int64_t rules_version_start_day(const struct court_rules_version_entry *p)
 {
     return date_to_days(p->policy.effective_from);
 }
 
 /* Inserts a version of the acceptance rules, sorted by start date. GZ_CONFLICT: another version has
  * the same number or start date. */
-static enum gz_err insert_policy_version(struct court_filing_rule_versions      *r,
-                                         const struct court_rules_version_entry *p)
+static enum gz_err insert_rules_version(struct court_filing_rule_versions      *r,
+                                        const struct court_rules_version_entry *p)
 {
     size_t at = r->n;
     for (size_t i = 0; i < r->n; i++)
         if (r->list[i].policy.version == p->policy.version ||
-            policy_start_day(&r->list[i]) == policy_start_day(p))
+            rules_version_start_day(&r->list[i]) == rules_version_start_day(p))
             return GZ_CONFLICT;
-    for (; at > 0 && policy_start_day(&r->list[at - 1]) > policy_start_day(p); at--)
+    for (; at > 0 && rules_version_start_day(&r->list[at - 1]) > rules_version_start_day(p); at--)
         r->list[at] = r->list[at - 1];
     r->list[at] = *p;
     r->n++;
@@ -70,7 +70,7 @@ static enum gz_err decode_and_add_rules_version(struct court_filing_rule_version
                             why));
     p.text = *text;
     p.memory = memory;
-    if (insert_policy_version(r, &p) != GZ_OK)
+    if (insert_rules_version(r, &p) != GZ_OK)
         return refuse(why, GZ_CONFLICT,
                       "version: its number or its first day stands in another version too\n");
     /* `r` now owns the rules' text and memory, so do not free them here */
@@ -132,14 +132,14 @@ static enum gz_err add_missing_filing_kinds_to_rules(struct buf *rules_json)
     return json_add_text(court_rules, rules_json);
 }
 
-static int is_policy_file_name(const struct dirent *e)
+static int is_rules_file_name(const struct dirent *e)
 {
     const size_t n = strlen(e->d_name);
     return e->d_name[0] != '.' && n > 5 && strcmp(e->d_name + n - 5, ".json") == 0;
 }
 
-static enum gz_err read_policy_file(struct court_filing_rule_versions *r, const char *path,
-                                    struct buf *why)
+static enum gz_err read_rules_file(struct court_filing_rule_versions *r, const char *path,
+                                   struct buf *why)
 {
     DEFER(buf_fini) struct buf saved = {0}, text = {0}, defects = {0};
     DEFER(json_unref) json_t  *parsed = NULL;
@@ -160,14 +160,14 @@ static enum gz_err read_rules_folder(struct court_filing_rule_versions *r, const
                                      struct buf *why)
 {
     DEFER(folder_list_fini) struct folder_list names = {0};
-    const enum gz_err e = folder_list_read(folder, is_policy_file_name, &names);
+    const enum gz_err e = folder_list_read(folder, is_rules_file_name, &names);
     if (e != GZ_OK) (void)buf_addf(why, "%s: %s\n", folder, err_sentence(e));
     TRY(e);
     enum gz_err first = GZ_OK;
     for (int i = 0; i < names.n; i++) {
         char path[RULES_PATH_MAX];
         TRY(path_join(folder, names.entries[i]->d_name, path, sizeof path));
-        const enum gz_err one = read_policy_file(r, path, why);
+        const enum gz_err one = read_rules_file(r, path, why);
         if (first == GZ_OK) first = one;
     }
     if (names.n > 0) return first;
@@ -189,7 +189,7 @@ static size_t rules_version_index_on_date(const struct court_filing_rule_version
                                           struct date                              day)
 {
     size_t i = r->n - 1;
-    while (i > 0 && policy_start_day(&r->list[i]) > date_to_days(day)) i--;
+    while (i > 0 && rules_version_start_day(&r->list[i]) > date_to_days(day)) i--;
     return i;
 }
 

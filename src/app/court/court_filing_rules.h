@@ -11,9 +11,9 @@ extern const struct embedded_file court_policies[];
 extern const size_t               court_policies_n;
 
 struct court_filing_rule_versions;
-/* Reads every *.json in `folder` as one version, or the built-in versions if `folder` is "". Fails
- * with GZ_MALFORMED, GZ_CONFLICT (a duplicate version or first day), GZ_IO or GZ_MISSING, and adds
- * a line to *why. */
+/* Loads the courts' filing rules from `folder`, one edition per *.json file, or the built-in rules
+ * if `folder` is "". Fails with GZ_MALFORMED, GZ_IO, GZ_MISSING, or GZ_CONFLICT (two editions share
+ * a number or start date), and adds a line to *why. */
 enum gz_err court_rules_open(const char *folder, struct court_filing_rule_versions **out,
                              struct buf *why);
 void        court_rules_close(

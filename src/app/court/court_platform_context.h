@@ -8,8 +8,8 @@
 #include "host/key_wrap.h"
 #include "store/db/db.h"
 
-/* claim_recalculator calculates the claim from a loan's records up to the cutoff date. The bank's
- * own calculation is passed in from another module, so that only one implementation exists. */
+/* A claim_recalculator is a callback that calculates a claim from a loan's records, up to the
+ * cutoff date. It lets the court reuse the bank's calculation code. */
 struct voucher;
 typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct date cutoff,
                                           json_t *costs, json_t **answer);
@@ -44,9 +44,8 @@ struct court {
     void (*changed)(void *ctx); /* called when a filing has changed */
 };
 
-/* Makes committed filings durable; call it before reporting anything about a filing. To save time,
- * it syncs the database to disk only while a batch of filings is unsynced. Other unsynced commits,
- * such as request nonces, are frequent and need no sync. */
+/* Syncs the database to disk if any received filings are committed but not yet synced. Call this
+ * before telling anybody about a filing, so that a crash cannot undo what was reported. */
 static inline enum gz_err court_sync_filings_to_disk(const struct court *c, struct db *db)
 {
     return *c->batches > 0 ? db_sync(db) : db_await_follower(db);

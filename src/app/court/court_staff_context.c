@@ -81,7 +81,7 @@ static enum gz_err check_appeal_court_access(const struct court_staff_context *d
 
 /* --- finding a filing by its reference -------------------------------------------------------- */
 
-struct filing_search {
+struct filing_search_by_reference {
     const struct court_staff_context *desk;
     int64_t            filer_id; /* search only this filer's filings; 0: those of any filer */
     size_t             n;
@@ -92,18 +92,19 @@ struct filing_search {
 
 static enum gz_err detect_transfer_from_users_court(void *ctx, const struct filing_transfer *t)
 {
-    struct filing_search *s = ctx;
+    struct filing_search_by_reference *s = ctx;
     s->was_transferred_out |= may_user_access_court(s->desk, t->from_court);
     return GZ_OK;
 }
 
 static enum gz_err collect_filing_if_accessible(void *ctx, const struct filing_row *f)
 {
-    struct filing_search *s = ctx;
+    struct filing_search_by_reference *s = ctx;
     if (s->filer_id != 0 && f->filer_id != s->filer_id) return GZ_OK;
     bool is_seen = may_user_access_court(s->desk, bytes_str(f->court));
     if (!is_seen) TRY(is_appeal_referred_to_users_court(s->desk, f, &is_seen));
-    /* Treat another court's filing as not found, but note if this court transferred it there. */
+    /* Another court's filing counts as not found. If the user's court transferred it there, the
+     * search remembers that fact. */
     if (!is_seen)
         return filing_transfer_list(s->desk->db, f->id, detect_transfer_from_users_court, s);
     s->n++;
@@ -114,9 +115,9 @@ enum gz_err staff_find_filing_for_docket_entry(const struct court_staff_context 
                                                struct bytes reference, enum docket_entry_code code,
                                                struct filing_row *out, struct buf *why)
 {
-    const size_t         slash = bytes_find(reference, '/');
-    struct filing_search s = {.desk = d, .found = out};
-    struct filer         filer;
+    const size_t                      slash = bytes_find(reference, '/');
+    struct filing_search_by_reference s = {.desk = d, .found = out};
+    struct filer                      filer;
     if (slash < reference.n) {
         if (filer_get(d->db, bytes_slice(reference, 0, slash), &filer) != GZ_OK)
             return refuse(why, GZ_MISSING, "该申请人不存在");

@@ -17,7 +17,7 @@ struct court_staff_context {
     struct db          *db;
     struct account      user;
     struct permission_request
-        permit; /* the permission check for the requested action, limited to the user's court */
+        permit; /* what the user asks to do, for permission checks within the user's court */
     struct time               now;
     /* A filer whose decryption key is already loaded, which speeds up long lists. May be NULL. */
     const struct court_filer *filer;
@@ -41,9 +41,9 @@ struct staff_action_request {
     /* For `accept` after a database restore: the number of the case that the case system already
      * has for this suit, or "new" if it has none. */
     struct bytes  case_number;
-    /* The action `correct` takes exactly one of three inputs: `changes` ({JSON pointer: new text},
-     * see clerk_case_corrections.h), a new `target_court`, or `is_for_judge`, which asks a judge
-     * whether the suit should have been accepted. */
+    /* For the action `correct`: the clerk's corrections, as {JSON pointer: new text}. That action
+     * takes exactly one of `changes`, `target_court` and `is_for_judge` (ask a judge whether the
+     * suit should have been accepted). */
     const json_t *changes;
     bool          is_for_judge;
     /* True if a corrected identity number only fixes a typo, so the defendant stays the same */
@@ -63,13 +63,13 @@ struct staff_action_request {
 enum gz_err staff_find_accessible_filing(const struct court_staff_context *d,
                                          struct bytes reference, struct filing_row *out,
                                          struct buf *why);
-/* Finds a filing like staff_find_accessible_filing, in order to add a docket entry with this code.
- * The court that hears the appeal is admitted only for the codes that it may enter. */
+/* Finds a filing by its reference, and checks that the user may add a docket entry with this code.
+ * Staff of the appellate court may add only certain codes. */
 enum gz_err staff_find_filing_for_docket_entry(const struct court_staff_context *d,
                                                struct bytes reference, enum docket_entry_code code,
                                                struct filing_row *out, struct buf *why);
-/* Whether the user's court hears the appeals from `court`; staff_court_is_appeal_court_for asks the
- * same about a filing's court. Being the appellate court gives no access by itself. */
+/* Whether the user's court is the appellate court for `court`. This alone does not let the user
+ * read that court's filings. */
 bool        staff_court_hears_appeals_from(const struct court_staff_context *d, struct bytes court);
 bool        staff_court_is_appeal_court_for(const struct court_staff_context *d,
                                             const struct filing_row          *f);

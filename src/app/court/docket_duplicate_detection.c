@@ -3,8 +3,8 @@
 #include "host/json_ref.h"
 #include "litigation/case/appeal_status.h"
 
-/* A new docket entry with one of these codes replaces the previous entry with that code, whatever
- * its date. An entry on a party's domicile replaces only the one on the same party. */
+/* The docket codes for which a new entry supersedes the previous one, whatever its date; a hearing
+ * is an example. For a domicile, this applies to each party separately. */
 #define REPLACING                                                                                  \
     (DOCKET_BIT(ACCEPTED) | DOCKET_BIT(ASSIGNED) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(HEARING) |   \
      DOCKET_BIT(DOMICILE))
@@ -23,8 +23,8 @@ static bool texts_conflict(const char *a, const char *b)
     return a[0] != 0 && b[0] != 0 && strcmp(a, b) != 0;
 }
 
-/* Whether the docket entry `e` adds nothing to the entry `old`. A result or period that `old` lacks
- * counts as new; a courtroom or judge that it lacks does not. */
+/* Whether the docket entry `e` says nothing that `old` does not. A new result or period counts as
+ * information. A courtroom or judge counts only if it contradicts `old`. */
 static bool entry_adds_nothing_new(const struct docket_entry *e, const struct docket_entry *old)
 {
     return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0) &&
@@ -41,9 +41,9 @@ static bool is_same_step_time(const struct docket_entry *e, const struct docket_
     return date_to_days(docket_entry_event_date(e)) == date_to_days(docket_entry_event_date(old));
 }
 
-/* Whether two docket entries describe the same procedural step. Except for an appeal, a filer's
- * entry never matches. For example, the filer's `enforcement` entry is the application, while the
- * court's is its registration. */
+/* Whether two docket entries describe the same procedural step. An entry by the filer matches only
+ * if it is an appeal. For example, a filer's application for enforcement and the court's
+ * registration of it share a code, but are two steps. */
 static bool is_same_procedural_step(const struct docket_entry *e, const struct docket_entry *old)
 {
     if (old->actor == BY_FILER && old->code != DOCKET_APPEAL) return false;
@@ -108,9 +108,9 @@ const struct docket_entry *docket_find_duplicate_entry(const struct docket      
     return find_duplicate_entry(d, e, SEARCH_ALL);
 }
 
-/* Finds the docket entry that staff made by hand for a step that the case system now reports. A
- * reported `appeal_accepted` is not treated as a duplicate until the case has been sent to the
- * appellate court, because that court gets access only through the report. */
+/* Finds the docket entry that staff made by hand for a step that the case system now reports.
+ * Exception: a report that an appeal was accepted is no duplicate while the case has not been sent
+ * to the appellate court, because this report then grants that court its access. */
 const struct docket_entry *docket_find_duplicate_manual_entry(const struct docket             *d,
                                                               const struct docket_entry_draft *e)
 {

@@ -62,7 +62,7 @@ struct filing_content {
     struct { struct filed_party *all; size_t n; }    parties;
     struct { struct filed_evidence_item *all; size_t n; }     evidence;
     struct { struct asset_to_freeze *all; size_t n; }    assets;
-    /* The plaintiff's responses; set only by merged_filing_decode. */
+    /* The plaintiff's responses to defendants' documents; filled only by merged_filing_decode. */
     struct { struct filed_response *all; size_t n; } responses;
     struct memory_pool pool;
 };

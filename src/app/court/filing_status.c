@@ -59,9 +59,8 @@ json_t *docket_entry_json(const struct docket_entry_draft *e)
     return entry;
 }
 
-/* Appends the entry to the status's docket. An entry that decides the claim also sets
- * "takes_operative", so that a judge is asked to confirm the decision's operative part. Decisions
- * entered by earlier software versions lack this flag. */
+/* Appends the entry to the filing's docket. If the entry decides the claim, the flag
+ * "takes_operative" is set too, which asks a judge to confirm what the decision orders. */
 static enum gz_err append_docket_entry(json_t *status, const struct docket_entry_draft *e)
 {
     json_t                   *entry = docket_entry_json(e);

@@ -1,6 +1,6 @@
-/* Builds and changes the status (现状) of a filing, which the API returns to the filer. It holds no
- * names or identity numbers. Every change increases its version and adds a docket entry, except
- * that no entry is added if only the count of loan records at the court changes. */
+/* Builds and changes a filing's status (现状), the JSON that the API returns to the filer. It holds
+ * no names or identity numbers. Each change raises the status's version number, and normally adds a
+ * docket entry. */
 #pragma once
 #include <jansson.h>
 
@@ -33,10 +33,9 @@ json_t     *filing_status_load(const struct filing_row *f);
  * status has an unknown state. */
 enum gz_err filing_status_decode_case_progress(const json_t *status, const json_t *parties_json,
                                                struct court_case_progress *out);
-/* Adds the docket entry to `status`, copies the filing's state, court and review deadline into it,
- * and serialises it into f->status. The filing's version becomes the entry's time in seconds, or
- * the old version plus 1 if that is larger. Its position in the change feed becomes at least the
- * entry's time in milliseconds; filing_row_update makes the position unique. */
+/* Adds the docket entry to `status`, updates the status from `f`, and serialises it into f->status.
+ * The filing's version number and its position in the feed of changes both advance, based on the
+ * entry's time. */
 enum gz_err filing_status_apply_change(struct filing_row *f, json_t *status,
                                        const struct docket_entry_draft *e);
 /* Like filing_status_apply_change, but for a minor change: staff who opened the filing before it
@@ -46,8 +45,8 @@ enum gz_err filing_status_apply_minor_change(struct filing_row *f, json_t *statu
 /* Whether the filing has had only minor changes, or none, since `version`. If so, a staff member
  * who saw that version may still act on the filing. */
 bool        filing_has_no_major_change_since(const struct filing_row *f, uint64_t version);
-/* Moves `f` to another court, and stores a transfer row for the old court's list. The caller adds
- * the docket entry with the same time. Call inside a transaction. */
+/* Moves the filing to another court, and records the transfer so that the old court can still list
+ * it. The caller adds a docket entry with the time `at`. Call inside a transaction. */
 enum gz_err filing_transfer_to_court(struct db *db, struct filing_row *f, struct bytes court,
                                      struct time at);
 /* Returns a new JSON object {slot, name, sm3} for a document. */

@@ -28,8 +28,8 @@ static struct defendant_document_ref document_ref_of_response(
     return (struct defendant_document_ref){(int)r->party, (int64_t)r->paper};
 }
 
-/* Whether the response already has a schema error. An invalid value is dropped during parsing, and
- * must not be reported as missing too. */
+/* Whether schema validation has already reported an error in this response. If so, the parser may
+ * have dropped the invalid value, which must not be reported again as missing. */
 static bool response_has_schema_error(const struct filing_response_to_defence *r,
                                       const struct filing_validation_errors   *defects)
 {

@@ -11,8 +11,8 @@ enum {
     UPLOAD_BATCHES_MAX = 1000, /* Batch files per folder. */
     UPLOAD_FOLDER_IDLE_S =
         6 * 60 * 60, /* Idle time after which an unsubmitted folder is removed. */
-    /* Days to keep a submitted upload folder that this database does not know, in case the wrong
-     * database is in use. */
+    /* Days to keep an upload folder that was submitted for import but has no row in the database.
+     * The server may have been started with the wrong database. */
     UPLOAD_RETAIN_DAYS = 30,
 };
 
@@ -47,17 +47,17 @@ enum gz_err batch_upload_file_finish(struct batch_upload_file *f);
 /* Closes the file, and removes it if the upload is incomplete. Use with DEFER. */
 void        batch_upload_file_close(struct batch_upload_file *f);
 
-/* Previews how the folder's batch file with this number would be interpreted (look_batch.h). *out
- * is also JSON null if no mapping matches `name`. GZ_MISSING: the account has no such folder.
- * GZ_MALFORMED: the number is out of range. */
+/* Previews how one uploaded batch file would be imported. `number` identifies it within the folder.
+ * *out is JSON null if no column mapping matches the file's `name`, or no preview is possible.
+ * GZ_MISSING: the account has no such folder. GZ_MALFORMED: the number is out of range. */
 enum gz_err batch_upload_preview(const struct bank *bank, const char *root, int64_t account,
                                  const char *folder, uint64_t number, const char *name,
                                  json_t **out);
 
 /* Queues the batch files of a completely uploaded folder for import. The queue survives a restart.
- * For each of the n `files`, the caller sets the members `name`, `person`, `file` and `mends` (the
- * earlier file that it corrects); this function fills in the ID. GZ_MISSING: the folder, a file, or
- * such an earlier file does not exist. */
+ * In each of the n `files`, the caller sets `name`, `person`, `file` and `mends` (the ID of an
+ * earlier file that it corrects), and gets back the ID. GZ_MISSING: the folder or one of those
+ * files does not exist. */
 enum gz_err batch_upload_queue_for_import(struct db *db, const char *root, int64_t account,
                                           const char *folder, struct delivery *files, size_t n);
 

@@ -16,8 +16,8 @@ struct batch_reading {
 };
 /* Adds one row to the totals. Call it for each row that is recorded now or was recorded earlier. */
 enum gz_err batch_reading_add(struct batch_reading *r, const struct intake_item *item);
-/* Builds {"rows", "sheet", "header_line", "passed_over": […], "sums": [{"column", "sum", "unit"}]}.
- * "passed_over" lists the ignored columns. "sheet", "header_line" and "unit" (such as 万元) are
- * null if they do not apply. */
+/* Builds the JSON summary of how a batch file was read: the number of "rows", the "sheet", its
+ * "header_line", the ignored columns ("passed_over"), and each amount column's total and unit
+ * ("sums"). Values that do not apply are null. */
 enum gz_err batch_reading_json(const struct batch_reading *r, const struct batch_text *text,
                                json_t **out);

@@ -36,7 +36,7 @@ struct manual_record_draft {
     struct intake_item       item;
     struct item_disclosures  disclosures;
     const struct manual_loan_record
-        *loan_record_input; /* the caller's input to enter_loan_record, or NULL */
+        *loan_record_input; /* the caller's input to enter_loan_record_by_hand, or NULL */
 };
 
 static void manual_record_draft_fini(struct manual_record_draft *entry)
@@ -103,8 +103,8 @@ static enum gz_err capture_first_record_id(void *first_id, const struct record *
     return GZ_OK;
 }
 
-/* Assigns the new record to this loan. A loan without a contract may result from a mistyped number,
- * so only a contract may be added to such a loan. */
+/* Assigns the hand-entered record to this loan. If the loan has no contract record yet, only a
+ * contract may be added, because the loan may have been created by a mistyped number. */
 static enum gz_err assign_manual_record_to_loan(const struct manual_record_context *x,
                                                 int64_t                             loan_id,
                                                 const struct manual_record_draft   *entry)
@@ -119,9 +119,9 @@ static enum gz_err assign_manual_record_to_loan(const struct manual_record_conte
     return copy_contract_no_from_record(x, beside, BYTES_LIT(ENTERED_SOURCE), entry);
 }
 
-/* Gives the new record the same source system and loan as the record `record_id`, because event
- * numbers are unique only within a source system. GZ_CONFLICT: the new record would correct an
- * entry about a deadline or judgment; such a correction would leave the old value in effect. */
+/* Gives the new record the same source system and loan as the record `record_id`, which it refers
+ * to. GZ_CONFLICT: it would correct a record about a deadline or judgment, on which an ordinary
+ * correction has no effect. */
 static enum gz_err inherit_source_system_and_loan(const struct manual_record_context *x,
                                                   struct bytes                        record_id,
                                                   const char                       *reference_field,
@@ -292,9 +292,8 @@ static enum gz_err parse_and_validate_manual_record(const struct manual_record_c
 
 /* --- storing the entered records -------------------------------------------------------------- */
 
-/* Stores the record's files before the transaction begins. The record's salted field values, which
- * are hashed for the evidence chain, are also built now, because that includes verifying a PDF's
- * signatures. */
+/* Does a new record's slow work before the transaction: stores its files, and prepares its values
+ * for hashing, which includes verifying a PDF's signatures. */
 static enum gz_err stage_record_files_before_transaction(const struct manual_record_context *x,
                                                          struct manual_record_draft         *entry,
                                                          struct staged_files                *staged)
@@ -435,9 +434,9 @@ static enum gz_err build_manual_loan_record(const struct manual_record_context *
     return GZ_OK;
 }
 
-enum gz_err enter_loan_record(const struct manual_record_context *x,
-                              const struct manual_loan_record *a, char id[ENTRY_ID_SIZE + 1],
-                              struct buf *why)
+enum gz_err enter_loan_record_by_hand(const struct manual_record_context *x,
+                                      const struct manual_loan_record    *a,
+                                      char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
     size_t n = 1;
     for (const struct manual_loan_record *next = a->next; next != NULL; next = next->next) n++;

@@ -1,12 +1,10 @@
-/* Records that staff enter by hand: facts that no system sends, and corrections of other records.
- * Values are parsed as people type them (intake/typed_cell.h). Call these functions outside a
- * transaction and without holding the lock on the encryption keys (key_gate.h). The caller then
- * triggers publication of the new record.
- *
+/* Stores records that staff enter by hand: facts that no system sends, and corrections of other
+ * records. Values are parsed as people type them. Call these functions outside a transaction and
+ * without holding the lock on the encryption keys (key_gate.h). The caller then has the new record
+ * sent to the chain.
  * On a refusal, *why holds a sentence for the user. GZ_MALFORMED: an invalid value or file.
- * GZ_MISSING: the loan or record does not exist or is outside the user's access scope. GZ_CONFLICT:
- * the entry conflicts with existing records. GZ_BUSY: the clock is not trusted, or the disk is
- * full. */
+ * GZ_MISSING: the loan or record does not exist, or the user may not access it. GZ_CONFLICT: it
+ * conflicts with existing records. GZ_BUSY: the clock is not trusted, or the disk is full. */
 #pragma once
 #include <jansson.h>
 
@@ -69,9 +67,9 @@ struct manual_loan_record {
 /* Adds a hand-entered record to a loan, with "page" (the web UI) as its source. If the user gave a
  * date without a time, it is stored in occurred_on or delivered_on; if the record's kind lacks that
  * field, the time is 00:00:00. After GZ_OK, *why holds any warnings for the user. */
-enum gz_err enter_loan_record(const struct manual_record_context *x,
-                              const struct manual_loan_record *a, char id[ENTRY_ID_SIZE + 1],
-                              struct buf *why);
+enum gz_err enter_loan_record_by_hand(const struct manual_record_context *x,
+                                      const struct manual_loan_record    *a,
+                                      char id[ENTRY_ID_SIZE + 1], struct buf *why);
 
 /* Records a correction or an annotation. `entry` is {"key", "kind", "about", "fields"}, where "key"
  * is an idempotency key and "about" is the target record's evidence number. *out is {"id",

@@ -167,7 +167,8 @@ static enum gz_err select_records_for_export(struct export_file_list *g, struct 
 
 /* --- exporting as one PDF --------------------------------------------------------------------- */
 
-static enum gz_err add_voucher_pdf_to_export(struct export_file_list *g, enum voucher_form form)
+static enum gz_err add_loan_notes_or_statement_to_export(struct export_file_list *g,
+                                                         enum voucher_form        form)
 {
     DEFER(wiped_buf_fini) struct buf pdf = {0};
     struct voucher                   v = g->request->facts->rows;
@@ -188,7 +189,7 @@ static enum gz_err add_record_pdf_to_export(struct export_file_list     *g,
     if (r->certificate.files_n == 0 && !g->has_added_loan_notes &&
         bytes_eq(record->kind, BYTES_LIT("loan.drawdown"))) {
         g->has_added_loan_notes = true;
-        TRY(add_voucher_pdf_to_export(g, VOUCHER_NOTE));
+        TRY(add_loan_notes_or_statement_to_export(g, VOUCHER_NOTE));
     }
     for (size_t i = 0; i < r->certificate.files_n; i++) {
         DEFER(wiped_buf_fini) struct buf page = {0};
@@ -206,7 +207,7 @@ static enum gz_err export_selected_records_as_pdf(struct export_file_list *g, st
         const struct bytes word = take_comma_separated_word(&rest);
         const size_t       before = g->records_n;
         TRY(bytes_eq(word, BYTES_LIT(PRINT_REPAYMENTS))
-                ? add_voucher_pdf_to_export(g, VOUCHER_REPAYMENTS)
+                ? add_loan_notes_or_statement_to_export(g, VOUCHER_REPAYMENTS)
                 : select_records_for_export(g, word));
         if (g->records_n > before) TRY(add_record_pdf_to_export(g, g->records[before]));
     }

@@ -1,7 +1,6 @@
-/* Exports a loan's records as a PDF or as evidence packages, like the commands `certificate` and
- * `voucher`. Each certificate discloses the record's originals and the fields that a court may see
- * (app/loan/court_visible_fields.h). Call these functions without holding the lock on the
- * encryption keys (key_gate.h). */
+/* Exports a loan's records, with their certificates, as a PDF or as evidence packages. A
+ * certificate discloses only the original files and the fields that a court may see. Call these
+ * functions without holding the lock on the encryption keys (key_gate.h). */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
 #include "document/voucher.h"
@@ -25,13 +24,10 @@ struct record_export_request {
     struct voucher_closing   statement_footer; /* The closing section of the repayment statement. */
 };
 
-/* Appends one PDF with the originals and the certificate of each chosen record. A loan note (借据)
- * is generated for drawdowns without an original, and PRINT_REPAYMENTS adds the repayment statement
- * (还款明细).
- *
- * This function and records_export_packages put a sentence in *why with GZ_MALFORMED, GZ_LIMIT,
- * GZ_CORRUPT and GZ_MISSING. The last means that a record is not in the loan or not cosigned yet.
- */
+/* Appends one PDF with each chosen record's original files and certificate. A drawdown without a
+ * file gets a generated loan note (借据). PRINT_REPAYMENTS adds a repayment statement.
+ * For this function and records_export_packages, *why explains GZ_MALFORMED, GZ_LIMIT, GZ_CORRUPT
+ * and GZ_MISSING (a record is not in the loan, or not yet cosigned by the courts). */
 enum gz_err records_export_pdf(const struct record_export_request *p, struct buf *out,
                                struct buf *why);
 /* Appends the certificate of one record as a PDF, without its originals. */

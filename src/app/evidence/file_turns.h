@@ -1,5 +1,5 @@
-/* Lets several batch files be imported at the same time through one entry point. The imports take
- * turns writing to the database, one group of rows each. */
+/* Lets several threads import batch files at the same time. They take turns writing to the
+ * database, one group of rows each. */
 #pragma once
 #include <pthread.h>
 
@@ -10,10 +10,9 @@ enum {
                                         about 25,000 repayments as text. */
 };
 
-/* The locks for batch importers that run in parallel threads. One importer writes at a time, in
- * arrival order, so any other database writer waits for at most one group of rows. Only one large
- * file is read at a time, because it is held in memory. An endpoint with a single importer passes
- * NULL, and nothing is locked. */
+/* The locks shared by threads that import batch files. Only one thread writes at a time, in order
+ * of arrival. Only one reads a large file at a time, because that is held in memory. A caller with
+ * a single thread passes NULL, and nothing is locked. */
 struct file_turns {
     pthread_mutex_t lock; /* Protects the two counters of the ticket lock. */
     pthread_cond_t  ticket_served;
@@ -34,8 +33,7 @@ struct file_turns *file_turns_take_large(struct file_turns *t, const char *path)
 /* Releases the lock for reading a large file. Use with DEFER. */
 void               file_turns_give_large(struct file_turns **t);
 
-/* Returns whether the file at `path` may be read before an earlier file is finished. The file must
- * be small, and its rows must not depend on earlier rows, since its sender did not wait for them.
- * That excludes consents, records that need a consent, corrections and annotations. m is NULL if no
- * mapping matches the file's name. */
+/* Whether the batch file at `path` may be imported ahead of earlier files. It must be small, and
+ * its rows must not depend on earlier ones, as corrections and records that need a consent do. `m`
+ * is the file's column mapping, or NULL. */
 bool file_may_pass(const struct mapping *m, const char *path);

@@ -1,6 +1,5 @@
-/* Records a group of items that source systems have pushed through the API, in batches like the
- * rows of a batch file. On a database server, this takes a few round trips for the whole group
- * instead of several for each item. */
+/* Records many items that arrived through the API in one go. With a database server, this takes a
+ * few round trips for the whole group instead of several for each item. */
 #pragma once
 #include "app/evidence/intake_queue.h"
 #include "app/record/record_pipeline.h"

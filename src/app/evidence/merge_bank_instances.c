@@ -52,8 +52,8 @@ static enum gz_err load_fingerprints_of_submission(struct bank_merge_context *w,
     return GZ_OK;
 }
 
-/* Loads the hashes (fingerprints) of the other bank instance's records that need not be sent to the
- * evidence log again, because the courts have cosigned them or an earlier merge has queued them. */
+/* Loads the record hashes that the merge need not send to the evidence log again, because the
+ * courts have cosigned them or an earlier merge has queued them. */
 static enum gz_err load_submitted_fingerprints(struct bank_merge_context *w)
 {
     uint64_t last = 0;
@@ -145,9 +145,9 @@ static enum gz_err report_if_erased_only_in_other_instance(const struct bank_mer
                                   origin.number, explain_unreadable_record(GZ_ERASED)});
 }
 
-/* Merges one record of the other bank instance, unless the surviving instance already has it. If an
- * earlier merge copied the record but its hash never reached the evidence log, the hash is queued
- * again, because that submission may have been rolled back. */
+/* Copies one record from the other instance of the bank's system, unless this instance already has
+ * it. If the two instances' hashes of it differ, the other's is queued for the evidence log unless
+ * it was already sent. */
 static enum gz_err merge_record_of_other_instance(struct bank_merge_context *w, int64_t id)
 {
     DEFER(record_fini) struct record other_record = {0}, existing_record = {0};

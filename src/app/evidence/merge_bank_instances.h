@@ -1,9 +1,8 @@
-/* Merges two instances of one bank's system that have recorded evidence in parallel, into the
- * instance that survives (docs/dev/chain.md). Each record that only the other instance has goes
- * through normal intake and keeps its evidence number, so an event that both received is stored
- * once. The merged record gets a different fingerprint, because each instance continued the loan's
- * sequence numbers by itself. The fingerprints for which the other instance issued receipts are
- * therefore sent to the log as well. Neither instance may run during the merge. */
+/* Merges two instances of one bank's system that have recorded evidence in parallel
+ * (docs/dev/chain.md). Neither may run meanwhile.
+ * The surviving instance imports each record that it lacks, under the same evidence number. The
+ * copy gets a new position in its loan's sequence of records, and so a new hash. The old hash is
+ * sent to the evidence log too, because a receipt may have been issued for it. */
 #pragma once
 #include "app/evidence/read_record_of_other_instance.h"
 
@@ -28,7 +27,7 @@ struct bank_merge_result {
     /* The number of records skipped because this software itself created them in the other
      * instance. */
     uint64_t skipped_internal_records;
-    /* The number of the other instance's fingerprints that were queued for the evidence log. */
+    /* The number of the other instance's record hashes that were queued for the evidence log. */
     uint64_t queued_fingerprints;
 };
 /* Merges the other bank instance's records into the surviving one, committing in batches. A second

@@ -159,8 +159,8 @@ static enum gz_err recover_loan_id_used_by_source_system(struct other_instance_r
     return GZ_OK;
 }
 
-/* Flags the values that this column mapping of a batch file fills in as constants, instead of
- * reading them from the file. A NULL mapping clears all flags. */
+/* Marks the record's values that the column mapping `mapping` supplies as fixed defaults, instead
+ * of reading them from the batch file. A NULL mapping clears all marks. */
 static void flag_values_hardcoded_in_column_mapping(const struct mapping *mapping,
                                                     struct intake_item   *item)
 {
@@ -172,10 +172,9 @@ static void flag_values_hardcoded_in_column_mapping(const struct mapping *mappin
     }
 }
 
-/* Flags the record's values that a batch import filled in as constants, and that were not in the
- * file itself. It tries each configured column mapping until one reproduces the digest that the
- * other bank instance has stored. This lets the same row be recognised as a duplicate if it is
- * imported again. */
+/* Works out which of the record's values were fixed defaults of a batch import and not in the file,
+ * so that the row is still recognised as a duplicate if imported again. It tries each column
+ * mapping until one gives the hash that the other instance has stored. */
 static enum gz_err detect_values_hardcoded_by_batch_import(struct other_instance_record_reader *w)
 {
     DEFER(item_disclosures_fini) struct item_disclosures made = {0};

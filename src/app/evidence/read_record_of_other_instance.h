@@ -23,11 +23,11 @@ struct other_instance_record {
 /* Wipes and frees the record. Use with DEFER. */
 void other_instance_record_free(struct other_instance_record **r);
 
-/* Rebuilds the data originally submitted for a record of `other`, another instance of the bank's
- * system. The record's `entry` and `sealed` members must be loaded. The result uses the record
- * kinds of `target_bank`, and its files are written, uncommitted, to that bank's encrypted file
- * store. GZ_ERASED: the other instance destroyed the record. GZ_CORRUPT: part of it is unreadable.
- * GZ_MALFORMED: `target_bank` lacks the kind or a field, or no value identifies the loan. */
+/* Reads a record from `other`, another instance of the bank's system, and rebuilds the data as it
+ * was first submitted, so that `target_bank` can import it. The record's `entry` and `sealed` must
+ * be loaded. Its files are written to the target's file store, uncommitted.
+ * GZ_ERASED: the record was destroyed. GZ_CORRUPT: part of it is unreadable. GZ_MALFORMED: the
+ * target lacks its kind or a field, or no value identifies the loan. */
 enum gz_err other_instance_record_read(struct bank_instance other, const struct record *record,
                                        const struct bank             *target_bank,
                                        struct other_instance_record **out);

@@ -5,19 +5,19 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
 
-struct log_switch_context {
-    const struct log_switch_request *request;
-    struct db                       *db;
+struct evidence_log_switch_context {
+    const struct evidence_log_switch_request *request;
+    struct db                                *db;
     /* Holds the data of the most recently decoded submission. */
-    struct buf                       decode_buffer;
+    struct buf                                decode_buffer;
 };
-static void log_switch_context_fini(struct log_switch_context *w)
+static void evidence_log_switch_context_fini(struct evidence_log_switch_context *w)
 {
     buf_fini(&w->decode_buffer);
 }
 
-static enum gz_err decode_stored_submission(struct log_switch_context *w, const struct buf *wire,
-                                            struct submission *out)
+static enum gz_err decode_stored_submission(struct evidence_log_switch_context *w,
+                                            const struct buf *wire, struct submission *out)
 {
     TRY(buf_reserve(&w->decode_buffer, SUBMISSION_MEMORY));
     struct arena arena = {.p = w->decode_buffer.p, .cap = SUBMISSION_MEMORY};
@@ -26,7 +26,8 @@ static enum gz_err decode_stored_submission(struct log_switch_context *w, const 
 
 /* Checks that the new log holds the bank's submission with the sequence number `seq`. GZ_MISMATCH:
  * the log does not hold it at the index stored in the database. */
-static enum gz_err check_submission_is_in_new_log(const struct log_switch_context *w, uint64_t seq)
+static enum gz_err check_submission_is_in_new_log(const struct evidence_log_switch_context *w,
+                                                  uint64_t                                  seq)
 {
     DEFER(outbox_submission_fini) struct outbox_submission stored = {0};
     DEFER(buf_fini) struct buf                             logged = {0};
@@ -46,8 +47,8 @@ static enum gz_err check_submission_is_in_new_log(const struct log_switch_contex
 
 /* Finds the sequence number of the first submission on which the bank's database and the new
  * evidence log disagree. */
-static enum gz_err find_first_diverging_submission(const struct log_switch_context *w,
-                                                   uint64_t                        *seq)
+static enum gz_err find_first_diverging_submission(const struct evidence_log_switch_context *w,
+                                                   uint64_t                                 *seq)
 {
     uint64_t last = 0;
     TRY(outbox_last_seq(w->db, &last));
@@ -58,11 +59,11 @@ static enum gz_err find_first_diverging_submission(const struct log_switch_conte
     return GZ_OK;
 }
 
-/* Checks whether submission `seq` still awaits the log's answer and was signed with the key that
- * stays in use. Such a submission must be resent unchanged, because a key must never sign two
- * different submissions with the same number. */
-static enum gz_err must_resend_unanswered_submission(struct log_switch_context *w, uint64_t seq,
-                                                     bool *out)
+/* Sets *out if the bank's submission number `seq` to the evidence log is still unanswered, and was
+ * signed with the key that stays in use. It must then be resent unchanged, because one key must
+ * never sign two different submissions with the same number. */
+static enum gz_err must_resend_unanswered_submission(struct evidence_log_switch_context *w,
+                                                     uint64_t seq, bool *out)
 {
     DEFER(outbox_submission_fini) struct outbox_submission s = {0};
     struct submission                                      read;
@@ -75,11 +76,11 @@ static enum gz_err must_resend_unanswered_submission(struct log_switch_context *
     return GZ_OK;
 }
 
-/* Imports this bank's submissions from the new evidence log, from number `seq` on. Each record that
- * the database knows is given its position in the log. Log entries without such a record are
- * counted in *unknown_entries. */
-static enum gz_err import_submissions_from_new_log(struct log_switch_context *w, uint64_t seq,
-                                                   uint64_t *unknown_entries)
+/* Reads this bank's submissions from the new evidence log, starting with number `seq`, and stores
+ * each record's position in that log. Log entries that have no record in the database are counted
+ * in *unknown_entries. */
+static enum gz_err import_submissions_from_new_log(struct evidence_log_switch_context *w,
+                                                   uint64_t seq, uint64_t *unknown_entries)
 {
     DEFER(outbox_waiting_free) struct outbox_waiting *waiting = NULL;
     TRY(outbox_waiting_load(w->db, &waiting));
@@ -96,8 +97,9 @@ static enum gz_err import_submissions_from_new_log(struct log_switch_context *w,
     return GZ_OK;
 }
 
-static enum gz_err audit_log_switch(const struct log_switch_context *w, uint64_t requeued_n,
-                                    const struct log_switch_result *result)
+static enum gz_err audit_evidence_log_switch(const struct evidence_log_switch_context *w,
+                                             uint64_t                                  requeued_n,
+                                             const struct evidence_log_switch_result  *result)
 {
     DEFER(buf_fini) struct buf detail = {0};
     TRY(buf_addf(&detail, "size=%llu taken_back=%llu waiting=%llu foreign=%llu",
@@ -112,14 +114,15 @@ static enum gz_err audit_log_switch(const struct log_switch_context *w, uint64_t
     return audit_add(w->db, &a);
 }
 
-enum gz_err switch_to_new_evidence_log(const struct log_switch_request *c, struct db *db,
-                                       struct log_switch_result *out)
+enum gz_err switch_to_new_evidence_log(const struct evidence_log_switch_request *c, struct db *db,
+                                       struct evidence_log_switch_result *out)
 {
-    DEFER(log_switch_context_fini) struct log_switch_context w = {.request = c, .db = db};
-    uint64_t                                                 seq = 0, taken_back = 0;
-    int64_t                                                  oldest_ms = 0;
-    bool                                                     stays = false;
-    *out = (struct log_switch_result){0};
+    DEFER(evidence_log_switch_context_fini)
+    struct evidence_log_switch_context w = {.request = c, .db = db};
+    uint64_t                           seq = 0, taken_back = 0;
+    int64_t                            oldest_ms = 0;
+    bool                               stays = false;
+    *out = (struct evidence_log_switch_result){0};
     DB_BEGIN(db);
     TRY(find_first_diverging_submission(&w, &seq));
     TRY(must_resend_unanswered_submission(&w, seq, &stays));
@@ -127,6 +130,6 @@ enum gz_err switch_to_new_evidence_log(const struct log_switch_request *c, struc
     TRY(import_submissions_from_new_log(&w, seq, &out->unknown_entries));
     if (out->unknown_entries > 0 && !c->accepts_unknown_entries) return GZ_CONFLICT;
     TRY(outbox_count(db, &out->unsent_records, &oldest_ms));
-    TRY(audit_log_switch(&w, taken_back, out));
+    TRY(audit_evidence_log_switch(&w, taken_back, out));
     return db_commit(db);
 }

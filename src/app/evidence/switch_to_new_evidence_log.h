@@ -1,12 +1,11 @@
-/* Switches a bank's database to a new evidence log, which shares the old log's entries up to a
- * given size (docs/dev/chain.md). The records themselves do not change. Those that the old log took
- * after that size, or on a diverging history, are queued again with the same fingerprints, so their
- * receipts remain valid. */
+/* Switches a bank's database to a new evidence log that starts as a copy of the old log's first
+ * entries (docs/dev/chain.md). Records that are not among those entries are submitted again. Their
+ * hashes do not change, so their receipts remain valid. */
 #pragma once
 #include "log/chain_files.h"
 #include "store/db/db.h"
 
-struct log_switch_request {
+struct evidence_log_switch_request {
     /* The new log's files, holding the entries that it shares with the old log. */
     const struct chain_files *chain;
     struct bytes              organisation, operator_name;
@@ -17,7 +16,7 @@ struct log_switch_request {
     bool                      accepts_unknown_entries;
     int64_t                   now_ms;
 };
-struct log_switch_result {
+struct evidence_log_switch_result {
     uint64_t unsent_records; /* The number of records that still have to be sent to the new log. */
     /* The number of log entries in this bank's name that have no record in the database. They stay
      * in the log. */
@@ -27,5 +26,5 @@ struct log_switch_result {
  * second run only adds another such line. GZ_CONFLICT: the log has entries in this bank's name that
  * the database lacks, and accepts_unknown_entries is not set; *out counts them, and nothing was
  * changed. */
-enum gz_err switch_to_new_evidence_log(const struct log_switch_request *c, struct db *db,
-                                       struct log_switch_result *out);
+enum gz_err switch_to_new_evidence_log(const struct evidence_log_switch_request *c, struct db *db,
+                                       struct evidence_log_switch_result *out);

@@ -1,7 +1,6 @@
-/* Writes strays.csv, the list of records that name an unknown contract or loan note. It goes next
- * to the result files of the folder that is watched for batch files. Systems that drop files there
- * wait for no response, and a record is only known to be unmatched once all of the night's files
- * have arrived. Like a result file, the list contains no field values. */
+/* Writes strays.csv into the folder that is watched for batch files. It lists the imported records
+ * that name an unknown contract or loan note, without their field values. This cannot be reported
+ * per file, because the contract may arrive in a later file of the same night. */
 #pragma once
 #include "store/db/db.h"
 

@@ -40,7 +40,7 @@ struct form_choice {
 
 /* A condition for showing a form field: the field `key` must have one of these values or, if none
  * are listed, must be filled in. */
-struct form_condition {
+struct form_field_display_condition {
     const char *key, *values[3];
 };
 
@@ -53,16 +53,16 @@ struct form_field {
     const char               *hint;    /* shown below the field */
     const char *initial_value; /* the initial value on the page; never used for a missing answer */
     const char *accept;        /* for a file: the extensions that the page allows */
-    const struct form_condition *when;
-    unsigned                     max, lines_max;
-    bool                         may_be_zero;    /* whether an amount (TYPED_MONEY) may be 0 */
-    bool                         may_be_unknown; /* for TYPED_PHONE: 不详 (unknown) is accepted */
-    /* If set, the field's JSON for the web page says "optional": false. Otherwise that key is
-     * omitted for a required field. */
-    bool                         is_marked_required;
-    const json_t                *options; /* choices known only at run time: an array of strings */
-    const struct form_field     *columns; /* the columns of a TYPED_ROWS field; ends with {0} */
-    const char                  *error_message; /* replaces the type's default error message */
+    const struct form_field_display_condition *when;
+    unsigned                                   max, lines_max;
+    bool                     may_be_zero;    /* whether an amount (TYPED_MONEY) may be 0 */
+    bool                     may_be_unknown; /* for TYPED_PHONE: 不详 (unknown) is accepted */
+    /* Makes the field's JSON for the web page state "optional": false, which a required field
+     * otherwise omits. */
+    bool                     is_marked_required;
+    const json_t            *options; /* choices known only at run time: an array of strings */
+    const struct form_field *columns; /* the columns of a TYPED_ROWS field; ends with {0} */
+    const char              *error_message; /* replaces the type's default error message */
     /* An optional extra validation, run on an answer that fits the field's type. It returns GZ_OK,
      * form_reject_value(…), or form_set_value(…) to replace the value. */
     enum gz_err (*check)(struct form_value *v);

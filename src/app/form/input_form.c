@@ -47,9 +47,9 @@ bool form_next_line(struct bytes *rest, struct bytes *line)
     return line->n > 0;
 }
 
-/* Normalises typed text to half-width capitals, without the characters in `dropped`. All whitespace
- * becomes ' ' and every dash '-'. Non-ASCII characters and overflow become '?', so that validation
- * then fails. */
+/* Converts a typed number or code to ASCII capitals, and removes the characters in `dropped`.
+ * Full-width characters, spaces and dashes become their ASCII forms. Any other character, or
+ * overlong input, leaves a '?', so that validation fails. */
 static const char *normalise_typed_text(struct bytes text, const char *dropped,
                                         char out[FIGURES_SIZE])
 {
@@ -384,7 +384,7 @@ enum gz_err form_read(struct form *form, const struct form_field *fields, struct
     return form_finish_and_report_errors(form, why);
 }
 
-static json_t *form_condition_to_json(const struct form_condition *c)
+static json_t *form_condition_to_json(const struct form_field_display_condition *c)
 {
     return json_pack("{s:s, s:[s*, s*, s*]}", "key", c->key, "is", c->values[0], c->values[1],
                      c->values[2]);

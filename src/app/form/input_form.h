@@ -18,9 +18,8 @@
 #include "base/buf.h"
 #include "base/date.h"
 
-/* Who fills in the form. A party's text goes onto a court document that he signs, so it must be
- * printable. If staff copy the same form from his hard copy, any character is accepted, and
- * documents print a substitute (printed_text.h). */
+/* Who fills in the form. A party's text must be printable, because it goes onto a court document
+ * that he signs. Staff may enter any character; an unprintable one is replaced when printing. */
 enum form_author { FORM_BY_STAFF, FORM_BY_PARTY };
 
 struct fonts;

@@ -11,7 +11,7 @@
 #define OPTIONAL .is_optional = true
 #define RATE     .type = TYPED_TEXT, .max = JUDGED_RATE_TEXT_MAX
 #define IF_NAMED                                                                                   \
-    .when = &(const struct form_condition)                                                         \
+    .when = &(const struct form_field_display_condition)                                           \
     {                                                                                              \
         "runs",                                                                                    \
         {                                                                                          \
@@ -144,7 +144,7 @@ static void declare_interest_fields(struct form *form, const struct judgment_ord
  * if an instalment is missed) only when there are instalments, and then requires it. */
 static void declare_settlement_fields(struct form *form, const json_t *initial_values)
 {
-    const struct form_condition has_plan = {"instalments", {NULL}};
+    const struct form_field_display_condition has_plan = {"instalments", {NULL}};
     declare_prefilled_fields(form, plan_fields, initial_values);
     declare_choice_field(form,
                          (struct form_field){"on_default", "任一期未付",

@@ -31,8 +31,8 @@ struct judgment_orders_form {
     int                         day_base;
     /* True if the form may offer further interest at the loan contract's rates. */
     bool                        has_contract_rates;
-    /* The caller's fields for the court fee, shown after the awarded sums. The form reads the
-     * answer to `fee`, and those to `fee_total` and `fee_direct` if they exist. */
+    /* Extra form fields for the court fee, shown after the awarded sums. They must include the key
+     * `fee`, and may include `fee_total` and `fee_direct`. */
     const struct form_field    *fee_fields;
     const char                 *other_hint;
     const json_t               *initial_values; /* the fields' initial values, by key */
@@ -56,9 +56,8 @@ struct judgment_orders judgment_form_read_orders(struct form                    
 /* Converts an operative part back to the form's answers, as the inverse of
  * judgment_form_read_orders. Returns a new object, or NULL if out of memory. */
 json_t *judgment_orders_to_form_answers(const struct judgment_orders *p);
-/* judgment_form_prefill_interest_rates replaces the form's answers about the interest rates that
- * the decision names. judgment_form_prefill_party_liability replaces those about one party's
- * liability. */
+/* These two functions prefill the form by replacing some of its `answers`: the first those on the
+ * interest rates, the second those on one party's liability. */
 void    judgment_form_prefill_interest_rates(struct continuing_interest_list list,
                                              struct awarded_sums sums, json_t *answers);
 void    judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers);

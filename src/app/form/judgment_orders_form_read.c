@@ -1,5 +1,5 @@
-/* Converts the answers of the form in judgment_orders_form.h to an operative part (what a decision
- * orders), and checks them against each other. */
+/* Converts the judge's or officer's form input to the orders of a judgment or settlement, and
+ * checks that the fields agree with each other. */
 #include <stdlib.h>
 
 #include "app/form/judgment_orders_form.h"
@@ -137,7 +137,7 @@ static void read_court_ordered_rates(struct judgment_form_reader *r)
     check_interest_base_amounts(r, ACCRUES_ON_INTEREST, "interest");
 }
 
-static void refuse_inapplicable_rates(const struct judgment_form_reader *r)
+static void reject_any_filled_in_custom_rate(const struct judgment_form_reader *r)
 {
 #define UNFIT(key, label)                                                                          \
     {                                                                                              \
@@ -152,8 +152,8 @@ static void refuse_inapplicable_rates(const struct judgment_form_reader *r)
             set_form_field_error(r, fields[i][0], fields[i][1]);
 }
 
-static void read_interest_end_rule(struct judgment_form_reader       *r,
-                                   enum continuing_interest_rate_kind rule)
+static void read_when_interest_stops_accruing(struct judgment_form_reader       *r,
+                                              enum continuing_interest_rate_kind rule)
 {
     struct judgment_orders *p = &r->orders;
     const int32_t day = p->interest_until = form_date_as_days_since_1970(r, "runs_until_day");
@@ -171,8 +171,8 @@ static void read_interest_end_rule(struct judgment_form_reader       *r,
         set_form_field_error(r, "runs_until_day", "“指定日期”须晚于计息截止日：请对照文书核对日期");
 }
 
-static void read_interest_base_periods(struct judgment_form_reader       *r,
-                                       enum continuing_interest_rate_kind rule)
+static void read_dated_amounts_bearing_interest(struct judgment_form_reader       *r,
+                                                enum continuing_interest_rate_kind rule)
 {
     int32_t before = r->orders.counted_until;
     (void)dated_amounts_decode(json_object_get(r->form->values, "bases"), r->pool,
@@ -193,9 +193,9 @@ static void read_continuing_interest(struct judgment_form_reader *r)
     const char *base = form_field_text(r, "day_base");
     r->orders.day_base = base[0] == 0 ? r->definition->day_base : (int)strtol(base, NULL, 10);
     if (runs == CONTINUING_AT_NAMED_RATE) read_court_ordered_rates(r);
-    else if (runs != CONTINUING_UNSTATED) refuse_inapplicable_rates(r);
-    read_interest_end_rule(r, runs);
-    read_interest_base_periods(r, runs);
+    else if (runs != CONTINUING_UNSTATED) reject_any_filled_in_custom_rate(r);
+    read_when_interest_stops_accruing(r, runs);
+    read_dated_amounts_bearing_interest(r, runs);
 }
 
 /* --- reading the terms of a settlement -------------------------------------------------------- */
@@ -240,7 +240,7 @@ static enum gz_err describe_instalment_error(const struct judgment_orders *p, st
                        "：请对照调解书核对");
 }
 
-static bool has_invalid_sum_field(const struct judgment_form_reader *r)
+static bool has_invalid_awarded_amount(const struct judgment_form_reader *r)
 {
     static const char *const keys[] = {"principal", "interest", "penalty", "compound",
                                        "damages",   "costs",    "fee"};
@@ -259,7 +259,7 @@ static void read_instalment_plan(struct judgment_form_reader *r)
                                &p->instalments);
     if (p->instalments.n == 0) return;
     p->days_to_pay = -1;
-    if (!has_invalid_sum_field(r) && describe_instalment_error(p, &wrong) != GZ_OK)
+    if (!has_invalid_awarded_amount(r) && describe_instalment_error(p, &wrong) != GZ_OK)
         r->form->failure = GZ_MEMORY;
     if (wrong.n > 0)
         set_form_field_error(r, "instalments", pool_copy_string(r->pool, buf_bytes(&wrong)));

@@ -20,8 +20,8 @@ struct litigation_context {
     struct settings_shelf  *settings_store; /* holds every version of the settings */
     /* The settings in force when the work began (suit_settings.h). */
     const json_t           *settings;
-    /* The dictionary that maps values read from scanned documents to the standard terms used in
-     * suits. If NULL, values from scans are not used in suits. */
+    /* The table that translates values read from scanned documents into the standard wording of a
+     * suit. If NULL, values from scans are not used in suits. */
     const struct suit_term_translations *terms;
     /* The service that puts the bank's seal on documents (filing/electronic_seal_client.h); NULL if
      * it is not set up. */
@@ -32,7 +32,7 @@ struct litigation_context {
     /* The lock that the caller holds if its work must run one call at a time; otherwise NULL. */
     pthread_mutex_t *serial_lock;
     void            *ctx;
-    void (*on_new_records)(void *ctx); /* called when there are new records to publish */
+    void (*on_new_records)(void *ctx); /* called when new records wait to be sent to the chain */
 };
 
 /* Sleeps for `ms` between polls, such as for cosignatures. The caller's lock, if any

@@ -98,8 +98,9 @@ void screening_results_override(struct screening_results *f, const json_t *reaso
 
 /* --- converting screening results to and from JSON -------------------------------------------- */
 
-/* Finds the kind of a stored screening result from its "code" and "source". Older drafts stored no
- * source; for those, the kind with that code that does not prevent drafting is chosen. */
+/* Identifies a stored screening result by its "code" and "source" (the check that raised it). Older
+ * drafts lack the source. If their code is then ambiguous, the meaning that allows drafting is
+ * chosen. */
 static bool find_code_of_stored_result(const json_t *row, enum screening_finding_code *out)
 {
     const struct bytes code = json_member_bytes(row, "code");

@@ -1,5 +1,5 @@
-/* The results of screening, which checks whether the bank can sue on a loan. The kinds of result
- * are in litigation/prefiling_screening_results.h. */
+/* Holds the blocking problems and warnings that were found when checking whether the bank can sue
+ * on a loan (screening). */
 #pragma once
 #include <jansson.h>
 

@@ -45,8 +45,8 @@ json_t *settings_find_matching_row(const json_t *settings, const char *list_name
     return NULL;
 }
 
-/* Whether `a` sets one of the fields that identify a settings row, such as the sub-branch, and `b`
- * does not. */
+/* Whether the settings row `a` is restricted in a way that `b` is not, for example to one
+ * sub-branch. */
 static bool is_settings_scope_narrower(const json_t *a, const json_t *b)
 {
     static const char *const members[] = {"lender", "sub_branch", "template_id",
@@ -87,9 +87,9 @@ static enum gz_err append_patched_settings_row(json_t *rows, json_t *row, const 
     return json_array_append(rows, own) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Applies a change of the settings to the rows `before`, giving `rows`. A loan uses the first row
- * that matches it. If a row also covers sub-branches or templates that the change does not name,
- * the row is kept, and a changed copy with the narrower scope is put before it. */
+/* Applies a change to the settings table `before`, giving `rows`. A loan uses the first row that
+ * matches it. So to change a general row for just one sub-branch or template, a changed copy is
+ * inserted before it. */
 static enum gz_err apply_change_to_settings_rows(const json_t *before, const json_t *change,
                                                  json_t *rows)
 {
@@ -235,8 +235,8 @@ static enum gz_err encrypt_and_store_settings_change(const struct bank *bank, st
     return db_commit(db);
 }
 
-/* Of two concurrent changes to the same version, the database accepts only one, because the version
- * number is its key. */
+/* If two users change the same version of the settings at once, the database accepts only one
+ * change, because version numbers are unique. */
 enum gz_err settings_shelf_add(struct settings_shelf *s, struct db *db, const json_t *after,
                                json_t *change, const struct audit *a)
 {

@@ -1,10 +1,9 @@
-/* All versions of the settings for suits (settings/suit_settings.h). Version 0 is the file that the
- * configuration names, and each change in the web UI makes the next. A version never changes and
- * lives as long as this store, so readers need no lock. All functions are thread-safe.
- *
- * A change is {"list", "for", "patch", …}. "list" is "branches" or "texts". "for" has the fields
- * that identify the row; an omitted field matches all. "patch" is a merge patch (RFC 7386), except
- * that an object that becomes empty is removed too. Other fields are for display. */
+/* Keeps every version of the bank's settings for suits. Version 0 is the configuration file, and
+ * each change in the web UI adds a version. Versions never change and are never freed early, so
+ * readers need no lock. All functions are thread-safe.
+ * A change is a JSON object. "list" is the table to change: "branches" or "texts". "for" selects
+ * its row; an omitted field matches all. "patch" is a merge patch (RFC 7386) that also removes
+ * objects which become empty. Other fields are for display. */
 #pragma once
 #include <jansson.h>
 
@@ -24,7 +23,8 @@ const json_t *settings_shelf_now(struct settings_shelf *s);
 /* Returns the version of the settings with this number, or NULL if there is none. */
 const json_t *settings_at_version(struct settings_shelf *s, size_t number);
 size_t        settings_version_number(const json_t *settings);
-/* Returns the change that made this version, or NULL for version 0. */
+/* Returns the change that produced this version of the settings, or NULL for the initial
+ * version. */
 const json_t *settings_last_change(const json_t *settings);
 
 /* Returns the first row of this settings list that applies to the sub-branch or contract template

@@ -30,9 +30,8 @@ static json_t *day_number_to_json(int32_t day)
 }
 
 /* Adds the loan note's whole repayment plan to the input of the claim calculation, so that a judge
- * can recalculate for a later date or without the acceleration. The bank's own input is not enough:
- * it stops at the bank's cutoff date, and does not move instalments after an acceleration to
- * working days. */
+ * can recalculate for a later date or without the acceleration. The input that the bank uses ends
+ * at its cutoff date. It also leaves due dates after an acceleration on holidays. */
 static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *note)
 {
     DEFER(json_unref) json_t     *pay_days = json_array();

@@ -8,13 +8,13 @@
  * a fold. */
 enum { SCAN_MISREAD_MAX = 3 };
 
-/* Updates `ocr_result`, an OCR result (recognition.h). A name with a possibly misread rare
- * character is replaced by the party's name. An unclear number is accepted if its check digit is
- * right and a party has it. These fields lose their warning marks, and all other marks stay. */
+/* Resolves doubtful fields of an OCR result with the loan's party records, and removes their
+ * warnings. A name with a possibly misread rare character is replaced by the party's recorded name.
+ * An unclear identity number is accepted if it is a party's. */
 void scan_confirm_unclear_fields_from_records(const struct loan_facts *f, json_t *ocr_result);
 
-/* Returns the recorded name of the party that matches `name`, ignoring characters that the OCR
- * models do not know. The result is empty if no party matches. */
+/* Returns the party name in the loan's records that matches `name`, a name read by OCR. Rare
+ * characters that OCR cannot recognise are ignored. The result is empty if no party matches. */
 struct bytes scan_find_recorded_party_name(const struct loan_facts *f, struct bytes name);
 /* Returns the name that this party's identity card or licence should show. A firm's record holds
  * both the firm's name and its representative's. */

@@ -10,6 +10,7 @@ bool record_names_conflicting_borrower(const struct loan_facts *f, const struct 
 /* Returns whether any of the loan's records belongs to a second borrower under the same contract
  * number. The drawdowns and repayments then cannot be attributed to either borrower. */
 bool loan_has_conflicting_borrowers(const struct loan_facts *f);
-/* Returns the field "lender" or "sub_branch" from the newest contract record of the loan's own
- * borrower that has it, since another source may omit it. The result is empty if none has it. */
+/* Returns the loan's lender or sub-branch, as `field` selects, from the newest contract record that
+ * states it. Contracts that name a different borrower than the loan's first one are skipped. The
+ * result is empty if no record states it. */
 struct bytes loan_lender_or_sub_branch_name(const struct loan_facts *f, const char *field);

@@ -34,7 +34,7 @@ struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
     if (instalment->is_early_repayment || instalment->adjusted_due < day ||
         n->accelerated_on <= day || value_timeline_value_on_day(&n->repaid, LOAN_NEVER) >= n->drawn)
         return (struct upcoming_instalment){0};
-    const struct note_arrears then = note_arrears_on(n, LOAN_NEVER, instalment->adjusted_due);
+    const struct note_arrears then = note_arrears_on_day(n, LOAN_NEVER, instalment->adjusted_due);
     struct loan_sums          left = {
                  .principal = clamp_unpaid_to_amount_due(then.principal, instalment->principal),
                  .interest = clamp_unpaid_to_amount_due(then.interest, instalment->interest_due)};
@@ -130,9 +130,9 @@ enum gz_err customer_loan_summary_calculate(const struct customer_loan_query *qu
     return GZ_OK;
 }
 
-/* Returns the overdue amounts of one loan note at the end of `day`. The debt is taken from
- * `start_of_day`, the loan as calculated for that morning, because no interest accrues on the day
- * of a payment. The payments that the note `n` received on that day are then deducted. */
+/* Returns what is overdue on the loan note `n` at the end of `day`. That is the debt of that
+ * morning (`start_of_day`) less the day's payments, since no interest accrues on the day of a
+ * payment. */
 static struct loan_sums arrears_of_note(const struct loan_note        *n,
                                         const struct loan_calc_result *start_of_day, int32_t day)
 {
@@ -142,7 +142,7 @@ static struct loan_sums arrears_of_note(const struct loan_note        *n,
     for (size_t i = 0; i < n->payments_n; i++)
         if (n->payments[i]->day == day)
             paid = loan_sums_add(paid, loan_sums_of_repayment(n->payments[i]));
-    const struct note_arrears due = note_arrears_on(n, n->accelerated_on, day);
+    const struct note_arrears due = note_arrears_on_day(n, n->accelerated_on, day);
     const bool                is_all_claimed =
         loan_sums_total(claimed) > 0 && (n->accelerated_on <= day || n->moved_maturity <= day);
     return (struct loan_sums){

@@ -15,10 +15,9 @@ struct customer_loan_summary {
     struct date  overdue_since; /* The first missed due date. Year 0: nothing is overdue. */
     struct date  next_due;      /* The next due date that is not overdue. Year 0: none. */
     struct money next_sum;      /* The amount still to be paid on next_due. */
-    /* True if the figures are known to be current. This needs all records to be on the chain and
-     * free of doubt, and each loan note to agree with the bank's last recorded balance. A repaid
-     * note must have a recorded balance of zero, and any other note a repayment plan. If false, an
-     * overdue amount of zero may only mean that data is missing. */
+    /* True if the figures are known to be current; otherwise "nothing overdue" may only mean
+     * missing data. All records must be on the chain and free of doubt. Each loan note must match
+     * the bank's last recorded balance, and have a repayment plan or a recorded balance of zero. */
     bool         is_up_to_date;
 };
 /* Calculates a loan's summary figures as of today. `interest_rules` has the lender's interest

@@ -33,7 +33,7 @@ enum gz_err cutoff_ms_for_reporting_unmatched_records(struct db *db, int batch_d
     int64_t at_ms = time_to_ms(beijing_midnight(date_in_beijing(now)));
     at_ms += (int64_t)batch_deadline_minute * MINUTE_MS;
     if (at_ms > time_to_ms(now)) at_ms -= DAY_MS;
-    TRY(batch_file_any_unfinished_before(db, at_ms, &is_late));
+    TRY(any_older_batch_file_is_unfinished(db, at_ms, &is_late));
     *out = is_late ? at_ms - DAY_MS : at_ms;
     return GZ_OK;
 }
@@ -135,7 +135,7 @@ static enum gz_err find_drawdown_with_same_note_no(
     TRY(record_read_field_value(bank, db, r->id, "note_no", &own));
     for (int64_t id = INT64_MAX; !bytes_eq(buf_bytes(&own), buf_bytes(&drawn));) {
         drawn.n = 0;
-        TRY(loan_next_drawdown_without_correction(db, r->loan_id, &id));
+        TRY(loan_previous_uncorrected_drawdown(db, r->loan_id, &id));
         TRY(record_read_field_value(bank, db, id, "note_no", &drawn));
     }
     return GZ_OK;
@@ -181,7 +181,7 @@ static enum gz_err match_record_to_contract_and_loan_note(
     return recheck_unmatched_records_of_loan(bank, db, r->loan_id);
 }
 
-static enum gz_err store_record_match_check_batch(
+static enum gz_err store_unmatched_records_of_batch(
     struct db *db, const struct batch_of_records_to_match_to_loans *batch)
 {
     TRY(db_begin_early(db));
@@ -191,7 +191,7 @@ static enum gz_err store_record_match_check_batch(
         if (batch->lacks_contract[i])
             TRY(unmatched_record_add(db, bytes_str(r->uuid), r->loan_id, UNMATCHED_CONTRACT));
         if (strcmp(r->kind, ANNOTATION_KIND) == 0)
-            TRY(unmatched_record_dismiss_once_annotated(db, r->id));
+            TRY(unmatched_record_dismiss_by_annotation(db, r->id));
     }
     TRY(set_last_record_checked_for_unknown_contract(db, batch->records[batch->n - 1].id));
     return db_commit(db);
@@ -215,5 +215,5 @@ enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct d
         if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     }
     *did_work = true;
-    return store_record_match_check_batch(db, &batch);
+    return store_unmatched_records_of_batch(db, &batch);
 }

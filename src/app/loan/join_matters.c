@@ -22,7 +22,7 @@ enum { JOIN_BATCH = 64 };
 
 /* When two loans with one contract number are merged, the one with the higher rank absorbs the
  * other, because a suit and its documents cannot be moved. */
-enum loan_merge_survivor_priority {
+enum priority_when_merging_loans {
     RANK_RECORDS,
     RANK_CONTRACT,
     RANK_SUIT,
@@ -30,9 +30,9 @@ enum loan_merge_survivor_priority {
     RANK_FILED
 };
 struct loan_merge_candidate {
-    struct matter                     matter;
-    struct suit                       suit; /* The loan's lawsuit; its id is 0 if there is none. */
-    enum loan_merge_survivor_priority rank;
+    struct matter                    matter;
+    struct suit                      suit; /* The loan's lawsuit; its id is 0 if there is none. */
+    enum priority_when_merging_loans rank;
 };
 
 static void loan_merge_candidate_fini(struct loan_merge_candidate *l)
@@ -93,7 +93,7 @@ static enum gz_err merge_loan_into(struct db *db, const struct loan_merge_candid
     const int64_t id = target->matter.id, other_id = other->matter.id;
     if (other->suit.id != 0) TRY(drop_duplicate_suit(db, &target->suit, other));
     TRY(merge_duplicate_loans(db, id, other_id));
-    TRY(loan_participants_move(db, other_id, id));
+    TRY(move_participants_to_other_loan(db, other_id, id));
     TRY(loan_branch_remove(db, other_id));
     TRY(loan_branch_remove(db, id));
     TRY(list_cache_put(db, &(struct cached_list_entry){.matter_id = other_id}));

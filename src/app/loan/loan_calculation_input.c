@@ -57,8 +57,8 @@ static void add_corrected_borrower_fields(struct calculation_record_builder *x,
     }
 }
 
-static struct loan_record make_calculation_record(struct calculation_record_builder *x,
-                                                  const struct voucher_record       *r)
+static struct loan_record convert_record_to_calculation_input(struct calculation_record_builder *x,
+                                                              const struct voucher_record       *r)
 {
     struct loan_record out = {.event_id = r->event.n > 0 ? r->event : r->id,
                               .source = r->source,
@@ -104,7 +104,7 @@ enum gz_err loan_calc_input_from_records(const struct loan_facts *f, const json_
     for (size_t i = 0; i < n; i++)
         if (rows[i].corrects.n > 0) x.corrections[x.corrections_n++] = &rows[i];
     qsort(x.corrections, x.corrections_n, sizeof(void *), compare_corrections_by_target_record);
-    for (size_t i = 0; i < n; i++) records[i] = make_calculation_record(&x, &rows[i]);
+    for (size_t i = 0; i < n; i++) records[i] = convert_record_to_calculation_input(&x, &rows[i]);
     out->records = records;
     out->records_n = n;
     add_interest_rules_to_input(&x, interest_rules, out);

@@ -13,7 +13,7 @@
 #include "litigation/daily_penalty_interest.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_calculation_json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 #include "litigation/lenient_text_compare.h"
 
 void loan_claim_fini(struct loan_claim *c)
@@ -32,7 +32,7 @@ static enum gz_err calculate_loan_claim(const struct loan_facts *f, const json_t
 {
     DEFER(loan_claim_fini) struct loan_claim c = {.rows = f->rows.records, .input.day = day};
     TRY(loan_calc_input_from_records(f, interest_rules, &c.input_memory, &c.input));
-    TRY(loan_calculate(&c.input, &c.result_memory, &c.calculation, why));
+    TRY(loan_calculate_claim(&c.input, &c.result_memory, &c.calculation, why));
     c.notes_n = c.calculation.claim.notes_n;
     *out = c;
     c = (struct loan_claim){0};
@@ -52,7 +52,7 @@ enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
     return loan_claim_calculate(f, NULL, (struct date){INPUT_YEAR_LAST, 12, 31}, out);
 }
 
-static enum gz_err parse_encoded_claim_json(const struct buf *text, json_t **out)
+static enum gz_err parse_json_buffer(const struct buf *text, json_t **out)
 {
     return json_assign_or_fail_if_null(out, json_parse(buf_bytes(text)));
 }
@@ -99,7 +99,7 @@ static enum gz_err encode_claim_calculation_input(const struct loan_calc_result 
     DEFER(buf_fini) struct buf text = {0};
     size_t                     at = 0;
     TRY(claim_input_encode(&a->claim, &text));
-    TRY(parse_encoded_claim_json(&text, out));
+    TRY(parse_json_buffer(&text, out));
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
         if (n->is_sued)
             TRY(add_loan_note_details(a, n, json_array_get(json_object_get(*out, "notes"), at++)));
@@ -128,7 +128,7 @@ static enum gz_err calculate_claim_from_input_json(const json_t *input, json_t *
         (void)buf_add_str(why, "）");
     }
     TRY(e);
-    return parse_encoded_claim_json(&out, result_json);
+    return parse_json_buffer(&out, result_json);
 }
 
 enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
@@ -183,7 +183,7 @@ const struct voucher_record *loan_claim_source_record_of_entry(const struct loan
     return &c->rows[e->record_index];
 }
 
-enum gz_err loan_claim_list_default_interest_terms_used(const struct loan_claim *c, struct buf *out)
+enum gz_err loan_claim_list_fallback_interest_terms(const struct loan_claim *c, struct buf *out)
 {
     const struct loan_entry *in_force = c->calculation.contract;
     for (size_t i = 0; in_force != NULL && i < c->input.settings_n; i++) {
@@ -205,7 +205,7 @@ json_t *loan_claim_encode_snapshot(const struct loan_claim *c)
     DEFER(wiped_buf_fini) struct buf text = {0};
     DEFER(json_unref) json_t        *kept = NULL;
     if (loan_result_encode_json(&c->calculation, NULL, &text) != GZ_OK ||
-        parse_encoded_claim_json(&text, &kept) != GZ_OK ||
+        parse_json_buffer(&text, &kept) != GZ_OK ||
         json_object_set_new(kept, "day", json_of_date(c->calculation.day)) != 0)
         return NULL;
     return json_incref(kept);
@@ -216,11 +216,11 @@ static enum gz_err find_changes_since_snapshot(const struct loan_claim          
                                                struct loan_changes_since_suit_draft *out,
                                                bool                                 *is_new)
 {
-    DEFER(wiped_buf_fini) struct buf         memory = {0};
-    struct json_input_errors                 refusals;
-    struct loan_claim_snapshot_in_draft_suit suit;
-    const char                              *why = NULL;
-    const enum gz_err e = json_calculation_run_in_arena(loan_draft_suit_claim_snapshot_decode,
+    DEFER(wiped_buf_fini) struct buf        memory = {0};
+    struct json_input_errors                refusals;
+    struct loan_claim_saved_with_draft_suit suit;
+    const char                             *why = NULL;
+    const enum gz_err e = json_calculation_run_in_arena(loan_decode_claim_saved_with_draft,
                                                         snapshot, &memory, &refusals, &suit);
     TRY(e == GZ_MALFORMED ? GZ_CORRUPT : e);
     for (size_t i = 0; is_new != NULL && i < current->calculation.findings_n; i++)

@@ -18,7 +18,7 @@ struct loan_claim {
 
     const struct voucher_record *rows;
     struct loan_calc_input       input;
-    /* The memory behind `input` and `calculation`. */
+    /* The buffers into which the members `input` and `calculation` point. */
     struct buf                   input_memory, result_memory;
 };
 void loan_claim_fini(struct loan_claim *c); /* Wipes and frees. Use with DEFER. */
@@ -50,15 +50,14 @@ const struct voucher_record *loan_claim_source_record_of_entry(const struct loan
                                                                const struct loan_entry *e);
 /* Appends the lender's interest settings that were used because the contract's record has no value
  * for them, as space-separated pairs such as "grace_days=3". */
-enum gz_err                  loan_claim_list_default_interest_terms_used(const struct loan_claim *c,
-                                                                         struct buf              *out);
+enum gz_err loan_claim_list_fallback_interest_terms(const struct loan_claim *c, struct buf *out);
 
 /* Returns a JSON snapshot of the calculated claim and its date ("day"), to be stored with a draft
  * suit. The result is a new reference, or NULL if memory runs out. */
 json_t     *loan_claim_encode_snapshot(const struct loan_claim *c);
-/* Finds what has changed in the claim since a draft suit stored `snapshot`. Unless NULL, `is_new`
- * gets one flag for each problem that the pre-suit checks find now: true if it is new and blocks
- * the suit. GZ_CORRUPT: the snapshot is invalid. GZ_LIMIT: the loan is too large. */
+/* Finds what has changed in the claim since a draft suit stored `snapshot`. The optional array
+ * `is_new` has one flag per problem that the loan has now. A flag is set if that problem is new and
+ * blocks the suit. GZ_CORRUPT: the snapshot is invalid. GZ_LIMIT: the loan is too large. */
 enum gz_err loan_claim_changes_since_snapshot(const struct loan_claim              *current,
                                               const json_t                         *snapshot,
                                               struct loan_changes_since_suit_draft *out,

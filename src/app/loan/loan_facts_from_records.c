@@ -94,7 +94,7 @@ static enum gz_err append_loan_record_node(void *ctx, const struct issued_row *r
     return GZ_OK;
 }
 
-/* Copies the linked list of the loan's records into an array, which voucher_rows.h needs. */
+/* Copies the loan's records from the linked list into the array f->rows.records. */
 static enum gz_err build_record_array(struct loan_facts *f, size_t n)
 {
     struct voucher_record *records = calloc(n + 1, sizeof *records);
@@ -262,9 +262,10 @@ static bool is_party_the_contract_borrower(const struct loan_facts           *f,
            did_contract_and_party_originally_agree(contract_and_party, twin_fields[1]);
 }
 
-/* Given a contract record or its borrower's party record in contract_and_party[known_index], puts
- * the other of the two into the array. That record must have been corrected, and must originally
- * have agreed with the given one in the fields `field_names`. Returns false if there is none. */
+/* The borrower's data appears in two records: the contract and the borrower's party record.
+ * contract_and_party[known_index] holds one of them, and this function fills in the other. The
+ * other counts only if it has been corrected, and originally had the same value in the fields
+ * `field_names`. Returns false if there is no such record. */
 static bool pair_contract_with_borrower_party_record(
     const struct loan_facts *f, const char *const *field_names, size_t known_index,
     const struct voucher_record *contract_and_party[2])
@@ -282,9 +283,10 @@ static bool pair_contract_with_borrower_party_record(
     return false;
 }
 
-/* The borrower's name, numbers and telephone appear in both the contract record and the party
- * record. Given one of these as `r`, returns the other if its corrections also apply to *field,
- * else NULL. *field then becomes the field's name in the returned record. */
+/* The borrower's name, numbers and telephone appear both in the contract record and in the party
+ * record, and a correction of one may apply to both. Given one of these records as `r`, returns the
+ * other if that is so for *field, else NULL. It also changes *field to the name that the other
+ * record uses. */
 static const struct voucher_record *find_other_record_holding_borrower_field(
     const struct loan_facts *f, const struct voucher_record *r, const char **field)
 {
@@ -332,9 +334,9 @@ static bool any_correction_of_field_passes_test(const struct loan_facts     *f,
     return false;
 }
 
-bool loan_field_any_version_matches_if_corrected(const struct loan_facts     *f,
-                                                 const struct voucher_record *r, const char *field,
-                                                 loan_value_test test, const void *ctx)
+bool loan_corrected_field_ever_passed_test(const struct loan_facts     *f,
+                                           const struct voucher_record *r, const char *field,
+                                           loan_value_test test, const void *ctx)
 {
     const struct voucher_text now = loan_field_value_and_its_correction(f, r, field);
     if (now.by == NULL) return false;

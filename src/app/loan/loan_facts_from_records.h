@@ -1,6 +1,6 @@
-/* All of a loan's records, decrypted, with access to their corrected values. Suits are drafted from
- * these. Every kind of record is included, except those that only prove that no record is missing
- * (kind loan.tally). */
+/* Loads and decrypts a loan's records, and reads their values with corrections applied. Suits are
+ * drafted from them. Records that only count the loan's other records (kind loan.tally) are left
+ * out. */
 #pragma once
 #include "app/bank.h"
 #include "document/voucher_rows.h"
@@ -41,15 +41,15 @@ enum gz_err loan_facts_read_without_size_limit(const struct bank *bank, struct d
 enum gz_err loan_facts_read_up_to_record(const struct bank *bank, struct db *db,
                                          struct bytes loan_handle, uint64_t last_record_seq,
                                          struct loan_facts *out);
-/* Reads only the loan's contract and all corrections, published or not. */
+/* Reads only the loan's contract and all corrections, even if not yet on the chain. */
 enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, bool by_contract,
                                      struct bytes contract_no_or_handle, struct loan_facts *out);
-/* Reads the contract, parties, drawdowns and corrections, published or not. These records hold all
- * the names and numbers by which a loan can be searched for. */
+/* Reads the records that hold the names and numbers by which a loan can be searched for: contract,
+ * parties, drawdowns and corrections. Includes records that are not yet on the chain. */
 enum gz_err loan_facts_read_searchable_records(const struct bank *bank, struct db *db,
                                                struct bytes handle, struct loan_facts *out);
-/* Reads only the published party records, plus the contract and all corrections, which can change a
- * party's values. */
+/* Reads only what describes the loan's parties: the party records, the contract and all
+ * corrections. Records that are not yet on the chain are left out. */
 enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db,
                                           struct bytes loan_handle, struct loan_facts *out);
 
@@ -59,8 +59,8 @@ static inline uint64_t loan_facts_newest_record_seq(const struct loan_facts *f)
     return f->rows.records_n == 0 ? 0 : f->rows.records[f->rows.records_n - 1].seq;
 }
 /* Returns the newest record of this kind that is not superseded. `loan_note_id` restricts the
- * search to one loan note; 0 means any. Contracts of a different borrower are skipped
- * (conflicting_borrowers.h). */
+ * search to one loan note; 0 means any. A contract record is skipped if it has the same number but
+ * another borrower. */
 const struct voucher_record *loan_newest_record_of_kind(const struct loan_facts *f,
                                                         const char *kind, uint64_t loan_note_id);
 /* Returns the contract that was signed first, or NULL. Court documents cite this contract; later
@@ -80,9 +80,9 @@ struct voucher_text loan_field_value_and_its_correction(const struct loan_facts 
  * none. */
 struct bytes        loan_field_value(const struct loan_facts *f, const struct voucher_record *r,
                                      const char *field);
-/* A callback that tests one value of a record's field. The function below returns true if the field
- * was corrected and any of its values, old or new, passes this test. */
+/* A callback that tests one value of a record's field. It is applied to the original value and to
+ * each corrected value, to find a match among them. */
 typedef bool (*loan_value_test)(const void *ctx, struct bytes value);
-bool loan_field_any_version_matches_if_corrected(const struct loan_facts     *f,
-                                                 const struct voucher_record *r, const char *field,
-                                                 loan_value_test test, const void *ctx);
+bool loan_corrected_field_ever_passed_test(const struct loan_facts     *f,
+                                           const struct voucher_record *r, const char *field,
+                                           loan_value_test test, const void *ctx);

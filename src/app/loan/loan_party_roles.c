@@ -68,8 +68,8 @@ bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_fact
 
 /* --- indexing loans by the persons involved --------------------------------------------------- */
 
-static enum gz_err add_person_to_loan_index_rows(const struct bank *bank, struct db *db,
-                                                 const struct loan_facts *f, int64_t matter_id)
+static enum gz_err index_loan_by_its_persons(const struct bank *bank, struct db *db,
+                                             const struct loan_facts *f, int64_t matter_id)
 {
     for (size_t i = 0; i < f->rows.records_n; i++) {
         struct person_loan         row = {.matter_id = matter_id};
@@ -97,14 +97,14 @@ static enum gz_err replace_person_index_rows(const struct bank *bank, struct db 
     TRY(joined_matter_loan(db, matter_id, &matter_id));
     TRY(matter_get_id(db, matter_id, &m));
     TRY(person_loan_remove(db, matter_id));
-    if (!matter_is_erased(&m)) TRY(add_person_to_loan_index_rows(bank, db, f, matter_id));
+    if (!matter_is_erased(&m)) TRY(index_loan_by_its_persons(bank, db, f, matter_id));
     TRY(person_index_set_last_indexed_record_id(db, record_id));
     open = NULL;
     return db_commit(db);
 }
 
-enum gz_err person_to_loan_index_update_next_loan(const struct bank *bank, struct db *db,
-                                                  bool *did_work)
+enum gz_err loan_reindex_parties_of_next_changed_loan(const struct bank *bank, struct db *db,
+                                                      bool *did_work)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct matter                            m;

@@ -28,5 +28,5 @@ bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_fact
 /* Updates the index from persons to their loans for the next loan whose parties have changed. Sets
  * *did_work if a loan was processed. If that loan has records that are not yet on the chain,
  * nothing is indexed until they are. */
-enum gz_err person_to_loan_index_update_next_loan(const struct bank *bank, struct db *db,
-                                                  bool *did_work);
+enum gz_err loan_reindex_parties_of_next_changed_loan(const struct bank *bank, struct db *db,
+                                                      bool *did_work);

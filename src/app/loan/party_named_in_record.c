@@ -51,9 +51,9 @@ bool loan_has_parties_with_same_name(const struct loan_facts *f)
     return false;
 }
 
-/* One letter to a party can have several records, so a record without the party's identity number
- * may take it from another record of that letter. This never applies to a letter that accelerates
- * the loan, because a court recalculates the claim from each record alone. */
+/* Several records may describe the same letter, so one that lacks the party's identity number may
+ * take it from another. Letters that accelerate or terminate the loan are excluded, because a court
+ * recalculates the claim from each such record alone. */
 struct bytes record_party_id_number(const struct loan_facts *f, const struct voucher_record *r)
 {
     const struct bytes name = loan_field_value(f, r, "party.name"),
@@ -98,11 +98,12 @@ static bool equals_id_number(const void *number, struct bytes value)
     return id_numbers_match(*(const struct bytes *)number, value);
 }
 
-static bool party_has_or_had_id(const struct loan_facts *f, const struct voucher_record *party,
-                                const char *field, struct bytes number)
+static bool party_has_or_had_id_number(const struct loan_facts     *f,
+                                       const struct voucher_record *party, const char *field,
+                                       struct bytes number)
 {
     return id_numbers_match(loan_field_value(f, party, field), number) ||
-           loan_field_any_version_matches_if_corrected(f, party, field, equals_id_number, &number);
+           loan_corrected_field_ever_passed_test(f, party, field, equals_id_number, &number);
 }
 
 /* Checks whether the name refers to the person `me` as a firm's representative. A representative is
@@ -122,17 +123,18 @@ static bool is_name_of_firm_representative(const struct loan_facts          *f,
     return !is_anothers;
 }
 
-enum record_person_match record_is_about_which_person(const struct loan_facts          *f,
-                                                      const struct voucher_record      *r,
-                                                      const struct person_role_in_loan *person)
+enum record_person_match record_match_against_person(const struct loan_facts          *f,
+                                                     const struct voucher_record      *r,
+                                                     const struct person_role_in_loan *person)
 {
     const struct bytes number = record_party_id_number(f, r),
                        name = loan_field_value(f, r, "party.name");
     if (number.n > 0) {
         const bool is_firm = strcmp(party_role_and_type_of(f, person->party).kind, "person") != 0;
         return (person->id_number.n > 0 &&
-                party_has_or_had_id(f, person->party, "id_number", number)) ||
-                       (is_firm && party_has_or_had_id(f, person->party, "credit_code", number))
+                party_has_or_had_id_number(f, person->party, "id_number", number)) ||
+                       (is_firm &&
+                        party_has_or_had_id_number(f, person->party, "credit_code", number))
                    ? RECORD_NAMES_PERSON
                    : RECORD_NAMES_ANOTHER;
     }

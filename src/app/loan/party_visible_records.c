@@ -13,9 +13,9 @@ static bool is_borrower(const struct person_role_in_loan *me)
     return me->role == PERSON_BORROWER || me->role == PERSON_OWNER;
 }
 
-static bool equals_field_in_party_record_of_person(const struct loan_facts          *f,
-                                                   const struct person_role_in_loan *person,
-                                                   const char *field, struct bytes value)
+static bool person_has_field_value(const struct loan_facts          *f,
+                                   const struct person_role_in_loan *person, const char *field,
+                                   struct bytes value)
 {
     return value.n > 0 && bytes_eq(value, loan_field_value(f, person->party, field));
 }
@@ -26,15 +26,15 @@ static bool is_person_data_subject_of_record(const struct loan_facts          *f
 {
     const struct bytes number = loan_field_value(f, r, "subject.id_number");
     if (number.n > 0) return bytes_eq(number, person->id_number);
-    return equals_field_in_party_record_of_person(f, person, "credit_code",
-                                                  loan_field_value(f, r, "subject.credit_code"));
+    return person_has_field_value(f, person, "credit_code",
+                                  loan_field_value(f, r, "subject.credit_code"));
 }
 
 static bool is_notice_addressed_to_person(const struct loan_facts          *f,
                                           const struct person_role_in_loan *me,
                                           const struct voucher_record      *r)
 {
-    const enum record_person_match naming = record_is_about_which_person(f, r, me);
+    const enum record_person_match naming = record_match_against_person(f, r, me);
     return naming == RECORD_NAMES_NOBODY ? is_borrower(me) : naming == RECORD_NAMES_PERSON;
 }
 
@@ -71,9 +71,10 @@ bool party_may_see_record_field(struct bytes record_kind, struct bytes field)
     /* For evidence that a customer uploaded, occurred_at is the time of the upload. A verifier
      * would mistake it for the time at which the evidence was created. */
     if (IS_AMONG(record_kind, KEPT_KIND)) return !IS_AMONG(field, "occurred_at");
-    /* These fields could expose another person. Guarantors also see the contract, and would learn
-     * the borrower's identity number. A repayment's channel reveals who paid. Before a correction,
-     * a letter may have held the identity number of another person with the same name. */
+    /* These fields are hidden because they could expose another person:
+     * - The borrower's identity number, since guarantors see the contract too.
+     * - A repayment's channel, which reveals who paid.
+     * - The identity number on a letter, which may once have been a namesake's. */
     if (IS_AMONG(field, "borrower.id_number channel " PARTY_NUMBER_FIELD)) return false;
     return court_may_see_record_field(record_kind, field) ||
            bytes_starts(field, BYTES_LIT("file/")) ||

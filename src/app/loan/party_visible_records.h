@@ -7,6 +7,6 @@ bool        party_may_see_record(const struct loan_facts *f, const struct person
                                  const struct voucher_record *r);
 /* Returns whether the certificate that a party receives discloses this field. */
 bool        party_may_see_record_field(struct bytes record_kind, struct bytes field);
-/* Appends a record's certificate for a party. GZ_BUSY: the record is not published yet. */
+/* Appends a record's certificate for a party. GZ_BUSY: the record is not on the chain yet. */
 enum gz_err issue_record_certificate_for_party(const struct bank *bank, struct db *db,
                                                struct bytes record_id, struct buf *out);

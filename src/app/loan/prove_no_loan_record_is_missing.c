@@ -58,13 +58,13 @@ static enum gz_err read_contract_no(const struct bank *bank, struct db *db, int6
 {
     int64_t     record_id = INT64_MAX;
     enum gz_err e = search_contract(db, loan_id, &record_id);
-    if (e == GZ_MISSING) e = loan_next_drawdown_without_correction(db, loan_id, &record_id);
+    if (e == GZ_MISSING) e = loan_previous_uncorrected_drawdown(db, loan_id, &record_id);
     TRY(e);
     return record_read_field_value(bank, db, record_id, "contract_no", out);
 }
 
-static enum gz_err list_last_entries_of_merged_loans(struct db *db, int64_t loan_id,
-                                                     struct buf *out)
+static enum gz_err list_newest_records_of_merged_loans(struct db *db, int64_t loan_id,
+                                                       struct buf *out)
 {
     enum gz_err e;
     for (int64_t id = 0; (e = joined_matter_next(db, loan_id, &id)) == GZ_OK;) {
@@ -79,10 +79,9 @@ static enum gz_err list_last_entries_of_merged_loans(struct db *db, int64_t loan
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Gathers the field values of a completeness marker, the record that proves that a loan lacks no
- * record. Call it in the transaction that stores the marker, so that no record is added in between.
- * The list of merged loans is stored even if it is empty, because an absent field would look
- * withheld. */
+/* Gathers the field values of the marker record that proves a loan's records complete. Call it in
+ * the transaction that stores the marker, so that no record is added in between. The list of merged
+ * loans is stored even if empty, so that a court cannot suspect that it was withheld. */
 static enum gz_err gather_completeness_marker_values(const struct bank *bank, struct db *db,
                                                      int64_t                            matter_id,
                                                      struct completeness_marker_values *out)
@@ -94,7 +93,7 @@ static enum gz_err gather_completeness_marker_values(const struct bank *bank, st
     TRY(matter_get_id(db, loan_id, &out->main_matter));
     if (matter_is_erased(&out->main_matter)) return GZ_ERASED;
     TRY(read_contract_no(bank, db, loan_id, &contract_no));
-    TRY(list_last_entries_of_merged_loans(db, loan_id, &matters));
+    TRY(list_newest_records_of_merged_loans(db, loan_id, &matters));
     out->at = clock_now();
     TRY(json_add_string(buf_bytes(&contract_no), &out->values[TALLY_CONTRACT_NO]));
     TRY(json_add_string(buf_bytes(&matters), &out->values[TALLY_MATTERS]));
@@ -141,7 +140,7 @@ enum gz_err completeness_marker_append_to_loan(const struct bank *bank, struct d
     DB_BEGIN(db);
     TRY(gather_completeness_marker_values(bank, db, matter_id, &t));
     TRY(store_completeness_marker(bank, db, &t, &answer));
-    /* This record is refused only if one of the loan's encryption keys is lost. */
+    /* Storing the marker record fails only if one of the loan's encryption keys is lost. */
     if (answer.result != INTAKE_ACCEPTED) return GZ_CORRUPT;
     TRY(db_commit(db));
     memcpy(id, answer.record.uuid, ENTRY_ID_SIZE + 1);
@@ -156,8 +155,9 @@ struct loans_due_for_completeness_marker {
     struct end_of_loan_records_marker_schedule plans[BATCH_TALLIES];
 };
 
-/* Returns the day on which to record again that the loan's records are complete. If the loan's
- * first record arrived today, more may follow, so the first such day is tomorrow. */
+/* Returns the day on which to add the next marker record, which certifies that none of the loan's
+ * records is missing. A loan whose first record arrived today may get more, so its first marker
+ * waits until tomorrow. */
 static int64_t next_completeness_marker_day(const struct loans_due_for_completeness_marker   *batch,
                                             const struct end_of_loan_records_marker_schedule *p,
                                             struct loan_record_arrival_times arrivals)
@@ -193,7 +193,8 @@ static enum gz_err record_completeness_marker_if_due(
     if (day > batch->today) return postpone_completeness_marker_of_loan(db, p->loan_id, day);
     e = gather_completeness_marker_values(bank, db, p->loan_id, &t);
     if (e != GZ_OK) return postpone_completeness_marker_on_error(db, batch, p->loan_id, e);
-    /* This loan has been merged into another one, so only that one needs these records. */
+    /* This loan was merged into another, which gets the marker records instead. So stop scheduling
+     * them here. */
     if (t.main_matter.id != p->loan_id)
         return schedule_completeness_markers_for_loan(db, p->loan_id, 0);
     TRY(store_completeness_marker(bank, db, &t, &answer));
@@ -206,9 +207,9 @@ static enum gz_err record_completeness_marker_if_due(
 /* Adds a completeness marker (proof that no record is missing) to a batch of loans that are due for
  * one. The schedule is read and advanced in the same transaction, so that neither a crash nor a
  * second process adds a marker twice. */
-static enum gz_err record_due_completeness_markers(const struct bank *bank, struct db *db,
-                                                   struct loans_due_for_completeness_marker *batch,
-                                                   struct completeness_marker_batch_result  *out)
+static enum gz_err add_completeness_markers_to_batch(
+    const struct bank *bank, struct db *db, struct loans_due_for_completeness_marker *batch,
+    struct completeness_marker_batch_result *out)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     DB_BEGIN(db);
@@ -220,11 +221,11 @@ static enum gz_err record_due_completeness_markers(const struct bank *bank, stru
     return db_commit(db);
 }
 
-/* No loan's records are declared complete while some may still be missing. That is the case while
- * new records are refused, while a restore awaits an operator's confirmation, and until an upgrade
- * has merged all loans with the same contract number. */
-enum gz_err completeness_markers_record_all_due(const struct bank *bank, struct db *db,
-                                                struct completeness_marker_batch_result *out)
+/* This function must not certify a loan's records as complete while some may be missing. So it adds
+ * nothing while new records are refused, while a database restore awaits the operator's
+ * confirmation, or while an upgrade is still merging loans with the same contract number. */
+enum gz_err add_completeness_markers_to_due_loans(const struct bank *bank, struct db *db,
+                                                  struct completeness_marker_batch_result *out)
 {
     const struct time                        now = clock_now();
     struct loans_due_for_completeness_marker batch = {.today =
@@ -236,14 +237,14 @@ enum gz_err completeness_markers_record_all_due(const struct bank *bank, struct 
     TRY(list_loans_due_for_completeness_marker(db, batch.today, time_to_ms(now), batch.plans, 1,
                                                &batch.n));
     if (batch.n == 0) return GZ_OK;
-    /* After an upgrade, this new kind of record is first written at the next daily deadline for
-     * batch files (the setting files_in_by). Until then the operator can check that the number of
-     * records is unchanged, and can go back to the older release, which does not know this kind. */
+    /* After an upgrade, wait until the next daily batch time (the setting files_in_by) before
+     * adding the first marker records. Until then the operator can check that the number of records
+     * is unchanged, and can return to the older release, which cannot read such records. */
     int64_t start_ms;
     TRY(get_time_when_completeness_markers_began(db, &start_ms));
     if (start_ms >= from_ms || publish_stop_why(bank, db) != NULL) return GZ_OK;
     TRY(merge_next_loans_with_same_contract_no(bank, db, &out->has_more));
     if (out->has_more) return GZ_OK;
     out->has_more = true;
-    return record_due_completeness_markers(bank, db, &batch, out);
+    return add_completeness_markers_to_batch(bank, db, &batch, out);
 }

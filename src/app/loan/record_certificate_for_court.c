@@ -45,8 +45,8 @@ enum gz_err record_certificate_for_court_append(const struct bank *bank, struct 
     const char               *why;
     bool                      is_counted;
     TRY(record_affects_claim(db, r, &is_counted));
-    /* A court keeps the certificate that it gets. So if some of the record's fields cannot be
-     * decrypted, issuing must fail; otherwise those fields would look deliberately withheld. */
+    /* If some of the record's fields cannot be decrypted, no certificate is issued. Otherwise the
+     * court would keep one in which those fields look deliberately withheld. */
     choice.needs_both_vaults = is_counted;
     if (record_kind_affects_claim(bytes_str(r->kind))) choice.shows = court_may_see_record_field;
     else if (is_counted) TRY(choose_correction_fields_to_disclose(bank, db, r->id, &choice));

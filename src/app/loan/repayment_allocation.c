@@ -121,9 +121,9 @@ enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t
     for (const struct loan_note *n = c.calculation.notes;
          n < c.calculation.notes + c.calculation.notes_n; n++) {
         struct claim_result r;
-        /* Skip a loan note whose last repayment states the bank's own balance. The pre-suit checks
-         * report any difference from that balance, and staff can explain it without changing a
-         * record. */
+        /* Skip the loan note if its last repayment record states the remaining balance. A wrong
+         * balance is then reported by the checks before a suit, where staff can explain it without
+         * changing a record. */
         if (!n->is_sued || last_repayment_states_balance(n)) continue;
         const int64_t booked =
             n->drawn - value_timeline_value_on_day(&n->repaid, (int32_t)date_to_days(today));
@@ -160,16 +160,17 @@ static bool repayment_needs_allocation(const struct repayment_allocation_context
            own->principal + own->interest + own->excess == 0;
 }
 
-static int64_t deduct_from_balance_at_most(int64_t *balance, int64_t amount)
+static int64_t deduct_without_going_negative(int64_t *balance, int64_t amount)
 {
     const int64_t taken = *balance < amount ? *balance : amount;
     *balance -= taken;
     return taken;
 }
 
-/* Distributes the principal and interest of a day's total payment among that day's repayments,
- * interest first. A waiver gets the amounts stated in its record. An overpayment small enough to be
- * another system's rounding counts as interest. */
+/* The claim calculation merges a day's repayments into one payment, `paid`. This function shares
+ * its principal and interest out among those repayments again, interest first. A waived debt keeps
+ * the amounts in its record. A tiny overpayment is taken for a rounding difference and counts as
+ * interest. */
 static void allocate_payments_of_one_day(const struct repayment_allocation_context *x,
                                          const struct loan_note                    *n,
                                          const struct payment_share_of_note        *paid)
@@ -182,17 +183,17 @@ static void allocate_payments_of_one_day(const struct repayment_allocation_conte
         if (!is_valid_repayment_on_day(e, n, day) || !loan_entry_text_is(e, LOAN_CHANNEL, "减免"))
             continue;
         int64_t rest = loan_sums_total(loan_sums_of_repayment(e));
-        rest -= deduct_from_balance_at_most(&principal, loan_sums_of_repayment(e).principal);
-        rest -= deduct_from_balance_at_most(&interest, rest);
-        (void)deduct_from_balance_at_most(&principal, rest);
+        rest -= deduct_without_going_negative(&principal, loan_sums_of_repayment(e).principal);
+        rest -= deduct_without_going_negative(&interest, rest);
+        (void)deduct_without_going_negative(&principal, rest);
     }
     for (const struct loan_entry *e = x->calculation->entries; e < end; e++) {
         if (!is_valid_repayment_on_day(e, n, day) || !repayment_needs_allocation(x, e)) continue;
         struct repayment_allocation own = {.excess = loan_sums_total(loan_sums_of_repayment(e))};
-        own.excess -= own.interest = deduct_from_balance_at_most(&interest, own.excess);
-        own.excess -= own.principal = deduct_from_balance_at_most(&principal, own.excess);
+        own.excess -= own.interest = deduct_without_going_negative(&interest, own.excess);
+        own.excess -= own.principal = deduct_without_going_negative(&principal, own.excess);
         if (own.excess <= LOAN_LITTLE_FEN)
-            own.interest += deduct_from_balance_at_most(&own.excess, own.excess);
+            own.interest += deduct_without_going_negative(&own.excess, own.excess);
         x->out[e->record_index] = own;
     }
 }
@@ -260,8 +261,9 @@ static int32_t last_day_with_unallocated_repayment(const struct repayment_alloca
     return last;
 }
 
-/* Repayments are split by calculating the amount overdue, but a paid-off loan note has none today.
- * So the loan is calculated again for each past day on which a period of default ended. */
+/* Splitting a repayment needs the amount that was overdue then, which today's calculation lacks for
+ * a loan note that has been paid off. So the loan is calculated again as of each past day on which
+ * a default ended. */
 enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
                                                   const struct loan_calc_result *a,
                                                   int32_t                        since_day,
@@ -276,7 +278,7 @@ enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  
         struct loan_calc_result then = {0};
         const char             *why;
         earlier.day = date_of_days(day);
-        if (loan_calculate(&earlier, &memory, &then, &why) == GZ_MEMORY) return GZ_MEMORY;
+        if (loan_calculate_claim(&earlier, &memory, &then, &why) == GZ_MEMORY) return GZ_MEMORY;
         TRY(allocate_repayments_of_defaulted_notes(&x, &then));
     }
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {

@@ -34,10 +34,10 @@ enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t
 struct repayment_allocation {
     int64_t principal, interest, excess;
 };
-/* Splits the recorded repayments from the day `since_day` on into principal and interest. `q` and
- * `a` are the input and result of the loan's calculation. out[i], which starts zeroed, is set for
- * each entry i that is a valid repayment and not a waiver. A repayment keeps its recorded split if
- * its loan note was not in default, or has no claim. */
+/* Splits each recorded repayment from `since_day` on into principal and interest. `q` and `a` are
+ * the input and result of the loan's calculation. The zeroed array `out` has one element per entry
+ * of `a`, and only those of valid repayments are set. The split stated in the record is kept unless
+ * the loan note was in default and has a claim. */
 enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
                                                   const struct loan_calc_result *a,
                                                   int32_t                        since_day,

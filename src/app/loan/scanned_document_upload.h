@@ -19,8 +19,8 @@
 struct scan_submission {
     int64_t      matter_id;
     struct bytes contract_no, source, name;
-    /* An OCR result that the submitter made without being given the document type, or NULL if there
-     * is none. */
+    /* The result of the sender's own OCR run, or NULL. That run detected the document type by
+     * itself. */
     json_t      *ocr_result;
 };
 /* Checks by the first bytes whether the file can be a scan. Images that are too large, damaged or

@@ -34,9 +34,9 @@ static enum gz_err suggest_similar_contract_no(const struct bank *bank, struct d
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err add_note_no_and_suggestion(const struct bank *bank, struct db *db,
-                                              const struct unmatched_loan_record *s,
-                                              struct unmatched_record_details    *n)
+static enum gz_err read_loan_note_no_and_likely_match(const struct bank *bank, struct db *db,
+                                                      const struct unmatched_loan_record *s,
+                                                      struct unmatched_record_details    *n)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     const struct voucher_record             *likely = NULL;
@@ -60,7 +60,7 @@ enum gz_err unmatched_record_details_read(const struct bank *bank, struct db *db
     TRY(loan_check_user_access(bank, db, who, s->loan_id));
     enum gz_err e = read_contract_no(bank, db, s->record_id, &out->contract_no);
     if (e == GZ_OK)
-        e = s->reason == UNMATCHED_LOAN_NOTE ? add_note_no_and_suggestion(bank, db, s, out)
+        e = s->reason == UNMATCHED_LOAN_NOTE ? read_loan_note_no_and_likely_match(bank, db, s, out)
                                              : suggest_similar_contract_no(bank, db, who, out);
     return e == GZ_ERASED || e == GZ_CORRUPT || e == GZ_LIMIT ? GZ_MISSING : e;
 }

@@ -1,12 +1,12 @@
-/* The contract and loan note numbers of an unmatched record, for staff who may access its loan. The
- * caller must not hold the lock against encryption key changes. */
+/* Details of a record whose contract or loan note number matches nothing recorded so far. Callers
+ * must not hold the lock against encryption key changes. */
 #pragma once
 #include "app/bank.h"
 #include "compliance/permission_table.h"
 #include "store/evidence/stray.h"
 
 struct unmatched_record_details {
-    struct buf contract_no, note_no; /* note_no is set only if the record matches no drawdown. */
+    struct buf contract_no, note_no; /* note_no is set only for an unknown loan note. */
     /* The number that was probably meant. Empty if there is none or the user may not see it. */
     struct buf suggested_number;
 };

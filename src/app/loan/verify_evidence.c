@@ -63,8 +63,8 @@ static enum gz_err append_record_certificate(const struct bank *bank, struct db 
     DEFER(issued_certificate_fini) struct issued_certificate c = {0};
     const char                                              *why;
     const enum gz_err e = issue_certificate(bank, db, record_id, choice, &c, &why);
-    /* A database outage must not return GZ_BUSY. Callers take that to mean an unpublished record,
-     * and continue without its proof. */
+    /* A database outage must not return GZ_BUSY. Callers take that code to mean that the record is
+     * not on the chain yet, and would continue without its certificate. */
     if (e != GZ_OK) return outage_explains(e) ? GZ_IO : e;
     return buf_add(out, buf_bytes(&c.gzcert));
 }

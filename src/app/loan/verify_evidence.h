@@ -17,22 +17,22 @@ enum gz_err evidence_read_first_file(const struct bank *bank, struct db *db, str
 /* Appends the record's n-th original file to `out`. GZ_MISSING: the record has no such file. */
 enum gz_err evidence_read_file(const struct bank *bank, struct db *db, struct bytes record_id,
                                unsigned file_number, struct buf *out);
-/* Appends a certificate for a court that discloses this file and the fields in
- * court_visible_fields.h. It is issued only if it verifies against `original`. GZ_BUSY: the record
- * is not published yet. */
+/* Appends a certificate that discloses this file and the fields that a court may see. It is issued
+ * only if it verifies against the file's content, `original`. GZ_BUSY: the record is not on the
+ * chain yet. */
 enum gz_err evidence_issue_court_certificate(const struct bank *bank, struct db *db,
                                              struct evidence_file file, struct bytes original,
                                              struct buf *out);
-/* The function below issues a certificate for a court that all defendants may fetch too. It hides
- * the identity number of a letter's addressee, who may not be a defendant. `f` holds the records of
- * the loan that the file belongs to. */
+/* evidence_issue_certificate_for_defendants issues a court certificate that all defendants may
+ * read. It hides the identity number of a letter's addressee, who may not be a defendant. `f` holds
+ * the loan's records. */
 struct loan_facts;
 enum gz_err evidence_issue_certificate_for_defendants(const struct bank *bank, struct db *db,
                                                       const struct loan_facts *f,
                                                       struct evidence_file     file,
                                                       struct bytes original, struct buf *out);
-/* Appends a record's certificate for a court, without disclosing any file. It is used for records
- * on which an exhibit generated for the suit is based. */
+/* Appends a record's certificate for a court, without disclosing the record's attached files. It
+ * proves the records from which one of the suit's exhibits was generated. */
 enum gz_err evidence_issue_certificate_without_files(const struct bank *bank, struct db *db,
                                                      struct bytes id, struct buf *out);
 

@@ -327,7 +327,7 @@ static enum gz_err read_archive_entry_header(struct backup_unpacker *u, uint8_t 
     return *kind == ENTRY_END || backup_path_is_safe_relative(name) ? GZ_OK : GZ_MISMATCH;
 }
 
-static enum gz_err classify_unpack_error(const char *path)
+static enum gz_err unpack_error_from_errno(const char *path)
 {
     const int e = errno;
     if (e == EEXIST || e == ENOTDIR || e == EISDIR || e == ENAMETOOLONG) return GZ_MISMATCH;
@@ -339,7 +339,7 @@ static enum gz_err make_folder_at(int folder_fd, const char *path)
 {
     return mkdirat(folder_fd, path, FOLDER_MODE) == 0 || errno == EEXIST
                ? GZ_OK
-               : classify_unpack_error(path);
+               : unpack_error_from_errno(path);
 }
 
 static enum gz_err make_parent_folders(int folder_fd, char *path)
@@ -363,7 +363,7 @@ static enum gz_err create_file_at(int folder_fd, char *path, int *fd)
         TRY(make_parent_folders(folder_fd, path));
         *fd = openat(folder_fd, path, flags, FILE_MODE);
     }
-    return *fd >= 0 ? GZ_OK : classify_unpack_error(path);
+    return *fd >= 0 ? GZ_OK : unpack_error_from_errno(path);
 }
 
 static enum gz_err unpack_file(struct backup_unpacker *u)
@@ -393,8 +393,8 @@ static enum gz_err unpack_file(struct backup_unpacker *u)
     return GZ_OK;
 }
 
-static enum gz_err verify_signature_and_end(struct backup_unpacker    *u,
-                                            const struct backup_label *label)
+static enum gz_err verify_signature_and_end_of_archive(struct backup_unpacker    *u,
+                                                       const struct backup_label *label)
 {
     DEFER(buf_fini) struct buf message = {0};
     uint8_t                    signature[KEY_SIGNATURE_SIZE];
@@ -434,7 +434,7 @@ enum gz_err backup_unpack(struct envelope *from, const struct backup_label *labe
     if (file_open(folder, O_RDONLY | O_DIRECTORY, 0, &u.folder_fd) != GZ_OK) return GZ_IO;
     TRY(create_file_at(u.folder_fd, list_name, &u.checksum_fd));
     TRY(unpack_entries(&u));
-    TRY(verify_signature_and_end(&u, label));
+    TRY(verify_signature_and_end_of_archive(&u, label));
     *out = u.list.sums;
     return GZ_OK;
 }

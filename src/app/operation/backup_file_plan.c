@@ -39,9 +39,8 @@ static const struct {
      " app_key seal_key ldap_roots ldap_search_password_file"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
      " chat_url_file chat_secret_file object_store_roots database_password_file "},
-    /* The paths in these settings are not backed up. The folder in the setting "submitted" is
-     * rebuilt from the database after a restore, because a copy would lack what was written after
-     * the backup. */
+    /* The paths in these settings are not backed up. The folder of the setting "submitted" is
+     * instead rebuilt from the restored database, because a backed-up copy would be out of date. */
     {BACKUP_NOT_COPIED, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
                         " recognition backup_folder journal_folder shared_folder "},
 };
@@ -50,9 +49,9 @@ struct always_backed_up_file {
     unsigned    process_type_mask;
     const char *name;
 };
-/* The files to back up from a process's data folder. A file is listed before any file that it
- * depends on. Files that can be rebuilt are left out: for example, the evidence log's entries can
- * be fetched from the courts again, whereas its old checkpoints cannot. */
+/* The files to back up from a process's data folder. Each is listed before the files that it
+ * depends on. Data that can be fetched again is left out, such as the evidence log's entries, which
+ * the courts also hold. */
 static const struct always_backed_up_file data_parts[] = {
     {OF_BANK | OF_COURT, "database-engine"},
     {OF_BANK, "handed-in"},
@@ -182,7 +181,8 @@ static enum gz_err resolve_path(const char *base_folder, const char *given,
     return GZ_OK;
 }
 
-/* Where a path setting points now, and after a restore. */
+/* Two locations of a configured file or folder: where it is now, and where it will be after a
+ * restore. */
 struct source_and_restore_path {
     char source[BACKUP_PATH_SIZE];       /* the current absolute path */
     char restore_path[BACKUP_PATH_SIZE]; /* the path in the restored configuration */
@@ -245,20 +245,20 @@ static enum gz_err add_always_backed_up_files(const struct backup_plan_builder  
     return GZ_OK;
 }
 
-static int has_name_of_hex_hash_length(const struct dirent *d)
+static int is_log_folder_name(const struct dirent *d)
 {
     return strlen(d->d_name) == 2 * HASH_SIZE;
 }
 
-/* Adds to the backup the proof, kept by a witness (a server that cosigns logs), that a log has
- * misbehaved. A witness can fetch its copies of the logs again, but nobody else has that proof. */
+/* Backs up a witness's proof that an evidence log was tampered with. (A witness is a server that
+ * cosigns logs.) It can fetch its copies of the logs again, but nobody else has that proof. */
 static enum gz_err add_proofs_of_evidence_log_tampering(
     struct backup_plan *p, const struct source_and_restore_path *folder)
 {
     static const char *const                   names[] = {"stopped", "evidence"};
     DEFER(folder_list_fini) struct folder_list logs = {0};
     char                                       name[BACKUP_PATH_SIZE];
-    const enum gz_err e = folder_list_read(folder->source, has_name_of_hex_hash_length, &logs);
+    const enum gz_err e = folder_list_read(folder->source, is_log_folder_name, &logs);
     if (e != GZ_MISSING) TRY(e);
     for (size_t i = 0; i < (size_t)logs.n * COUNT_OF(names); i++) {
         TRY(path_join(logs.entries[i / COUNT_OF(names)]->d_name, names[i % COUNT_OF(names)], name,
@@ -278,8 +278,8 @@ static enum gz_err add_data_folder_files(const struct backup_plan_builder     *p
                                          const struct source_and_restore_path *folder)
 {
     if (p->shared_folder != NULL && p->role == BACKUP_BANK) {
-        /* Take the uploads from the folder shared with the standby machine. This must come first,
-         * because the backup plan keeps only the first source for each path. */
+        /* A primary/standby pair keeps uploaded files in its shared folder. Add them first, because
+         * the backup plan ignores a later source for the same path. */
         struct source_and_restore_path shared = *folder;
         TRY(resolve_path(p->config_folder, p->shared_folder, shared.source));
         TRY(add_subpath_to_plan(p->plan, &shared, "handed-in"));
@@ -290,9 +290,9 @@ static enum gz_err add_data_folder_files(const struct backup_plan_builder     *p
 /* Adds the extra files that are backed up together with the path in `setting`. For the data folder
  * these are its contents. For the chain's genesis file it is the file policy-history.json next to
  * it. */
-static enum gz_err add_companion_files_of_path_setting(const struct backup_plan_builder *p,
-                                                       const char                       *setting,
-                                                       struct source_and_restore_path   *at)
+static enum gz_err add_files_related_to_configured_path(const struct backup_plan_builder *p,
+                                                        const char                       *setting,
+                                                        struct source_and_restore_path   *at)
 {
     if (strcmp(setting, "folder") == 0 && p->role == BACKUP_WITNESS)
         return add_proofs_of_evidence_log_tampering(p->plan, at);
@@ -341,7 +341,7 @@ static enum gz_err add_path_setting_to_backup_plan(struct backup_plan_builder *p
     }
     TRY(add_setting_path_to_manifest(p->plan->manifest, method, setting, at.restore_path));
     TRY(add_plan_entry(p->plan, method, at.source, at.restore_path));
-    return add_companion_files_of_path_setting(p, setting, &at);
+    return add_files_related_to_configured_path(p, setting, &at);
 }
 
 static enum gz_err add_list_setting_paths_to_plan(struct backup_plan_builder *p, json_t *list,
@@ -418,8 +418,8 @@ static enum gz_err begin_manifest(struct backup_plan_builder *p, const char *pat
     const char *name = slash == NULL ? path : slash + 1;
     (void)snprintf(folder, sizeof folder, "%.*s.", (int)(name - path), path);
     if (realpath(folder, p->config_folder) == NULL) return GZ_IO;
-    /* A bank's configuration is always restored as config.yaml, because the command that confirms a
-     * restore (`restore --old-is-off`) looks for that name. */
+    /* A bank's configuration is always restored as config.yaml, because the command with which the
+     * operator confirms a restore looks for that name. */
     p->plan->manifest =
         json_pack("{s:s, s:s, s:s, s:{}, s:{}, s:{}}", "config",
                   p->role == BACKUP_BANK ? "config.yaml" : name, "home", p->config_folder,
@@ -480,8 +480,8 @@ enum gz_err backup_manifest_read(const char *folder, json_t **out)
     return GZ_OK;
 }
 
-enum gz_err backup_manifest_restored_path(const json_t *manifest, const char *folder,
-                                          const char *setting, char out[BACKUP_PATH_SIZE])
+enum gz_err backup_manifest_get_unpacked_path(const json_t *manifest, const char *folder,
+                                              const char *setting, char out[BACKUP_PATH_SIZE])
 {
     const char *place =
         json_string_value(json_object_get(json_object_get(manifest, "places"), setting));

@@ -11,8 +11,8 @@
  * real file name last, so that no process can start from an interrupted restore. */
 #define BACKUP_MANIFEST_FILE "backup.json"
 #define BACKUP_CONFIG_FILE   "backup.config"
-/* The file in a backup that identifies the log files with the changes made after that backup (the
- * backup journal). Its content is secret, so a restore deletes it. */
+/* This file in a backup says where in the backup journal the later changes begin. It holds secret
+ * IDs, so a restore deletes it. */
 #define BACKUP_MARK_FILE "backup.mark"
 
 enum backup_copy_method {
@@ -32,7 +32,7 @@ struct backup_plan {
     size_t                    parts_n;
     /* What is backed up, in the order of copying. No path in the backup occurs twice. */
     struct backup_plan_entry *parts;
-    struct buf                config; /* the configuration text for the restored location */
+    struct buf                config; /* the configuration's text, with paths as after a restore */
     /* The original text of the configuration if paths in it were rewritten, and otherwise empty. */
     struct bytes              original_config;
     /* The backup's table of contents: "config" (the configuration's file name), "home" (its
@@ -45,8 +45,8 @@ void        backup_plan_fini(struct backup_plan *p); /* Use with DEFER. */
  * is gone. GZ_LIMIT: a path is too long. */
 enum gz_err backup_plan_init(struct backup_plan *p, enum backed_up_process_type role,
                              const struct config *c);
-/* Whether there is a rule on how to back up the path in this setting. Without one, the path is not
- * backed up. */
+/* Whether the backup code knows how to treat the path in this configuration setting. The path of an
+ * unknown setting is not backed up. */
 bool        backup_plan_has_rule_for_path_setting(const char *setting);
 /* Whether the setting is the path of configuration files, which only full backups copy, not the
  * continuous backup. */
@@ -60,5 +60,5 @@ const char *backup_plan_nth_extra_config_file_name(enum backed_up_process_type r
 enum gz_err backup_manifest_read(const char *folder, json_t **out);
 /* Writes to `out` the path of the file that `setting` names, within a backup that was unpacked into
  * `folder`. GZ_MISMATCH: the backup does not contain that file. */
-enum gz_err backup_manifest_restored_path(const json_t *manifest, const char *folder,
-                                          const char *setting, char out[BACKUP_PATH_SIZE]);
+enum gz_err backup_manifest_get_unpacked_path(const json_t *manifest, const char *folder,
+                                              const char *setting, char out[BACKUP_PATH_SIZE]);

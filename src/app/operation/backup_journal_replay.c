@@ -131,10 +131,9 @@ static enum gz_err examine_all_journal_files(struct backup_journal_replayer *l)
     return GZ_OK;
 }
 
-/* Chooses the data to replay. Each journal file names its predecessor, so the function walks from
- * the newest file back to the backup. It skips all other files, and any data in a file beyond the
- * length that its successor names. Such data was sent again later, or was discarded when the
- * database was rolled back. */
+/* Chooses the journal files to replay. Each file's header names the previous file and its valid
+ * length, so this follows those links from the newest file back to the backup. All other data is
+ * skipped, because it was either written again later or rolled back. */
 static void choose_journal_files_to_replay(struct backup_journal_replayer *l)
 {
     if (l->last_gapless_file == NULL) return;
@@ -327,8 +326,9 @@ static enum gz_err sync_replayed_files(const struct backup_journal_replayer *l)
     return GZ_OK;
 }
 
-/* Writes the journal state, so that the restored process continues this journal. The same backup
- * then still works if this disk is lost before the next backup. */
+/* Saves the journal's end position for the restored process, which then appends to the same
+ * journal. If the data is lost again before the next backup, the same backup can thus be restored
+ * once more. */
 static enum gz_err write_journal_state_after_replay(const struct backup_journal_replayer *l)
 {
     DEFER(backup_journal_state_dir_close) struct backup_journal_state_dir home = {.fd = -1};

@@ -169,10 +169,10 @@ static enum gz_err write_highest_row_ids_file(const struct journal_write_in_prog
     return file_sync(s->progress_fd);
 }
 
-/* A primary and standby pair saves how far the backup journal has been written in two places: their
- * shared folder, and the database. If the folder's value is lost or older, this function continues
- * from the database's value, so that the last backup stays usable. All data files are then copied
- * again, because a restore skips whatever was written after that point. */
+/* Resumes the backup journal on a primary/standby pair. The position up to which it was written is
+ * saved both in the pair's shared folder and in the database. If the folder's value is lost or
+ * older, the database's value is used, so that the last backup stays usable. All data files are
+ * then copied again, because a restore ignores what was written past that position. */
 static enum gz_err resume_journal_from_position_saved_in_db(struct journal_write_in_progress *d)
 {
     const struct backup_journal_sender *s = d->sender;
@@ -211,13 +211,14 @@ static enum gz_err check_no_other_db_wrote_journal(struct journal_write_in_progr
         journal_ahead_text);
 }
 
-/* Finds the number of the newest file, and checks that this database may continue the journal. */
+/* Checks that this database may append to the backup journal, and finds the number of the journal's
+ * newest file. */
 static enum gz_err check_db_may_append_to_journal(struct journal_write_in_progress *d,
                                                   uint64_t *newest_file_number)
 {
     DEFER(folder_list_fini) struct folder_list files = {0};
-    /* On a primary and standby pair, the saved number of the last journal file may be outdated.
-     * That file is therefore checked further down, once the number has been corrected. */
+    /* Check that the last journal file is complete. A primary/standby pair does so later, because
+     * it must first find out which file is really the last. */
     if (!d->sender->is_in_standby_pair)
         TRY(check_last_journal_file_is_complete(d, &d->state_before));
     const enum gz_err e = backup_journal_list_files(d->sender->folder, &files);
@@ -371,9 +372,9 @@ static enum gz_err send_pending_files(struct journal_write_in_progress *d)
 /* --- collecting all changes and writing them to the journal atomically ------------------------ */
 
 /* Finds the database pages and files that have changed since they were last copied to the backup
- * disk. The database is checked before the queue of files, because a file is queued before its
- * database row is committed. A newly begun journal gets no earlier data, since no backup depends on
- * it yet. */
+ * disk. It reads the database first and the queue of changed files second, so that no committed row
+ * refers to a file that is missed. A new journal starts without earlier data, since no backup
+ * depends on it yet. */
 static enum gz_err collect_changes_not_yet_in_journal(struct journal_write_in_progress *d,
                                                       unsigned                          flags)
 {
@@ -388,8 +389,8 @@ static enum gz_err collect_changes_not_yet_in_journal(struct journal_write_in_pr
     TRY(wal_reader_poll_end_positions(s->tail, d->state_after.wal_positions));
     TRY(wal_reader_get_highest_row_ids(s->tail, &d->highest_row_ids));
     for (size_t i = 0; i < WAL_TAIL_FILES && d->state_before.last_file.number > 0; i++) {
-        TRY(wal_reader_check_covers_changes_since(s->tail, i, &d->state_before.wal_positions[i],
-                                                  &d->wal_changes[i]));
+        TRY(wal_reader_check_for_missed_changes(s->tail, i, &d->state_before.wal_positions[i],
+                                                &d->wal_changes[i]));
         d->has_bypassed_changes |= d->wal_changes[i] == WAL_HAS_GAP;
     }
     return backup_journal_list_queued_files(&s->state_dir, &d->pending_files);
@@ -412,9 +413,9 @@ static enum gz_err write_changes_to_journal(struct journal_write_in_progress *d)
     return GZ_OK;
 }
 
-/* Whether a database file has changed on disk since the last write to the backup journal. If so,
- * the saved read position in SQLite's -wal file must be synced to disk, because SQLite may restart
- * that file, which would make an older saved position useless. */
+/* Whether a database file has changed on disk since the last write to the backup journal. SQLite
+ * may then reuse its -wal file from the start, which invalidates older read positions in it. The
+ * caller must therefore sync the new read position to disk. */
 static bool has_db_file_changed_since_journal_write(const struct journal_write_in_progress *d)
 {
     for (size_t i = 0; i < WAL_TAIL_FILES; i++) {

@@ -27,7 +27,7 @@ struct backup_journal_sender {
     /* On a failover setup: the backup journal's position as stored in the database when this sender
      * was opened. */
     struct incremental_backup_position stored_position;
-    /* True once the secret file ID in `stored_position` has been decrypted and can be used. */
+    /* Whether the secret ID of the journal file named in `stored_position` has been decrypted. */
     bool                               has_stored_id;
     /* Follows SQLite's write-ahead log. NULL on PostgreSQL, where only files are sent. */
     struct wal_reader                 *tail;

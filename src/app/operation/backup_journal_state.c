@@ -20,7 +20,7 @@ enum {
     NOTE_ROOT_AT = 2 * NOTE_RANDOM + 1,
 };
 
-/* --- encoding the journal files that mark a backup's start and end ---------------------------- */
+/* --- encoding a backup's position in the journal ---------------------------------------------- */
 
 void backup_journal_file_range_encode(const struct journal_files_at_backup_start_and_end *m,
                                       char out[JOURNAL_BACKUP_LINK_TEXT_SIZE])

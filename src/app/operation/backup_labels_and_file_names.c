@@ -122,7 +122,7 @@ enum gz_err backup_find_newest(const char *folder, const struct backup_label *ow
     return GZ_MISSING;
 }
 
-static bool read_label_at(const char *path, struct backup_label *out)
+static bool read_label_of_backup_file(const char *path, struct backup_label *out)
 {
     DEFER(file_close) int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     return fd >= 0 && backup_label_read(fd, out) == GZ_OK;
@@ -138,7 +138,7 @@ enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, i
     for (int i = 0; i < list.n; i++) {
         struct backup_label l;
         TRY(path_join(folder, list.entries[i]->d_name, found, sizeof found));
-        if (!read_label_at(found, &l)) continue;
+        if (!read_label_of_backup_file(found, &l)) continue;
         (void)snprintf(whose, sizeof whose, "%s %s", backed_up_process_type_name(l.role),
                        l.organisation);
         const int64_t apart_ms = l.made_ms > at_ms ? l.made_ms - at_ms : at_ms - l.made_ms;
@@ -149,15 +149,14 @@ enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, i
     return nearest_ms < NEAR_MS ? GZ_OK : GZ_MISSING;
 }
 
-enum gz_err backup_find_newest_if_all_of_one_process(const char *folder,
-                                                     char        path[BACKUP_PATH_SIZE])
+enum gz_err backup_find_newest_of_sole_process(const char *folder, char path[BACKUP_PATH_SIZE])
 {
     DEFER(folder_list_fini) struct folder_list list = {0};
     struct backup_label                        own = {.role = BACKUP_ROLES}, l;
     TRY(folder_list_read(folder, has_backup_extension, &list));
     for (int i = 0; i < list.n; i++) {
         TRY(path_join(folder, list.entries[i]->d_name, path, BACKUP_PATH_SIZE));
-        if (!read_label_at(path, &l)) continue;
+        if (!read_label_of_backup_file(path, &l)) continue;
         if (own.role != BACKUP_ROLES && !backup_labels_are_of_same_process(&l, &own))
             return GZ_CONFLICT;
         own = l;
@@ -196,8 +195,9 @@ enum gz_err backup_prune(const char *folder, const struct backup_label *made, un
         const char         *name = list.entries[i]->d_name;
         struct backup_label l;
         TRY(path_join(folder, name, path, sizeof path));
-        if (!is_backup_file_name_of_this_process(name, made) || !read_label_at(path, &l) ||
-            !backup_labels_are_of_same_process(&l, made) || l.made_ms == made->made_ms)
+        if (!is_backup_file_name_of_this_process(name, made) ||
+            !read_label_of_backup_file(path, &l) || !backup_labels_are_of_same_process(&l, made) ||
+            l.made_ms == made->made_ms)
             continue;
         if (l.generation >= made->generation &&
             (kept++ < keep_count || l.made_ms == tested_backup_made_ms))

@@ -55,14 +55,13 @@ enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, i
                                         char path[BACKUP_PATH_SIZE]);
 /* Finds the newest backup in a folder that holds only one process's backups. GZ_MISSING: it has
  * none. GZ_CONFLICT: it has those of several processes. */
-enum gz_err backup_find_newest_if_all_of_one_process(const char *folder,
-                                                     char        path[BACKUP_PATH_SIZE]);
+enum gz_err backup_find_newest_of_sole_process(const char *folder, char path[BACKUP_PATH_SIZE]);
 /* Finds this process's newest backup in the folder by file name alone, so that a damaged one is not
  * silently skipped. GZ_MISSING: there is none. */
 enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
                                char path[BACKUP_PATH_SIZE]);
-/* Removes this process's old backups after the new backup `made`. All backups under earlier master
- * keys are removed. Of the rest, the newest `keep_count` stay. The last successfully tested backup
- * stays too, since all later ones may share the same damage. */
+/* Removes this process's old backups once the new backup `made` exists. It keeps the newest
+ * `keep_count`, and the last one that passed a test. Backups encrypted with outdated master keys
+ * are always removed. */
 enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep_count,
                          int64_t tested_backup_made_ms);

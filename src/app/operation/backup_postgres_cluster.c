@@ -95,8 +95,8 @@ static enum gz_err copy_tar_entries(struct pg_basebackup_stream *s)
 /* --- running pg_basebackup -------------------------------------------------------------------- */
 
 /* Builds the PGPASSWORD variable. Other users can read a command line, but not an environment. */
-static enum gz_err read_password(const struct db_server *server, struct buf *variable,
-                                 struct buf *why)
+static enum gz_err build_pgpassword_variable(const struct db_server *server, struct buf *variable,
+                                             struct buf *why)
 {
     DEFER(pg_connection_settings_fini) struct pg_connection_settings login = {0};
     TRY(pg_connection_settings_init(server, &login, why));
@@ -128,7 +128,7 @@ static enum gz_err start_pg_basebackup(struct pg_basebackup_stream *s, const str
     DEFER(buf_fini) struct buf       environment = {0}, primary = {0};
     const struct db_server          *server = &s->options->server;
     int                              ends[2];
-    if (server->password_file[0] != 0) TRY(read_password(server, &password, why));
+    if (server->password_file[0] != 0) TRY(build_pgpassword_variable(server, &password, why));
     TRY(build_child_environment(&password, &environment));
     TRY(pg_link_connection_string(db, &primary));
     if (pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;

@@ -48,13 +48,13 @@ static void save_backup_state(struct backup_runner *d, const struct backup_state
 
 /* Resolves the backup folder's path on first use. That can block on a network disk, so it must not
  * happen during start-up. The caller holds task_lock. */
-static enum gz_err compute_backup_folder_path_hash_once(struct backup_runner *d)
+static enum gz_err init_backup_folder_id_if_unset(struct backup_runner *d)
 {
     DEFER(backup_plan_fini) struct backup_plan plan = {0};
     struct backup_state                        s = d->state;
     if (d->options.backup_folder[0] == 0 || d->backup_folder_id[0] != 0) return GZ_OK;
     TRY(backup_plan_init(&plan, d->options.source.label.role, d->options.source.config));
-    backup_folder_hash_path_from_manifest(plan.manifest, d->backup_folder_id);
+    backup_folder_id_from_manifest(plan.manifest, d->backup_folder_id);
     if (s.folder_backup_s == 0 || s.backup_folder_id[0] != 0) return GZ_OK;
     /* Older releases did not store which backup folder they used, so the current one is assumed. */
     memcpy(s.backup_folder_id, d->backup_folder_id, sizeof s.backup_folder_id);
@@ -146,9 +146,9 @@ static void alarm_if_config_not_backed_up(const struct backup_runner *d)
     alarm_set_level(ALARM_BACKUP_OLD, "settings", differ ? ALARM_YELLOW : ALARM_NONE);
 }
 
-/* Whether the database may be an outdated copy: it was restored and no operator has confirmed that
- * yet, or it has lost commits. Backing up such a copy could delete better backups, or the logged
- * changes that hold the missing data. */
+/* Whether the database may be an outdated copy, because it has lost commits or its restore is
+ * unconfirmed. It must not be backed up then, since a new backup deletes older ones that may hold
+ * the missing data. */
 static bool may_database_be_outdated(const struct bank *bank)
 {
     struct comeback c = {0};
@@ -169,7 +169,7 @@ static enum gz_err prune_backup_journal_after_backup(const struct backup_runner 
 {
     DEFER(buf_fini) struct buf unheard = {0};
     DB_SESSION(db, d->options.source.bank->pool);
-    return backup_journal_drop_pre_backup_files(db, &made->journal_bounds, &unheard);
+    return backup_journal_prune_after_backup(db, &made->journal_bounds, &unheard);
 }
 
 static enum gz_err make_backup_and_save_state(struct backup_runner *d, const char *folder,
@@ -258,7 +258,7 @@ enum gz_err backup_runner_make_backup(struct backup_runner *d, const char *folde
     if (folder == NULL && d->options.backup_folder[0] == 0)
         return report_no_backup_folder("请用 --to 给出目录", why);
     TURN_TAKE(d->task_lock);
-    TRY(compute_backup_folder_path_hash_once(d));
+    TRY(init_backup_folder_id_if_unset(d));
     if (folder == NULL) TRY(fail_if_backup_folder_gone(d, why));
     return make_backup_and_save_state(d, folder == NULL ? d->options.backup_folder : folder, out,
                                       why);
@@ -271,7 +271,7 @@ enum gz_err backup_runner_test_backup(struct backup_runner *d, const char *locat
     if (location == NULL && d->options.backup_folder[0] == 0)
         return report_no_backup_folder("请给出备份或其所在目录", why);
     TURN_TAKE(d->task_lock);
-    TRY(compute_backup_folder_path_hash_once(d));
+    TRY(init_backup_folder_id_if_unset(d));
     if (location == NULL) TRY(fail_if_backup_folder_gone(d, why));
     return test_backup_and_save_state(d, location == NULL ? d->options.backup_folder : location,
                                       file, out, why);
@@ -332,7 +332,7 @@ void backup_runner_run_due_task(struct backup_runner *d)
     struct backup_test_result  checked;
     enum due_backup_task       task = BACKUP_NOTHING_DUE;
     TURN_TAKE(d->task_lock);
-    if (compute_backup_folder_path_hash_once(d) != GZ_OK) return;
+    if (init_backup_folder_id_if_unset(d) != GZ_OK) return;
     if (d->options.backup_folder[0] == 0) alarm_if_config_not_backed_up(d);
     if (detect_backup_folder_gone(d) || d->options.backup_folder[0] == 0 ||
         find_due_backup_task(d, &task) != GZ_OK)
@@ -351,7 +351,7 @@ void backup_runner_run_due_task(struct backup_runner *d)
     }
 }
 
-static int64_t age_in_seconds(int64_t at_s, int64_t fallback_s)
+static int64_t seconds_since(int64_t at_s, int64_t fallback_s)
 {
     const int64_t age_s = clock_now().s - (at_s != 0 ? at_s : fallback_s);
     return age_s > 0 ? age_s : 0;
@@ -363,8 +363,8 @@ void backup_runner_update_metrics(struct backup_runner *d)
     pthread_mutex_lock(&d->lock);
     const struct backup_state s = d->state;
     pthread_mutex_unlock(&d->lock);
-    metric_set(METRIC_BACKUP_AGE, "", age_in_seconds(s.made_s, s.first_start_s));
-    metric_set(METRIC_BACKUP_TESTED, "", age_in_seconds(s.tested_s, s.first_start_s));
+    metric_set(METRIC_BACKUP_AGE, "", seconds_since(s.made_s, s.first_start_s));
+    metric_set(METRIC_BACKUP_TESTED, "", seconds_since(s.tested_s, s.first_start_s));
     /* A backup dated in the future raises an alarm, because the backup age metric would stay at 0
      * until that date. */
     const bool is_ahead = s.made_s > clock_now().s + DAY_S;

@@ -14,7 +14,7 @@ enum {
 struct backup_runner_options {
     /* The process to back up. backup_runner_open sets its shutdown flag `is_stopping`. */
     struct process_to_back_up  source;
-    /* The inputs for testing a backup. backup_runner_open fills in their `source`. */
+    /* The options for testing a backup, except `source`, which backup_runner_open sets. */
     struct backup_test_options check_options;
     const char                *data_folder;   /* the process's data folder */
     const char                *backup_folder; /* the folder for scheduled backups; "": none */

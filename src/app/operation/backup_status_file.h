@@ -1,6 +1,5 @@
-/* When a process last made and tested its backups, as stored in the file `backup-state.json` of its
- * data folder. That file is not backed up. After a restore it holds only the ID of the backup
- * folder. */
+/* Stores when a process last made and tested its backups, in the file `backup-state.json` of its
+ * data folder. That file is not itself backed up, so these times are lost in a restore. */
 #pragma once
 #include "app/operation/detect_missing_backup_folder.h"
 #include "app/operation/backup_config_hash.h"

@@ -40,11 +40,10 @@ static void trial_restore_fini(struct trial_restore *r)
     (void)!folder_remove(r->folder);
 }
 
-static enum gz_err path_in_restored_folder_for_setting(const struct trial_restore *r,
-                                                       const char                 *setting,
-                                                       char out[BACKUP_PATH_SIZE])
+static enum gz_err get_unpacked_path_of_setting(const struct trial_restore *r, const char *setting,
+                                                char out[BACKUP_PATH_SIZE])
 {
-    return backup_manifest_restored_path(r->backup.manifest, r->folder, setting, out);
+    return backup_manifest_get_unpacked_path(r->backup.manifest, r->folder, setting, out);
 }
 
 /* --- opening the restored backup -------------------------------------------------------------- */
@@ -82,10 +81,10 @@ static enum gz_err check_scratch_space(const struct trial_restore *r, struct buf
 static enum gz_err open_database_files(struct trial_restore *r)
 {
     char path[BACKUP_PATH_SIZE];
-    TRY(path_in_restored_folder_for_setting(r, "database", path));
+    TRY(get_unpacked_path_of_setting(r, "database", path));
     TRY((r->backup.label.role == BACKUP_COURT ? db_open_court : db_open)(path, &r->db,
                                                                          &r->error_text));
-    TRY(path_in_restored_folder_for_setting(r, "identity_database", path));
+    TRY(get_unpacked_path_of_setting(r, "identity_database", path));
     return db_join_identity(r->db, path, &r->error_text);
 }
 
@@ -112,14 +111,13 @@ static enum gz_err open_restored_vault(struct trial_restore *r, enum vault_side 
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->options->source->bank->gate);
     char                                   folder[BACKUP_PATH_SIZE];
     struct vault_state                     state;
-    TRY(path_in_restored_folder_for_setting(
-        r, side == SIDE_IDENTITY ? "identity_folder" : "vault_folder", folder));
+    TRY(get_unpacked_path_of_setting(r, side == SIDE_IDENTITY ? "identity_folder" : "vault_folder",
+                                     folder));
     TRY(vault_state_get(r->db, side, &state));
     struct vault_options o = {
         .folder = folder, .master = r->options->master_key_sources[side], .only_looks = true};
-    /* Evidence files are read from the object store only if the restored folder is marked as using
-     * one. A backup made before the move to an object store must hold every evidence file
-     * itself. */
+    /* Use the object store only if the bank already did so when the backup was made. An earlier
+     * backup must contain all evidence files itself. */
     if (object_store_is_marked(folder)) o.objects = r->options->objects;
     TRY(object_store_check(&o.objects, folder, &r->error_text));
     return vault_open(&o, &state, out, &r->error_text);
@@ -130,8 +128,8 @@ static enum gz_err open_catalog_of_record_types(struct trial_restore *r)
     char kinds[BACKUP_PATH_SIZE], mappings[BACKUP_PATH_SIZE];
     if (r->backup.label.role == BACKUP_COURT)
         return catalog_open_built_in(&r->catalog, &r->error_text);
-    TRY(path_in_restored_folder_for_setting(r, "kinds", kinds));
-    TRY(path_in_restored_folder_for_setting(r, "mappings", mappings));
+    TRY(get_unpacked_path_of_setting(r, "kinds", kinds));
+    TRY(get_unpacked_path_of_setting(r, "mappings", mappings));
     return catalog_open(kinds, mappings, &r->catalog, &r->error_text);
 }
 
@@ -143,7 +141,7 @@ static enum gz_err open_restored_evidence_log(struct trial_restore      *r,
     char            data[BACKUP_PATH_SIZE], folder[BACKUP_PATH_SIZE];
     struct log_fsck found;
     const bool      is_mirror = log_service_is_mirror(r->options->source->bank->log);
-    TRY(path_in_restored_folder_for_setting(r, "folder", data));
+    TRY(get_unpacked_path_of_setting(r, "folder", data));
     TRY(path_join(data, r->backup.label.role == BACKUP_COURT ? "mirror" : "log", folder,
                   sizeof folder));
     const struct log_options o = {.folder = folder,
@@ -182,7 +180,7 @@ static enum gz_err check_restored_records(struct trial_restore *r, struct backup
 }
 
 /* Issues and verifies a record's certificate. *is_valid stays false, without an error, for a record
- * that was not yet published or was destroyed. */
+ * that is not yet on the chain or was destroyed. */
 static enum gz_err verify_restored_record_certificate(struct trial_restore *r, int64_t id,
                                                       bool *is_valid)
 {

@@ -14,8 +14,7 @@ struct backup_test_options {
     struct master_source             master_key_sources[SIDES];
     /* Where evidence files are kept that are not in the backup */
     struct object_store_options      objects;
-    /* The chain's genesis.json, and the earlier versions of the rules on whose signatures are
-     * trusted (may be empty). */
+    /* The chain's genesis.json, and the earlier lists of trusted signing keys (may be empty). */
     struct bytes                     genesis, earlier_policies;
 };
 struct backup_test_result {

@@ -8,7 +8,7 @@
 
 enum { DAY_MS = 24 * 3600 * 1000 };
 
-static void record_chain_publishing_delay_metric(void *ctx, const struct cosigned_record_range *run)
+static void add_publishing_delay_to_histogram(void *ctx, const struct cosigned_record_range *run)
 {
     *(uint64_t *)ctx = run->end_index;
     metric_add_histogram_value_n_times(METRIC_PUBLISH_SECONDS,
@@ -19,10 +19,10 @@ enum gz_err update_chain_publishing_delay_metrics(struct db *db, struct time now
                                                   uint64_t *next_log_index)
 {
     int64_t oldest_ms = 0;
-    if (*next_log_index == UINT64_MAX) TRY(metrics_published_log_size(db, next_log_index));
-    TRY(metrics_visit_cosigned_record_ranges(db, *next_log_index,
-                                             record_chain_publishing_delay_metric, next_log_index));
-    TRY(metrics_oldest_unpublished_record_time(db, &oldest_ms));
+    if (*next_log_index == UINT64_MAX) TRY(metrics_count_cosigned_log_entries(db, next_log_index));
+    TRY(metrics_visit_cosigned_record_ranges(db, *next_log_index, add_publishing_delay_to_histogram,
+                                             next_log_index));
+    TRY(metrics_time_of_oldest_record_not_cosigned(db, &oldest_ms));
     const bool waits = oldest_ms != 0 && oldest_ms < time_to_ms(now);
     metric_set(METRIC_UNPUBLISHED_OLDEST, "", waits ? (time_to_ms(now) - oldest_ms) / 1000 : 0);
     return GZ_OK;
@@ -46,9 +46,9 @@ void update_metric_of_time_since_reconciliation(struct file_backed_json *state,
 
 enum gz_err update_usage_metrics(struct db *db, struct time now)
 {
-    const struct date              new_year = {date_in_beijing(now).year, 1, 1};
-    struct account_and_suit_counts c;
-    struct robot_ended_task_counts tasks;
+    const struct date                          new_year = {date_in_beijing(now).year, 1, 1};
+    struct account_and_suit_counts             c;
+    struct ended_and_stopped_robot_task_counts tasks;
     TRY(robot_task_count_ended(db, time_to_ms(now) - DAY_MS, &tasks));
     TRY(metrics_count_accounts_and_suits(db, beijing_midnight(new_year).s, &c));
     metric_set(METRIC_USERS, "", (int64_t)c.accounts);

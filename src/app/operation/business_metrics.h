@@ -1,5 +1,5 @@
 /* Metrics of the bank's work (docs/reference/alarms.md). They are computed by separate database
- * queries, so they do not slow down the receiving and publishing of records. */
+ * queries, so they do not delay incoming records or their submission to the chain. */
 #pragma once
 #include "app/operation/file_backed_json.h"
 #include "base/time.h"

@@ -23,8 +23,8 @@ struct regulatory_commitment {
     const char *key, *text, *command;
     enum gz_err (*find_evidence)(const struct commitment_check_context *s, const char *subject,
                                  struct evidence_that_commitment_is_met *out);
-    /* `subject` is passed to find_evidence, and names the report, drill or audited action to look
-     * for. `label` describes the evidence to the user. */
+    /* `subject` names the report, drill or audited action that would prove the commitment is met.
+     * `label` describes that proof to the user. */
     const char                       *subject, *label;
     /* Codes of the alarms that show the commitment to be broken */
     const char                       *alarms[4];
@@ -48,9 +48,9 @@ static enum gz_err find_last_filing_time(const struct commitment_check_context  
     return stats_last_filing_time(s->db, &out->at);
 }
 
-static enum gz_err find_time_of_last_expiry_check(const struct commitment_check_context  *s,
-                                                  const char                             *subject,
-                                                  struct evidence_that_commitment_is_met *out)
+static enum gz_err find_last_expiry_alarm_check_time(const struct commitment_check_context *s,
+                                                     const char                            *subject,
+                                                     struct evidence_that_commitment_is_met *out)
 {
     (void)s, (void)subject;
     out->at = alarm_time_of_last_expiry_check();
@@ -97,7 +97,7 @@ static enum gz_err find_latest_drill_outcome(const struct commitment_check_conte
     return GZ_OK;
 }
 
-static enum gz_err track_last_successful_action(void *ctx, const struct audit_line *line)
+static enum gz_err find_time_of_successful_audit_line(void *ctx, const struct audit_line *line)
 {
     struct time *at = ctx;
     if (at->s != 0 || !line->is_intact || !json_member_is(line->json, "result", AUDIT_DONE))
@@ -112,7 +112,7 @@ static enum gz_err find_last_audited_action_time(const struct commitment_check_c
 {
     const struct audit_query query = {
         .action = bytes_str(action), .last_day = INT32_MAX, .limit = RECENT_AUDIT_LINES};
-    return audit_lines_find(s->db, &query, track_last_successful_action, &out->at);
+    return audit_lines_find(s->db, &query, find_time_of_successful_audit_line, &out->at);
 }
 
 /* Finds when a customer's consent was last recorded. The audit log alone is not enough, because
@@ -194,7 +194,7 @@ static const struct regulatory_commitment promises[] = {
     {"reviewed", "不由系统单独作出起诉决定（JR/T 0258）", "guzheng log find --action suit.review",
      find_last_audited_action_time, "suit.review", .label = "人工复核"},
     {"watched", "7×24 小时风险监控（JR/T 0200）", "guzheng alarm list",
-     find_time_of_last_expiry_check, .label = "检查告警", .alarms = {"message_fails"},
+     find_last_expiry_alarm_check_time, .label = "检查告警", .alarms = {"message_fails"},
      .note = "值班人员由本行安排"},
     {"incidents", "事件分级处置，可单独暂停新业务", "guzheng incident list",
      find_last_audited_action_time, "incident.lead", .label = "处置事件"},

@@ -21,7 +21,7 @@
 /* A backup is encrypted, so the process's group may read it in order to copy it elsewhere. */
 enum { FILE_MODE = 0640, FOLDER_MODE = 0700, DEPTH_MAX = 12, EXCLUDED_FILES_MAX = 24 };
 
-struct backup_maker {
+struct backup_in_progress {
     const struct process_to_back_up *source;
     const char                      *folder;
     struct buf                      *why;
@@ -31,11 +31,11 @@ struct backup_maker {
     int                              fd;
     struct backup_writer            *writer;
     size_t                           excluded_files_n;
-    /* files that must never be opened, under any name */
+    /* The inodes of the files that the backup must not open, even through a link. */
     struct stat                      excluded_files[EXCLUDED_FILES_MAX];
 };
 
-static void backup_maker_fini(struct backup_maker *m)
+static void backup_in_progress_fini(struct backup_in_progress *m)
 {
     backup_writer_close(&m->writer);
     if (m->fd >= 0) (void)unlink(m->partial_path);
@@ -52,7 +52,7 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
 
 /* Opens and locks the partial file, reusing one that a killed process left. The inode is checked
  * afterwards, because another process may have renamed the file between our open and our lock. */
-static enum gz_err lock_partial_backup_file(struct backup_maker *m)
+static enum gz_err lock_partial_backup_file(struct backup_in_progress *m)
 {
     DEFER(file_close) int fd = -1;
     char                  name[BACKUP_NAME_SIZE];
@@ -77,7 +77,8 @@ static enum gz_err lock_partial_backup_file(struct backup_maker *m)
     return backup_check_free_space(m->fd, 0);
 }
 
-static enum gz_err rename_backup_to_final_name(struct backup_maker *m, struct created_backup *made)
+static enum gz_err rename_backup_to_final_name(struct backup_in_progress *m,
+                                               struct created_backup     *made)
 {
     char name[BACKUP_NAME_SIZE];
     backup_file_name(&made->label, name);
@@ -93,7 +94,7 @@ static enum gz_err rename_backup_to_final_name(struct backup_maker *m, struct cr
 
 /* --- copying files and folders into the backup ------------------------------------------------ */
 
-static void exclude_file(struct backup_maker *m, const char *path, const char *suffix)
+static void exclude_file(struct backup_in_progress *m, const char *path, const char *suffix)
 {
     char whole[BACKUP_PATH_SIZE + 8];
     (void)snprintf(whole, sizeof whole, "%s%s", path, suffix);
@@ -103,7 +104,7 @@ static void exclude_file(struct backup_maker *m, const char *path, const char *s
 
 /* Lists the files that the backup must not open: itself, the secrets, and SQLite's files. Closing
  * one of SQLite's files would drop this process's locks on it. */
-static void collect_files_to_exclude_from_backup(struct backup_maker *m)
+static void collect_files_to_exclude_from_backup(struct backup_in_progress *m)
 {
     char real[PATH_MAX];
     exclude_file(m, m->partial_path, "");
@@ -119,27 +120,28 @@ static void collect_files_to_exclude_from_backup(struct backup_maker *m)
     }
 }
 
-static bool is_excluded_file(const struct backup_maker *m, const struct stat *st)
+static bool is_excluded_file(const struct backup_in_progress *m, const struct stat *st)
 {
     for (size_t i = 0; i < m->excluded_files_n; i++)
         if (is_same_file(st, &m->excluded_files[i])) return true;
     return false;
 }
 
-static bool backup_plan_has_entry_for_path(const struct backup_maker *m, const char *archive_path)
+static bool backup_plan_has_entry_for_path(const struct backup_in_progress *m,
+                                           const char                      *archive_path)
 {
     for (size_t i = 0; i < m->plan.parts_n; i++)
         if (strcmp(m->plan.parts[i].archive_path, archive_path) == 0) return true;
     return false;
 }
 
-static enum gz_err report_unreadable_source(const struct backup_maker *m, const char *source,
+static enum gz_err report_unreadable_source(const struct backup_in_progress *m, const char *source,
                                             const char *reason)
 {
     return refusef(m->why, GZ_MISSING, "无法读取 %s：%s", source, reason);
 }
 
-static enum gz_err copy_file_into_backup(const struct backup_maker *m, const char *source,
+static enum gz_err copy_file_into_backup(const struct backup_in_progress *m, const char *source,
                                          const char *archive_path)
 {
     DEFER(file_close) int fd = open(source, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
@@ -149,10 +151,10 @@ static enum gz_err copy_file_into_backup(const struct backup_maker *m, const cha
     return e == GZ_CORRUPT ? report_unreadable_source(m, source, "磁盘读取出错") : e;
 }
 
-static enum gz_err copy_path_into_backup(const struct backup_maker *m, const char *source,
+static enum gz_err copy_path_into_backup(const struct backup_in_progress *m, const char *source,
                                          const char *archive_path, unsigned depth);
 
-static enum gz_err copy_folder_into_backup(const struct backup_maker *m, const char *source,
+static enum gz_err copy_folder_into_backup(const struct backup_in_progress *m, const char *source,
                                            const char *archive_path, unsigned depth)
 {
     DEFER(close_directory) DIR *d = opendir(source);
@@ -177,7 +179,7 @@ static enum gz_err copy_folder_into_backup(const struct backup_maker *m, const c
 
 /* Copies a file or folder. Symbolic links are followed, as the process itself does. An entry that
  * has vanished since it was listed is no error. */
-static enum gz_err copy_path_into_backup(const struct backup_maker *m, const char *source,
+static enum gz_err copy_path_into_backup(const struct backup_in_progress *m, const char *source,
                                          const char *archive_path, unsigned depth)
 {
     struct stat st;
@@ -190,8 +192,8 @@ static enum gz_err copy_path_into_backup(const struct backup_maker *m, const cha
 
 /* Adds an empty folder to the backup for a path that is not copied, such as a socket, a master key
  * or an inbox. The folder that the path needs then exists after a restore. */
-static enum gz_err add_empty_folder(const struct backup_maker      *m,
-                                    const struct backup_plan_entry *part)
+static enum gz_err add_empty_folder(const struct backup_in_progress *m,
+                                    const struct backup_plan_entry  *part)
 {
     char        folder[BACKUP_PATH_SIZE];
     struct stat st;
@@ -204,7 +206,7 @@ static enum gz_err add_empty_folder(const struct backup_maker      *m,
                                                            : GZ_OK;
 }
 
-static enum gz_err copy_planned_files(const struct backup_maker *m)
+static enum gz_err copy_planned_files(const struct backup_in_progress *m)
 {
     for (size_t i = 0; i < m->plan.parts_n; i++) {
         const struct backup_plan_entry *part = &m->plan.parts[i];
@@ -218,7 +220,7 @@ static enum gz_err copy_planned_files(const struct backup_maker *m)
     return GZ_OK;
 }
 
-static enum gz_err add_manifest_and_config(const struct backup_maker *m)
+static enum gz_err add_manifest_and_config(const struct backup_in_progress *m)
 {
     char  name[BACKUP_NAME_SIZE + 8];
     char *text = json_dumps(m->plan.manifest, JSON_INDENT(1));
@@ -244,8 +246,8 @@ static void database_snapshot_files_fini(struct database_snapshot_files *c)
     file_close(&c->identity_fd);
 }
 
-static enum gz_err check_disk_space_for_snapshot(const struct backup_maker *m, struct db *snapshot,
-                                                 const char *work_folder)
+static enum gz_err check_disk_space_for_snapshot(const struct backup_in_progress *m,
+                                                 struct db *snapshot, const char *work_folder)
 {
     DEFER(file_close) int fd = -1;
     uint64_t              own = 0, identity = 0;
@@ -260,7 +262,7 @@ static enum gz_err check_disk_space_for_snapshot(const struct backup_maker *m, s
 
 /* Copies a snapshot of both databases to the process's own disk first, so that a slow backup disk
  * does not keep the snapshot open. */
-static enum gz_err take_db_snapshot(const struct backup_maker *m, struct db *db,
+static enum gz_err take_db_snapshot(const struct backup_in_progress *m, struct db *db,
                                     struct database_snapshot_files *out)
 {
     DEFER(db_close) struct db *moment = NULL;
@@ -272,7 +274,7 @@ static enum gz_err take_db_snapshot(const struct backup_maker *m, struct db *db,
                             &out->identity_fd);
 }
 
-static enum gz_err copy_postgres_cluster(const struct backup_maker                    *m,
+static enum gz_err copy_postgres_cluster(const struct backup_in_progress              *m,
                                          struct journal_files_at_backup_start_and_end *link)
 {
     const struct postgres_backup_options b = {
@@ -285,7 +287,7 @@ static enum gz_err copy_postgres_cluster(const struct backup_maker              
     return backup_add_postgres_cluster(&b, link->segment, m->why);
 }
 
-static enum gz_err copy_databases(const struct backup_maker                    *m,
+static enum gz_err copy_databases(const struct backup_in_progress              *m,
                                   struct journal_files_at_backup_start_and_end *link)
 {
     DB_SESSION(db, m->source->bank->pool);
@@ -295,17 +297,16 @@ static enum gz_err copy_databases(const struct backup_maker                    *
     TRY(backup_journal_mark_backup_start(db, link, m->why));
     TRY(db_is_on_server(db) ? copy_postgres_cluster(m, link) : take_db_snapshot(m, db, &c));
     TRY(backup_journal_mark_backup_end(db, link, m->why));
-    /* The database stores how far the backup journal (the continuous log of changes) has been
-     * written. This is updated only after the database has been copied, so a database restored from
-     * this backup alone does not have the new value. */
+    /* Save in the live database how far the continuous backup has been written. This comes after
+     * the database has been copied, so the copy in this backup keeps the older position. */
     backup_journal_save_write_position_in_db(db, m->source->bank->vault);
     backup_journal_file_range_encode(link, mark_text);
     if (link->first.number != 0)
         TRY(backup_add_bytes(m->writer, BACKUP_MARK_FILE, bytes_str(mark_text)));
     if (db_is_on_server(db)) return GZ_OK;
-    TRY(backup_manifest_restored_path(m->plan.manifest, "", "database", place));
+    TRY(backup_manifest_get_unpacked_path(m->plan.manifest, "", "database", place));
     TRY(backup_add_file(m->writer, place, c.main_fd));
-    TRY(backup_manifest_restored_path(m->plan.manifest, "", "identity_database", place));
+    TRY(backup_manifest_get_unpacked_path(m->plan.manifest, "", "identity_database", place));
     return backup_add_file(m->writer, place, c.identity_fd);
 }
 
@@ -320,7 +321,7 @@ enum gz_err backup_read_master_key_generation(const struct bank *bank, uint64_t 
     return GZ_OK;
 }
 
-static enum gz_err begin_backup(struct backup_maker *m, struct backup_label *label)
+static enum gz_err begin_backup(struct backup_in_progress *m, struct backup_label *label)
 {
     const struct bank                     *bank = m->source->bank;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank == NULL ? NULL : bank->gate);
@@ -334,7 +335,7 @@ static enum gz_err begin_backup(struct backup_maker *m, struct backup_label *lab
 
 /* Finishes the backup and gives it its final name. GZ_CONFLICT: a loan was destroyed meanwhile and
  * the master keys changed, so no current key could decrypt this backup. */
-static enum gz_err finish_backup(struct backup_maker *m, struct created_backup *made)
+static enum gz_err finish_backup(struct backup_in_progress *m, struct created_backup *made)
 {
     const struct bank *bank = m->source->bank;
     uint64_t           generation = 0;
@@ -348,8 +349,8 @@ static enum gz_err finish_backup(struct backup_maker *m, struct created_backup *
 static enum gz_err attempt_backup(const struct process_to_back_up *s, const char *folder,
                                   struct created_backup *out, struct buf *why)
 {
-    DEFER(backup_maker_fini)
-    struct backup_maker m = {.source = s, .folder = folder, .why = why, .fd = -1};
+    DEFER(backup_in_progress_fini)
+    struct backup_in_progress m = {.source = s, .folder = folder, .why = why, .fd = -1};
     TRY(backup_plan_init(&m.plan, s->label.role, s->config));
     TRY(lock_partial_backup_file(&m));
     TRY(begin_backup(&m, &out->label));

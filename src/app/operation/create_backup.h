@@ -14,7 +14,7 @@ struct process_to_back_up {
      * set. */
     struct backup_label        label;
     const struct config       *config;
-    /* The keys that can decrypt the backup. A master key among them is that of `bank`. */
+    /* The keys that can decrypt the backup. They may include the master key of `bank`. */
     struct envelope_recipients readers;
     struct signer             *signer;
     /* NULL for a process without a database: a log witness or a chain node. */
@@ -26,7 +26,7 @@ struct created_backup {
     struct backup_label           label;
     struct backup_content_summary content;
     struct journal_files_at_backup_start_and_end
-        journal_bounds; /* the change-log files begun at this backup's start and end */
+        journal_bounds; /* the journal files opened when this backup started and ended */
 };
 /* Writes a backup of the running process into `folder`, which is created if needed. After an error
  * no partial file is left, and *why has a sentence. GZ_MISSING: there is no backup key, or a file

@@ -86,12 +86,13 @@ json_t *take_metrics_and_alarms_sample(void)
 
 /* --- adding samples to a day's totals --------------------------------------------------------- */
 
-static int add_counter_increase(json_t *to, const json_t *before, const json_t *now,
-                                const char *name)
+static int add_counter_increase(json_t *day_totals, const json_t *previous_sample,
+                                const json_t *current_sample, const char *name)
 {
-    if (json_object_get(now, name) == NULL) return 0;
-    return increase_json_count(to, name,
-                               json_member_int(now, name) - json_member_int(before, name));
+    if (json_object_get(current_sample, name) == NULL) return 0;
+    return increase_json_count(day_totals, name,
+                               json_member_int(current_sample, name) -
+                                   json_member_int(previous_sample, name));
 }
 
 static int update_gauge_min_max_and_last(json_t *totals, json_int_t value)
@@ -105,19 +106,22 @@ static int update_gauge_min_max_and_last(json_t *totals, json_int_t value)
     return failed;
 }
 
-static int add_metric_to_totals(json_t *to, const json_t *before, const json_t *now)
+static int add_metric_change_to_day_totals(json_t *day_totals, const json_t *previous_sample,
+                                           const json_t *current_sample)
 {
-    json_t     *up_to = json_object_get(now, "up_to"), *count;
+    json_t     *up_to = json_object_get(current_sample, "up_to"), *count;
     const char *bound;
-    int         failed = json_object_set(to, "decimals", json_object_get(now, "decimals"));
-    if (json_object_get(now, "last") != NULL)
-        return failed | update_gauge_min_max_and_last(to, json_member_int(now, "last"));
-    failed |= add_counter_increase(to, before, now, "growth");
-    failed |= add_counter_increase(to, before, now, "count");
-    failed |= add_counter_increase(to, before, now, "sum");
+    int         failed =
+        json_object_set(day_totals, "decimals", json_object_get(current_sample, "decimals"));
+    if (json_object_get(current_sample, "last") != NULL)
+        return failed |
+               update_gauge_min_max_and_last(day_totals, json_member_int(current_sample, "last"));
+    failed |= add_counter_increase(day_totals, previous_sample, current_sample, "growth");
+    failed |= add_counter_increase(day_totals, previous_sample, current_sample, "count");
+    failed |= add_counter_increase(day_totals, previous_sample, current_sample, "sum");
     json_object_foreach(up_to, bound, count)
-        failed |= add_counter_increase(json_ensure_object_member(to, "up_to"),
-                                       json_object_get(before, "up_to"), up_to, bound);
+        failed |= add_counter_increase(json_ensure_object_member(day_totals, "up_to"),
+                                       json_object_get(previous_sample, "up_to"), up_to, bound);
     return failed;
 }
 
@@ -130,7 +134,8 @@ enum gz_err daily_metric_totals_add_sample(json_t *day_totals, const json_t *pre
     int         failed = increase_json_count(day_totals, "looks", 1);
     json_object_foreach(json_object_get(current_sample, "indicators"), name, one) {
         const json_t *was = json_object_get(json_object_get(previous_sample, "indicators"), name);
-        failed |= add_metric_to_totals(json_ensure_object_member(indicators, name), was, one);
+        failed |=
+            add_metric_change_to_day_totals(json_ensure_object_member(indicators, name), was, one);
     }
     json_object_foreach(json_object_get(current_sample, "alarms"), name, one) {
         const json_t *was = json_object_get(json_object_get(previous_sample, "alarms"), name);

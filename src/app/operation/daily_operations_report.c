@@ -69,8 +69,8 @@ static enum gz_err find_day_needing_report(const struct daily_report_state *d, s
     return GZ_OK;
 }
 
-/* Whether there is any alarm besides right_near, which warns of a legal deadline. Approaching
- * deadlines are the bank's daily work, not a fault of the system. */
+/* Whether any alarm reports a fault of the system. The alarm "right_near" does not count, because
+ * it only warns that a legal deadline is approaching. */
 static bool has_system_fault_alarm(const json_t *by_code)
 {
     return json_object_size(by_code) > (json_object_get(by_code, "right_near") != NULL);
@@ -141,8 +141,8 @@ static void drop_daily_metrics_until(struct daily_report_state *d, const char *d
         json_object_del(d->days.object, name);
 }
 
-enum gz_err daily_report_record_oldest_due_on_chain(struct daily_report_state *d, struct db *db,
-                                                    struct time now)
+enum gz_err daily_report_store_next_as_evidence(struct daily_report_state *d, struct db *db,
+                                                struct time now)
 {
     struct date due;
     char        day[DATE_TEXT_SIZE];

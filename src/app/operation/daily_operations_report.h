@@ -23,5 +23,5 @@ void        daily_report_state_fini(struct daily_report_state *d);
 enum gz_err daily_report_sample_metrics(struct daily_report_state *d, struct time now);
 /* Records the report of the oldest day that is due and has none. Reports begin with the first day
  * that has a sample. GZ_MISSING: no report is due. */
-enum gz_err daily_report_record_oldest_due_on_chain(struct daily_report_state *d, struct db *db,
-                                                    struct time now);
+enum gz_err daily_report_store_next_as_evidence(struct daily_report_state *d, struct db *db,
+                                                struct time now);

@@ -62,8 +62,8 @@ static json_t *declared_assessments_to_json(const struct config *c, const struct
     return list;
 }
 
-static enum gz_err validate_change_dates_in_declaration(const struct config *c, const char *path,
-                                                        struct buf *why)
+static enum gz_err validate_dates_of_declared_changes(const struct config *c, const char *path,
+                                                      struct buf *why)
 {
     const size_t before = why->n;
     for (size_t i = 0; i < config_count(c, "changes"); i++) {
@@ -82,7 +82,7 @@ enum gz_err regulatory_declaration_read(const struct config *bank, json_t **out,
     *out = NULL;
     if (path[0] == 0) return GZ_OK;
     TRY(config_read(path, declaration_rows, COUNT_OF(declaration_rows), &c, why));
-    TRY(validate_change_dates_in_declaration(c, path, why));
+    TRY(validate_dates_of_declared_changes(c, path, why));
     *out = json_pack("{ss ss ss ss sI sI so so so}", "number", config_text(c, "number"), "name",
                      config_text(c, "name"), "operator", config_text(c, "operator"), "purpose",
                      config_text(c, "purpose"), "users", (json_int_t)config_integer(c, "users"),

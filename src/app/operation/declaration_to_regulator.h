@@ -1,4 +1,4 @@
-/* What the bank has declared to its regulator, in the form of data/operation/declaration.yaml. */
+/* Reads the statements about this service that the bank has filed with its regulator. */
 #pragma once
 #include <jansson.h>
 

@@ -8,7 +8,7 @@
 
 enum { FILE_MODE = 0640 };
 
-void backup_folder_hash_path_from_manifest(const json_t *manifest, char out[BACKUP_FOLDER_ID_SIZE])
+void backup_folder_id_from_manifest(const json_t *manifest, char out[BACKUP_FOLDER_ID_SIZE])
 {
     const json_t *place = json_object_get(json_object_get(manifest, "stays"), "backup_folder");
     if (place == NULL)

@@ -112,9 +112,8 @@ static bool is_disk_write_stalled_for(const struct backup_journal *j, int64_t ms
 }
 
 /* Whether committed data would survive without the backup disk, because a standby database and an
- * object store have copies. Always false before the first write to the backup disk, because only
- * then can the people who hold the recovery keys recover the master keys. The caller holds
- * j->lock. */
+ * object store have copies. This is false until the backup disk has been written once, since the
+ * master keys cannot be recovered before that. The caller holds j->lock. */
 static bool is_data_safe_without_backup_disk(const struct backup_journal *j)
 {
     return j->has_standby &&
@@ -316,7 +315,7 @@ enum gz_err backup_journal_request_data_folder_scan(const char *database_path)
     return folder_sync(home.folder);
 }
 
-enum gz_err backup_journal_reset_state(const char *database_path)
+enum gz_err backup_journal_force_fresh_start(const char *database_path)
 {
     DEFER(backup_journal_state_dir_close) struct backup_journal_state_dir home = {.fd = -1};
     TRY(backup_journal_state_dir_open(database_path, &home));
@@ -378,8 +377,8 @@ void backup_journal_check_db_has_sync_standby(struct db *db)
         j->has_standby = copies.can_read_statistics && copies.waits_for_standby;
 }
 
-/* Saves how far the continuous backup has been written: first in the database, then on the backup
- * disk, so that the disk never names a later position than the database. */
+/* Saves how far the continuous backup has been written. The position goes into the database first
+ * and onto the backup disk second, so the disk's value is never ahead of the database's. */
 static enum gz_err save_journal_write_position_in_db(struct backup_journal *j, struct db *db,
                                                      const struct vault *v)
 {
@@ -401,7 +400,7 @@ void backup_journal_save_write_position_in_db(struct db *db, const struct vault 
         log_line(LOG_WARNING, "journal", "the position cannot be stored");
 }
 
-static enum gz_err request_backup_journal_write(
+static enum gz_err write_backup_journal_and_wait(
     struct db *db, unsigned flags, struct incremental_backup_file_identity *newest_file,
     struct buf *why)
 {
@@ -411,11 +410,9 @@ static enum gz_err request_backup_journal_write(
     return refusef(why, GZ_IO, "%s: %s\n", j->sender.folder, trouble);
 }
 
-/* Detects that the database of a primary and standby pair was replaced by an older copy. The number
- * of the newest backup journal file is stored both in the database and on the backup disk, so the
- * database is outdated if its number is lower. The disk's number is read first, because it is
- * written last. The thread that writes the journal cannot detect this, because it keeps its state
- * outside the database. */
+/* Detects that the database of a primary/standby pair was replaced by an older copy. The database
+ * and the backup disk both store the number of the newest backup journal file. The database is
+ * outdated if its number is lower. The disk's number is read first, because it is written last. */
 static enum gz_err check_database_not_outdated(const struct backup_journal *j, struct db *db,
                                                struct buf *why)
 {
@@ -429,7 +426,7 @@ static enum gz_err check_database_not_outdated(const struct backup_journal *j, s
 
 enum gz_err journal_try(struct db *db, struct buf *why)
 {
-    TRY(request_backup_journal_write(db, JOURNAL_SEND_FORCE_WRITE, NULL, why));
+    TRY(write_backup_journal_and_wait(db, JOURNAL_SEND_FORCE_WRITE, NULL, why));
     return check_database_not_outdated(backup_journal_of_db(db), db, why);
 }
 
@@ -449,20 +446,20 @@ enum gz_err backup_journal_test_write_to_disk(struct db *db, bool *is_skipped, s
 
 enum gz_err backup_journal_start_over(struct db *db, struct buf *why)
 {
-    return request_backup_journal_write(db, JOURNAL_SEND_RENEW | JOURNAL_SEND_NEW_FILE, NULL, why);
+    return write_backup_journal_and_wait(db, JOURNAL_SEND_RENEW | JOURNAL_SEND_NEW_FILE, NULL, why);
 }
 
 enum gz_err backup_journal_mark_backup_start(
     struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why)
 {
     *backup_bounds = (struct journal_files_at_backup_start_and_end){0};
-    return request_backup_journal_write(db, JOURNAL_SEND_NEW_FILE, &backup_bounds->first, why);
+    return write_backup_journal_and_wait(db, JOURNAL_SEND_NEW_FILE, &backup_bounds->first, why);
 }
 
 enum gz_err backup_journal_mark_backup_end(
     struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why)
 {
-    return request_backup_journal_write(db, JOURNAL_SEND_NEW_FILE, &backup_bounds->last, why);
+    return write_backup_journal_and_wait(db, JOURNAL_SEND_NEW_FILE, &backup_bounds->last, why);
 }
 
 static enum gz_err remove_older_backup_journal_files(const char *folder, uint64_t first_kept_number)
@@ -489,21 +486,21 @@ static enum gz_err check_journal_not_restarted_during_backup(
     const char                             *folder = backup_journal_of_db(db)->sender.folder;
     struct incremental_backup_file_identity last = {0};
     char                                    path[PATH_MAX];
-    TRY(request_backup_journal_write(db, 0, &last, why));
+    TRY(write_backup_journal_and_wait(db, 0, &last, why));
     TRY(backup_journal_file_path(folder, backup_bounds->first.number, path));
     if (last.number >= backup_bounds->last.number && access(path, F_OK) == 0) return GZ_OK;
     return refusef(why, GZ_IO, "%s: 备份期间流水已重新开始，该备份无法与之衔接：请重新备份\n",
                    folder);
 }
 
-enum gz_err backup_journal_drop_pre_backup_files(
+enum gz_err backup_journal_prune_after_backup(
     struct db *db, const struct journal_files_at_backup_start_and_end *backup_bounds,
     struct buf *why)
 {
     const struct backup_journal *j = backup_journal_of_db(db);
     if (j == NULL) return GZ_OK;
     TRY(check_journal_not_restarted_during_backup(db, backup_bounds, why));
-    TRY(request_backup_journal_write(db, JOURNAL_SEND_BACKUP_DONE, NULL, why));
+    TRY(write_backup_journal_and_wait(db, JOURNAL_SEND_BACKUP_DONE, NULL, why));
     enum gz_err e =
         remove_older_backup_journal_files(j->sender.folder, backup_bounds->first.number);
     if (e == GZ_OK && db_is_on_server(db))

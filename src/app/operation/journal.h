@@ -26,7 +26,8 @@ struct backup_journal_options {
      * folder. */
     const char                        *owner;
     struct backup_journal_source_paths paths;
-    /* The keys that can decrypt the continuous backup; never a master key. */
+    /* The keys that can decrypt the continuous backup. The process's master keys are not among
+     * them. */
     struct envelope_recipients         readers;
     int64_t                            tick_ms, timeout_ms;
     bool                               has_object_store;
@@ -45,7 +46,7 @@ enum gz_err backup_journal_attach_to_db(struct db *db, const struct backup_journ
  * scans all data folders for the changed files that it has missed. */
 enum gz_err backup_journal_request_data_folder_scan(const char *database_path);
 /* Makes the next process that writes to this closed database start its continuous backup afresh. */
-enum gz_err backup_journal_reset_state(const char *database_path);
+enum gz_err backup_journal_force_fresh_start(const char *database_path);
 
 /* In all functions below, `db` is any connection or session of the database. The functions do
  * nothing if the database has no journal. */
@@ -55,7 +56,7 @@ enum backup_journal_fault {
     JOURNAL_FAULT_DISK, /* the backup disk is missing or refuses writes */
     JOURNAL_FAULT_HANG, /* the backup disk does not respond */
     JOURNAL_FAULT_SHARED_FOLDER,
-    JOURNAL_FAULT_OTHER, /* the local disk fails, or the backup is another database's */
+    JOURNAL_FAULT_OTHER, /* the local disk fails, or another database wrote the backup */
 };
 struct backup_journal_health {
     bool        is_enabled; /* continuous backup to a second disk is configured */
@@ -104,6 +105,6 @@ enum gz_err backup_journal_mark_backup_end(
     struct db *db, struct journal_files_at_backup_start_and_end *backup_bounds, struct buf *why);
 /* Removes the continuous backup's files that are older than a completed full backup. Fails with
  * GZ_IO and a message in *why, also if the continuous backup was restarted meanwhile. */
-enum gz_err backup_journal_drop_pre_backup_files(
+enum gz_err backup_journal_prune_after_backup(
     struct db *db, const struct journal_files_at_backup_start_and_end *backup_bounds,
     struct buf *why);

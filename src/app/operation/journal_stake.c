@@ -38,8 +38,7 @@ static enum gz_err estimate_data_loss_if_disk_fails(const struct bank *bank, con
 }
 
 /* Adds to `status` the time up to which a restore from backup would recover data. A standby server
- * does not move that time: it protects against the loss of one disk, but plays no part in a
- * restore. */
+ * is ignored here, because a restore does not use it. */
 static enum gz_err add_restorable_until_time_to_status(const struct bank                  *bank,
                                                        const struct backup_journal_health *h,
                                                        json_t                             *status)

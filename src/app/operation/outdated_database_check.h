@@ -1,6 +1,6 @@
-/* Detects a database that was replaced by an older copy. The file `.progress` on the continuous
- * backup's disk holds the row IDs of the newest record and audit line copied there. They are
- * unencrypted, because a process cannot decrypt its own continuous backup. */
+/* Detects a database that was replaced by an older copy. For this, the backup disk keeps the
+ * highest row IDs that were backed up, in the file `.progress`. That file is unencrypted, because a
+ * process cannot decrypt its own continuous backup. */
 #pragma once
 #include "app/operation/backup_journal_state.h"
 

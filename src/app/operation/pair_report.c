@@ -61,7 +61,8 @@ static json_t *encode_failover_takeover(const struct lease_takeover *t)
                           PUT("to", host_name_json(t->successor)));
 }
 
-static json_t *describe_failover_machine(const struct failover_node *m, const char *own_machine_id)
+static json_t *format_failover_machine_status(const struct failover_node *m,
+                                              const char                 *own_machine_id)
 {
     if (m->installation_id[0] == 0) return json_string("无");
     return json_sprintf("%.*s%s  版本 %s%s", machine_id_host_name_length(m->installation_id),
@@ -91,9 +92,10 @@ static json_t *describe_last_failover(const struct lease_takeover *t)
 static json_t *failover_status_as_display_lines(const struct failover_status *r)
 {
     return json_pack("[{ss so} {ss so} {ss so}]", "name", "主机", "says",
-                     describe_failover_machine(&r->lease.active, r->own_machine_id), "name", "备机",
-                     "says", describe_failover_machine(&r->lease.standby, r->own_machine_id),
-                     "name", "切换", "says", describe_last_failover(&r->last_takeover));
+                     format_failover_machine_status(&r->lease.active, r->own_machine_id), "name",
+                     "备机", "says",
+                     format_failover_machine_status(&r->lease.standby, r->own_machine_id), "name",
+                     "切换", "says", describe_last_failover(&r->last_takeover));
 }
 
 json_t *failover_status_encode(const struct failover_status *r)

@@ -71,7 +71,7 @@ static enum gz_err calculate_monthly_statistics(const struct bank *bank, struct 
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err capture_report_uuid(void *uuid, const struct record *r)
+static enum gz_err copy_uuid_if_operations_report(void *uuid, const struct record *r)
 {
     if (strcmp(r->kind, "operation.report") == 0) memcpy(uuid, r->uuid, sizeof r->uuid);
     return GZ_OK;
@@ -87,7 +87,8 @@ enum gz_err monthly_report_find_evidence_number(struct db *db, struct bytes mont
     if (date_decode(bytes_str(number), &first) != GZ_OK) return GZ_MISSING;
     (void)snprintf(number, sizeof number, MONTH_NUMBER "%.7s", (const char *)month.p);
     uuid[0] = 0;
-    TRY(search_by_event(db, BYTES_LIT("guzheng"), bytes_str(number), capture_report_uuid, uuid));
+    TRY(search_by_event(db, BYTES_LIT("guzheng"), bytes_str(number), copy_uuid_if_operations_report,
+                        uuid));
     return uuid[0] == 0 ? GZ_MISSING : GZ_OK;
 }
 
@@ -110,8 +111,8 @@ static enum gz_err record_monthly_report_if_due(const struct bank *bank, struct 
     return operation_report_record_on_chain(bank, db, &r);
 }
 
-enum gz_err monthly_report_record_next_due_on_chain(const struct bank *bank, struct db *db,
-                                                    struct time now)
+enum gz_err monthly_report_store_next_as_evidence(const struct bank *bank, struct db *db,
+                                                  struct time now)
 {
     enum gz_err e = GZ_MISSING;
     for (int back = MONTHS_SHOWN; back > 0 && e == GZ_MISSING; back--) {

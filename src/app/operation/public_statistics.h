@@ -14,8 +14,8 @@ enum gz_err public_statistics_encode(const struct bank *bank, struct db *db, str
 /* Records the monthly report for the oldest month that lacks one, once the daily report for that
  * month's last day exists. The caller then triggers publication of the record. GZ_MISSING: no
  * report is due. */
-enum gz_err monthly_report_record_next_due_on_chain(const struct bank *bank, struct db *db,
-                                                    struct time now);
+enum gz_err monthly_report_store_next_as_evidence(const struct bank *bank, struct db *db,
+                                                  struct time now);
 /* Finds the evidence number of the report for a month such as "2026-03". GZ_MISSING: there is
  * none. */
 enum gz_err monthly_report_find_evidence_number(struct db *db, struct bytes month,

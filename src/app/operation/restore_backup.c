@@ -114,20 +114,19 @@ static enum gz_err rewrite_paths_in_chain_node_config(const char *folder, const 
 static enum gz_err mark_data_folder_as_restored(const char *folder, const json_t *manifest)
 {
     char data[BACKUP_PATH_SIZE];
-    TRY(backup_manifest_restored_path(manifest, folder, "folder", data));
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "folder", data));
     return comeback_record_backup_restore(data);
 }
 
-/* Notes in the restored state file that the configured backup folder has been used before.
- * Otherwise, if that folder's disk were not mounted, the restored machine would take the folder for
- * a new one. */
+/* Makes the restored process remember that its backup folder already exists. If that folder's disk
+ * is not mounted, the process then reports this instead of starting a new, empty folder. */
 static enum gz_err save_backup_folder_id_after_restore(const char *folder, const json_t *manifest)
 {
     struct backup_state state = {0};
     char                data[BACKUP_PATH_SIZE];
     if (json_object_get(json_object_get(manifest, "stays"), "backup_folder") == NULL) return GZ_OK;
-    backup_folder_hash_path_from_manifest(manifest, state.backup_folder_id);
-    TRY(backup_manifest_restored_path(manifest, folder, "folder", data));
+    backup_folder_id_from_manifest(manifest, state.backup_folder_id);
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "folder", data));
     TRY(folder_make(data, FOLDER_MODE));
     return backup_state_write(data, &state);
 }
@@ -144,8 +143,8 @@ static enum gz_err rename_restored_config(const struct restore_target_folder *t,
     return folder_sync(t->path);
 }
 
-static enum gz_err adapt_restored_folder_for_startup(const struct restore_target_folder *t,
-                                                     const struct backup_reader         *b)
+static enum gz_err prepare_restored_folder_for_startup(const struct restore_target_folder *t,
+                                                       const struct backup_reader         *b)
 {
     /* Unlock the restored folder, because mark_data_folder_as_restored takes its own lock on it. */
     (void)flock(t->fd, LOCK_UN);
@@ -167,15 +166,15 @@ static enum gz_err find_base_backup_for_journal(const struct backup_restore_opti
     return backup_find_closest_in_time(folder, origin.owner, origin.began_ms, out);
 }
 
-static enum gz_err choose_backup(const struct backup_restore_options *o,
-                                 const struct unwrap_key *key, char out[BACKUP_PATH_SIZE],
-                                 struct buf *why)
+static enum gz_err choose_backup_to_restore(const struct backup_restore_options *o,
+                                            const struct unwrap_key             *key,
+                                            char out[BACKUP_PATH_SIZE], struct buf *why)
 {
     struct stat st;
     if (stat(o->backup_path, &st) != 0 || !S_ISDIR(st.st_mode))
         return path_join("", o->backup_path, out, BACKUP_PATH_SIZE);
     if (find_base_backup_for_journal(o, key, o->backup_path, out) == GZ_OK) return GZ_OK;
-    const enum gz_err e = backup_find_newest_if_all_of_one_process(o->backup_path, out);
+    const enum gz_err e = backup_find_newest_of_sole_process(o->backup_path, out);
     if (e != GZ_OK)
         TRY(buf_addf(why, "%s：%s", o->backup_path,
                      e == GZ_CONFLICT ? "其中有多个进程的备份，请给出备份文件"
@@ -183,9 +182,9 @@ static enum gz_err choose_backup(const struct backup_restore_options *o,
     return e;
 }
 
-/* Refuses a backup if the logged changes (the backup journal) start from a different backup in the
- * same folder. With the wrong backup some changes would be missing, and restoring only up to that
- * gap would lose data that the right backup recovers. */
+/* The backup journal logs the changes made since one particular backup. If that backup is in the
+ * same folder, any other one is refused. Restoring the other one would leave a gap before the
+ * logged changes, and so lose data. */
 static enum gz_err refuse_backup_not_matching_journal(const struct backup_restore_options *o,
                                                       const struct unwrap_key             *key,
                                                       const char *file, struct buf *why)
@@ -202,8 +201,9 @@ static enum gz_err refuse_backup_not_matching_journal(const struct backup_restor
 
 /* --- replaying the changes that were logged after the backup ---------------------------------- */
 
-/* Reads and deletes the restored file that identifies the log files with the changes made after
- * this backup. The file is secret, because anybody who has it could forge such changes. */
+/* Reads and deletes the restored file backup.mark, which says where in the backup journal the
+ * changes after this backup begin. It is deleted because its secret IDs would let anybody forge
+ * such changes. */
 static enum gz_err read_and_delete_journal_range_file(
     const char *folder, struct journal_files_at_backup_start_and_end *out)
 {
@@ -222,14 +222,15 @@ static enum gz_err find_restored_db_and_folder_paths(const char *folder, const j
 {
     char data[BACKUP_PATH_SIZE];
     static_assert(BACKUP_PATH_SIZE == PATH_MAX, "one has room for the other");
-    TRY(backup_manifest_restored_path(manifest, folder, "database", out->databases[SIDE_BUSINESS]));
-    TRY(backup_manifest_restored_path(manifest, folder, "identity_database",
-                                      out->databases[SIDE_IDENTITY]));
-    TRY(backup_manifest_restored_path(manifest, folder, "vault_folder",
-                                      out->data_folders[JOURNAL_VAULT]));
-    TRY(backup_manifest_restored_path(manifest, folder, "identity_folder",
-                                      out->data_folders[JOURNAL_IDENTITY_VAULT]));
-    TRY(backup_manifest_restored_path(manifest, folder, "folder", data));
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "database",
+                                          out->databases[SIDE_BUSINESS]));
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "identity_database",
+                                          out->databases[SIDE_IDENTITY]));
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "vault_folder",
+                                          out->data_folders[JOURNAL_VAULT]));
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "identity_folder",
+                                          out->data_folders[JOURNAL_IDENTITY_VAULT]));
+    TRY(backup_manifest_get_unpacked_path(manifest, folder, "folder", data));
     return path_join(data, "handed-in", out->data_folders[JOURNAL_UPLOADS], PATH_MAX);
 }
 
@@ -251,8 +252,9 @@ static enum gz_err reset_journal_state_in_restored_folder(const struct backup_re
                                                           const struct restored_backup        *r)
 {
     char database[BACKUP_PATH_SIZE];
-    TRY(backup_manifest_restored_path(r->backup.manifest, o->target_folder, "database", database));
-    return backup_journal_reset_state(database);
+    TRY(backup_manifest_get_unpacked_path(r->backup.manifest, o->target_folder, "database",
+                                          database));
+    return backup_journal_force_fresh_start(database);
 }
 
 static enum gz_err replay_backup_journal_after_unpack(const struct backup_restore_options *o,
@@ -358,7 +360,7 @@ enum gz_err restore_backup(const struct backup_restore_options *o, struct restor
     struct restore_target_folder t = {.path = o->target_folder, .fd = -1};
     const _Atomic bool           never = false;
     TRY(open_backup_private_key(o->private_key_path, &key, why));
-    TRY(choose_backup(o, key, out->file, why));
+    TRY(choose_backup_to_restore(o, key, out->file, why));
     TRY(backup_reader_read_label(&out->backup, out->file, why));
     TRY(backup_reader_unlock(&out->backup, &(struct envelope_decryption_key){.key = key}, why));
     TRY(create_and_lock_target_folder(&t, why));
@@ -367,14 +369,14 @@ enum gz_err restore_backup(const struct backup_restore_options *o, struct restor
     if (o->is_files_only) TRY(remove_unpacked_postgres_data(o, out->backup.manifest, why));
     TRY(replay_backup_journal_after_unpack(o, key, out, why));
     if (!o->is_files_only) {
-        /* The check for loans destroyed since the backup is needed only if the database is
-         * restored. Only the database holds the loans' encryption keys, so restored files cannot
-         * bring such a loan back. */
+        /* A restored database holds the loans' encryption keys, and so could bring back a loan that
+         * was destroyed since the backup. Restored files alone cannot, so they need no check for
+         * this. */
         if (backup_manifest_postgres_info(out->backup.manifest) != NULL)
             TRY(restore_postgres_data(o, out, why));
         TRY(check_no_loan_destroyed_since(o, out, why));
     }
-    const enum gz_err e = adapt_restored_folder_for_startup(&t, &out->backup);
+    const enum gz_err e = prepare_restored_folder_for_startup(&t, &out->backup);
     if (e != GZ_OK) TRY(buf_addf(why, "写入 %s 时出错：请检查磁盘", o->target_folder));
     t.clear_on_exit = e != GZ_OK;
     return e;

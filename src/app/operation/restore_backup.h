@@ -1,6 +1,6 @@
-/* Restores a backup into an empty folder. The database schema is migrated only if changes made
- * since the backup are replayed, so an older version of the program can run on its own restored
- * backup. */
+/* Restores a backup into an empty folder. The database schema is not upgraded, so the program
+ * version that made the backup can still run on it. The exception is a restore that also replays
+ * later changes. */
 #pragma once
 #include "app/operation/backup_reader.h"
 #include "app/operation/backup_journal_replay.h"
@@ -37,8 +37,7 @@ void restored_backup_fini(struct restored_backup *r);
  * unchanged, and *why has a message. GZ_CONFLICT: the folder is not empty, or belongs to another
  * user. GZ_ERASED: a loan was destroyed since the backup. For other errors see backup_reader.h and
  * backup_journal_replay.h.
- * A restored bank publishes no records until an operator confirms the restore. If the backup
- * journal (the changes since the backup) has files, writes are refused unless it was replayed or
- * abandoned. */
+ * A restored bank sends no records to the chain until an operator confirms the restore. It also
+ * refuses writes while changes logged since the backup have been neither replayed nor discarded. */
 enum gz_err restore_backup(const struct backup_restore_options *o, struct restored_backup *out,
                            struct buf *why);

@@ -14,8 +14,7 @@ enum { MARK_NAME_SIZE = ALARM_SUBJECT_SIZE + 64, SAVE_AGAIN_MS = 10 * 1000 };
 struct alarm_notification_run {
     struct alarm_notification_sender *m;
     int64_t                           now_s;
-    /* Each recipient's staff roles, and who has been notified of each alarm. Both come from the
-     * file alarm-messages.json. */
+    /* Each recipient's staff roles, and the record of who has been notified of each alarm. */
     json_t                           *roles, *alarm_states;
     struct alarm_list                 list;
     struct alarm_digest_entry        *lines; /* room for one message entry per alarm in `list` */

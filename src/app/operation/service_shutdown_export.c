@@ -196,9 +196,9 @@ static enum gz_err export_customer_package(struct shutdown_export_state *x, cons
     return json_put(x->remarks, name, json_string(e == GZ_OK ? remark : " ! 未能生成"));
 }
 
-static enum gz_err export_and_list_loan_customer(struct shutdown_export_state     *x,
-                                                 const struct loan_facts          *f,
-                                                 const struct person_role_in_loan *customer)
+static enum gz_err export_customer_and_add_to_list(struct shutdown_export_state     *x,
+                                                   const struct loan_facts          *f,
+                                                   const struct person_role_in_loan *customer)
 {
     uint8_t            person[PERSON_HASH_SIZE];
     char               hex[2 * PERSON_HASH_SIZE + 1], file[sizeof hex + sizeof "customers/.html"];
@@ -223,15 +223,15 @@ static enum gz_err export_customers_of_loan(struct shutdown_export_state *x,
         struct person_role_in_loan who;
         if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &who)) continue;
         has_customer = true;
-        TRY(export_and_list_loan_customer(x, f, &who));
+        TRY(export_customer_and_add_to_list(x, f, &who));
     }
     if (has_customer || number.n == 0) return GZ_OK;
     x->totals.loans_without_customer++;
     return buf_add_str(&x->retained_list, "  ! 没有带证件号码的当事人记录，须人工交付\n");
 }
 
-static enum gz_err export_retention_date_and_customer_packages(struct shutdown_export_state *x,
-                                                               const struct matter          *m)
+static enum gz_err export_loan_retention_and_packages(struct shutdown_export_state *x,
+                                                      const struct matter          *m)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct retention                         r;
@@ -258,7 +258,7 @@ static enum gz_err export_all_loans(struct shutdown_export_state *x)
     enum gz_err   e;
     while ((e = matter_next(x->inputs->db, m.id, &m)) == GZ_OK) {
         const struct shutdown_export_totals before = x->totals;
-        TRY(export_retention_date_and_customer_packages(x, &m));
+        TRY(export_loan_retention_and_packages(x, &m));
         if (x->totals.failed_packages > before.failed_packages)
             TRY(buf_addf(&x->problems, "事项 %s 证据包未能生成\n", m.handle));
         if (x->totals.loans_retention_unknown > before.loans_retention_unknown)
@@ -276,9 +276,9 @@ static enum gz_err copy_id_if_export_report(void *id, const struct record *r)
     return GZ_OK;
 }
 
-/* Looks up the export reports export-1, export-2 and so on, until wanted_number is found or no more
- * exist. report_id receives the record ID of the last report found. If wanted_number is empty,
- * `number` receives the first unused report number. */
+/* Looks for the export report wanted_number by trying export-1, export-2 and so on. report_id
+ * receives its record ID. If wanted_number is empty, report_id receives the newest report's ID, and
+ * `number` the first unused report number. */
 static enum gz_err find_export_report_by_number(struct db *db, struct bytes wanted_number,
                                                 char number[EXPORT_NUMBER_SIZE],
                                                 char report_id[ENTRY_ID_SIZE + 1])
@@ -355,7 +355,7 @@ enum gz_err service_shutdown_write_export(const struct shutdown_package_inputs *
     return record_export_report_as_evidence(&x, report);
 }
 
-enum gz_err service_shutdown_find_export_report(const struct bank *bank, struct db *db,
+enum gz_err service_shutdown_read_export_totals(const struct bank *bank, struct db *db,
                                                 struct bytes                   number,
                                                 struct shutdown_export_totals *out)
 {

@@ -33,6 +33,6 @@ enum gz_err service_shutdown_write_export(const struct shutdown_package_inputs *
                                           const char *folder, json_t **report);
 /* Reads the export report with this number, or the newest if `number` is empty. GZ_MISSING: there
  * is none. */
-enum gz_err service_shutdown_find_export_report(const struct bank *bank, struct db *db,
+enum gz_err service_shutdown_read_export_totals(const struct bank *bank, struct db *db,
                                                 struct bytes                   number,
                                                 struct shutdown_export_totals *out);

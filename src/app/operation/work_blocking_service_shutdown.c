@@ -34,7 +34,7 @@ static enum gz_err count_unfinished_cases_and_filings(struct db *db, int64_t *bl
     for (enum filing_state state = FILING_READY; state < FILING_FILED; state++)
         TRY(filing_list_in_state(db, state, increment_unfinished_filing_count, &filings));
     TRY(add_shutdown_blockers("法院未收件的申请", filings, blocker_count, description));
-    TRY(metrics_oldest_unpublished_record_time(db, &unpublished_ms));
+    TRY(metrics_time_of_oldest_record_not_cosigned(db, &unpublished_ms));
     return add_shutdown_blockers("未固证的记录至少", unpublished_ms != 0, blocker_count,
                                  description);
 }
@@ -51,7 +51,7 @@ enum gz_err count_work_blocking_service_shutdown(const struct bank *bank, struct
     if (step == EXIT_SHUT)
         return count_unfinished_cases_and_filings(db, blocker_count, description);
     if (step != EXIT_EXPORTED && step != EXIT_DELETED) return GZ_OK;
-    const enum gz_err e = service_shutdown_find_export_report(bank, db, export_number, &report);
+    const enum gz_err e = service_shutdown_read_export_totals(bank, db, export_number, &report);
     if (e == GZ_MISSING || (e == GZ_OK && !report.is_final)) {
         *blocker_count = 1;
         return buf_add_str(description, "“依据编号”须为终止服务后的导出报告的编号");

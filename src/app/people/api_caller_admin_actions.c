@@ -22,7 +22,7 @@ struct api_caller_change {
 
 /* --- proposing an API caller's access terms --------------------------------------------------- */
 
-static enum gz_err refuse_source_system_already_taken(void *ctx, const struct caller *other)
+static enum gz_err refuse_source_owned_by_other_caller(void *ctx, const struct caller *other)
 {
     struct api_caller_change *x = ctx;
     struct bytes              rest = bytes_str(x->caller.proposal.access.sources), source;
@@ -47,7 +47,7 @@ static enum gz_err propose_api_caller_rights_and_quotas(struct api_caller_change
 {
     TRY(api_caller_form_read_rights_and_quotas(x->form, &x->caller.proposal, x->why));
     x->caller.has_proposal = true;
-    return api_caller_list(x->db, refuse_source_system_already_taken, x);
+    return api_caller_list(x->db, refuse_source_owned_by_other_caller, x);
 }
 
 /* --- proposing and revoking an API caller's keys ---------------------------------------------- */
@@ -257,7 +257,7 @@ const struct api_caller_action *api_caller_action_find(struct bytes action_key)
     return NULL;
 }
 
-static enum gz_err count_caller_history_event(void *count, const struct api_caller_event *e)
+static enum gz_err increment_history_event_count(void *count, const struct api_caller_event *e)
 {
     (void)e;
     ++*(int64_t *)count;
@@ -269,7 +269,7 @@ static enum gz_err count_caller_history_event(void *count, const struct api_call
 static enum gz_err read_caller_revision_number(struct db *db, const char *name, int64_t *out)
 {
     *out = 0;
-    return api_caller_event_list(db, name, count_caller_history_event, out);
+    return api_caller_event_list(db, name, increment_history_event_count, out);
 }
 
 static enum gz_err refuse_self_approval_or_stale_revision(const struct api_caller_change         *x,

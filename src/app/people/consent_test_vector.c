@@ -79,7 +79,7 @@ static json_t *run_consent_event(struct consent_test_state *l, struct event_fiel
     struct consent_event_side_effects effects = {0}, stops = {0};
     const struct consent_event        e = read_consent_event(r);
     int64_t                           number =
-        e.kind == CONSENT_ANSWER_REQUEST ? event_field_take_integer_count(r, "number") : 0;
+        e.kind == CONSENT_ANSWER_REQUEST ? event_field_take_nonnegative_integer(r, "number") : 0;
     if (!event_fields_all_valid(r)) return event_refusal_to_json(STEP_FORM);
     c->request = l->requests[number <= l->requests_n ? number : 0];
     const enum event_refusal refusal = consent_handle_event(c, &e, &effects);

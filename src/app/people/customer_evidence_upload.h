@@ -16,7 +16,7 @@ bool        is_evidence_uploaded_by_customer(const struct loan_facts          *f
 struct customer_evidence_upload {
     const struct bank                *bank;
     struct db                        *db;
-    /* The loan's records, which must include those that are not yet published. */
+    /* The loan's records, including those that are not yet on the chain. */
     const struct loan_facts          *facts;
     const struct person_role_in_loan *customer;
     const char                       *title; /* The file's title, which may be "". */

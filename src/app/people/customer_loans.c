@@ -12,14 +12,14 @@ static bool contains_loan_id(const int64_t *ids, size_t n, int64_t id)
     return false;
 }
 
-static void add_loan_once(struct customer_loans *l, int64_t id)
+static void add_loan_id_if_absent(struct customer_loans *l, int64_t id)
 {
     if (l->n < COUNT_OF(l->ids) && !contains_loan_id(l->ids, l->n, id)) l->ids[l->n++] = id;
 }
 
 static enum gz_err add_customer_loan_to_list(void *list, const struct person_loan *p)
 {
-    add_loan_once(list, p->matter_id);
+    add_loan_id_if_absent(list, p->matter_id);
     return GZ_OK;
 }
 
@@ -35,7 +35,7 @@ enum gz_err customer_loans_list(struct db *db, const uint8_t person[PERSON_HASH_
         TRY(loan_index_find(db, visit.firm_hashes[i], found.ids, COUNT_OF(found.ids), &found.n));
     for (size_t i = 0; i < found.n; i++) {
         TRY(joined_matter_loan(db, found.ids[i], &found.ids[i]));
-        add_loan_once(out, found.ids[i]);
+        add_loan_id_if_absent(out, found.ids[i]);
     }
     return GZ_OK;
 }

@@ -7,7 +7,7 @@
 struct customer_message_webhook {
     /* The URL of the server of the bank's app, without the path. "": no messages are sent. */
     const char         *url;
-    /* The base URL as it is entered into the signature of each webhook request. */
+    /* The base URL that each webhook request's signature covers. */
     const char         *signed_base_url;
     struct signer      *signer;
     struct http_client *http;

@@ -21,8 +21,8 @@ static void read_evidence_objection(struct event_field_reader *r, struct defenda
         points[e->points_n] =
             event_field_as_choice_index(r, json_array_get(list, e->points_n), aspects);
     e->points = points;
-    e->disputed_item = event_field_take_integer_count(r, "item");
-    e->evidence_items_n = event_field_take_integer_count(r, "items");
+    e->disputed_item = event_field_take_nonnegative_integer(r, "item");
+    e->evidence_items_n = event_field_take_nonnegative_integer(r, "items");
 }
 
 static void read_defendant_submission_event(struct event_field_reader *r, struct defendant_event *e)
@@ -62,7 +62,7 @@ static struct defendant_event read_party_event(struct event_field_reader *r)
     case PARTY_ADMIT:
     case PARTY_DECIDE: e.is_granted = event_field_take_flag(r, "granted"); [[fallthrough]];
     case PARTY_WITHDRAW_DOCUMENT:
-    case PARTY_FORWARD: e.document_number = event_field_take_integer_count(r, "paper"); break;
+    case PARTY_FORWARD: e.document_number = event_field_take_nonnegative_integer(r, "paper"); break;
     case PARTY_CLOSE: break;
     default: read_defendant_submission_event(r, &e);
     }

@@ -79,7 +79,8 @@ enum gz_err known_branches_read(struct known_branches *u, struct db *db, const j
     return GZ_OK;
 }
 
-bool known_branches_is_confirmed_name(const struct known_branches *u, struct bytes branch_name)
+bool known_branches_is_in_contracts_or_config(const struct known_branches *u,
+                                              struct bytes                 branch_name)
 {
     const char *lender;
     json_t     *value;
@@ -158,7 +159,7 @@ struct nearest_branch_name known_branches_find_nearest(const struct known_branch
 enum gz_err known_branches_warn_if_unknown(const struct known_branches *u, struct bytes unit,
                                            struct buf *out)
 {
-    if (known_branches_is_confirmed_name(u, unit)) return GZ_OK;
+    if (known_branches_is_in_contracts_or_config(u, unit)) return GZ_OK;
     const char *nearest = known_branches_find_nearest(u, unit).name;
     TRY(buf_addf(out, "“%.*s”未见于借款合同或诉讼设置", (int)unit.n, (const char *)unit.p));
     if (nearest != NULL) TRY(buf_add_all(out, "（最接近的是“", nearest, "”）"));

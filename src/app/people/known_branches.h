@@ -28,7 +28,8 @@ void        known_branches_fini(struct known_branches *u);
  * settings for suits (`settings`, which may be NULL). */
 enum gz_err known_branches_read(struct known_branches *u, struct db *db, const json_t *settings);
 
-bool known_branches_is_confirmed_name(const struct known_branches *u, struct bytes branch_name);
+bool known_branches_is_in_contracts_or_config(const struct known_branches *u,
+                                              struct bytes                 branch_name);
 
 struct nearest_branch_name {
     /* The name of the known branch or sub-branch that is closest to the typed name. NULL: none is

@@ -40,7 +40,7 @@ static struct party_sign_in_event read_party_sign_in_event(struct event_field_re
 }
 
 static enum gz_err read_test_vector_parties(const json_t *test_vector, struct arena *arena,
-                                            struct parties_tickets_and_agents *h)
+                                            struct party_sign_in_state *h)
 {
     struct event_field_reader  r = {test_vector, .arena = arena};
     const json_t              *list = NULL;
@@ -59,7 +59,7 @@ static enum gz_err read_test_vector_parties(const json_t *test_vector, struct ar
     return r.has_error ? GZ_MALFORMED : GZ_OK;
 }
 
-static json_t *describe_party_or_agent_access_as_json(struct accessible_loan_or_case s)
+static json_t *format_accessible_case_and_role(struct accessible_loan_or_case s)
 {
     if (s.party != NULL)
         return json_sprintf("%.*s %.*s", (int)s.party->matter.n, s.party->matter.p,
@@ -74,7 +74,7 @@ static json_t *party_sign_in_result_json(const struct party_sign_in_result *a)
                                          "asked", "live",   "ended"};
     json_t                  *sees = json_array();
     for (size_t i = 0; i < a->accessible_n; i++)
-        json_array_append_new(sees, describe_party_or_agent_access_as_json(a->accessible[i]));
+        json_array_append_new(sees, format_accessible_case_and_role(a->accessible[i]));
     return json_pack("{ss so so}", "state", states[a->state], "sees", sees, "acts",
                      event_effects_to_json(effect_codes, a->effects.of, a->effects.n));
 }
@@ -82,10 +82,10 @@ static json_t *party_sign_in_result_json(const struct party_sign_in_result *a)
 enum gz_err party_sign_in_test_vector_run(const json_t *test_vector, struct arena *arena,
                                           json_t *step_results)
 {
-    const json_t                     *events = json_object_get(test_vector, "events");
-    const size_t                      n = json_array_size(events);
-    struct parties_tickets_and_agents h = {.tickets = arena_array(arena, n + 1, sizeof *h.tickets),
-                                           .agents = arena_array(arena, n + 1, sizeof *h.agents)};
+    const json_t              *events = json_object_get(test_vector, "events");
+    const size_t               n = json_array_size(events);
+    struct party_sign_in_state h = {.tickets = arena_array(arena, n + 1, sizeof *h.tickets),
+                                    .agents = arena_array(arena, n + 1, sizeof *h.agents)};
     TRY(read_test_vector_parties(test_vector, arena, &h));
     struct party_sign_in_result a = {
         .accessible = arena_array(arena, h.parties_n + n + 1, sizeof *a.accessible)};

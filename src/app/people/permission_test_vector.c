@@ -34,16 +34,15 @@ static struct permission_target read_permission_target(const json_t *target_json
     return target;
 }
 
-static enum gz_err check_action_preconditions_in_test_vector(const json_t *test_vector,
-                                                             const struct permission_request *p,
-                                                             enum permission_verdict         *out)
+static enum gz_err check_training_reason_and_totp(const json_t                    *test_vector,
+                                                  const struct permission_request *p,
+                                                  enum permission_verdict         *out)
 {
-    struct event_field_reader            who = {.object = json_object_get(test_vector, "who")};
-    struct user_training_reason_and_totp facts = {.reason =
-                                                      json_member_bytes(test_vector, "reason")};
-    struct time                          earlier[LINE_LIST_MAX];
-    const json_t                        *at;
-    size_t                               n;
+    struct event_field_reader     who = {.object = json_object_get(test_vector, "who")};
+    struct sensitive_action_facts facts = {.reason = json_member_bytes(test_vector, "reason")};
+    struct time                   earlier[LINE_LIST_MAX];
+    const json_t                 *at;
+    size_t                        n;
     TRY(time_decode(bytes_str(json_member_str(test_vector, "at")), &facts.now));
     if (event_has_field(&who, "trained"))
         facts.trained_until = event_field_take_date(&who, "trained");
@@ -96,8 +95,7 @@ enum gz_err permission_test_vector_run(const json_t *test_vector, json_t **out)
     const struct permission_target thing = read_permission_target(
         target_json, json_object_get(who, "account"), permission_of(p.act)->other_than);
     enum permission_verdict verdict = permission_check(&p, target_json == NULL ? NULL : &thing);
-    if (verdict == VERDICT_ALLOWED)
-        TRY(check_action_preconditions_in_test_vector(test_vector, &p, &verdict));
+    if (verdict == VERDICT_ALLOWED) TRY(check_training_reason_and_totp(test_vector, &p, &verdict));
     if (verdict != VERDICT_ALLOWED)
         return make_test_answer_json("refused", permission_verdict_name(verdict), out);
     return make_test_answer_json("shows", shown[permission_personal_data_visibility(&p)], out);
@@ -113,7 +111,7 @@ enum gz_err small_group_suppression_test_run(const json_t *test_vector, json_t *
     json_array_foreach(groups, i, group) {
         struct event_field_reader r = {.object = group};
         (void)event_field_take_text(&r, "name");
-        persons[i] = event_field_take_integer_count(&r, "persons");
+        persons[i] = event_field_take_nonnegative_integer(&r, "persons");
         if (!event_fields_all_valid(&r)) return GZ_MALFORMED;
     }
     const bool has_total =

@@ -45,13 +45,13 @@ bool some_users_sign_in_with_totp(void)
     return people_are_named() || has_second_factors;
 }
 
-enum gz_err require_real_name_accounts(struct db *db, struct time now)
+enum gz_err store_that_real_names_are_required(struct db *db, struct time now)
 {
     struct dormant_account_check_dates sweep;
     TRY(dormant_account_check_get_dates(db, &sweep));
     if (sweep.checks_start_day != 0) return GZ_OK;
     DB_BEGIN(db);
-    TRY(dormant_account_checks_begin(db, date_to_days(date_in_beijing(now))));
+    TRY(dormant_account_check_set_start_day(db, date_to_days(date_in_beijing(now))));
     return db_commit(db);
 }
 
@@ -125,8 +125,8 @@ bool staff_has_real_name_account(const struct staff_member *s)
     return people_are_named() && staff_has_second_factor(s);
 }
 
-enum gz_err staff_register_sign_in_success_or_failure(struct db *db, struct staff_member *s,
-                                                      bool is_successful, struct time now)
+enum gz_err staff_record_sign_in_attempt(struct db *db, struct staff_member *s, bool is_successful,
+                                         struct time now)
 {
     DEFER(staff_change_context_fini) struct staff_change_context o = {.db = db, .now = now};
     DEFER(buf_fini) struct buf                                   why = {0};
@@ -163,8 +163,8 @@ enum gz_err user_security_use_totp_code(struct db *db, struct user_security_stat
     if (verdict == TOTP_MALFORMED) return refuse(why, GZ_DENIED, "动态口令为 6 位数字");
     if (verdict == TOTP_ALREADY_USED)
         return refuse(why, GZ_DENIED, "该动态口令已使用：请等待手机显示下一个");
-    TRY(staff_register_sign_in_success_or_failure(db, &s, verdict == TOTP_GOOD, now));
-    if (verdict == TOTP_GOOD) TRY(session_set_one_time_code_time(db, a->session, now.s));
+    TRY(staff_record_sign_in_attempt(db, &s, verdict == TOTP_GOOD, now));
+    if (verdict == TOTP_GOOD) TRY(session_set_last_valid_totp_time(db, a->session, now.s));
     TRY(db_commit(db));
     if (verdict != TOTP_GOOD)
         return refuse(why, GZ_DENIED, "动态口令错误：连续错误 5 次将锁定账号");

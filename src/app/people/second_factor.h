@@ -16,15 +16,15 @@ void        real_name_login_configure(bool requires_real_names, const struct vau
 /* Sets the database pool from which people_refresh reads whether real-name accounts (`people:
  * named`) have become required. The pool is not copied. */
 void        real_name_login_set_database_pool(struct db_pool *pool);
-/* Reloads the sign-in mode from the database, unless real-name accounts (`people: named`) are
- * already required. Every entry point calls this before it admits a user. If the database cannot be
- * read, the last known mode stays. */
+/* Checks in the database whether staff sign-in has begun to require one-time codes or real-name
+ * accounts (`people: named`). Call it before admitting a user. If the database cannot be read, the
+ * last known requirements stay. */
 void        people_refresh(void);
 /* Returns whether at least some users sign in with a one-time code. */
 bool        some_users_sign_in_with_totp(void);
 /* Permanently records that real-name accounts (`people: named`) are now required, in its own
  * transaction. */
-enum gz_err require_real_name_accounts(struct db *db, struct time now);
+enum gz_err store_that_real_names_are_required(struct db *db, struct time now);
 
 /* The parts of the issuer name that authenticator apps show. It identifies the installation,
  * because some apps overwrite an entry with the same name. */
@@ -57,8 +57,8 @@ bool        staff_has_second_factor(const struct staff_member *s);
 bool        staff_has_real_name_account(const struct staff_member *s);
 /* Counts a successful or failed sign-in attempt and stores *s, in the caller's transaction. Does
  * nothing for an account that is locked or not in use. */
-enum gz_err staff_register_sign_in_success_or_failure(struct db *db, struct staff_member *s,
-                                                      bool is_successful, struct time now);
+enum gz_err staff_record_sign_in_attempt(struct db *db, struct staff_member *s, bool is_successful,
+                                         struct time now);
 /* Reads a user's security state, such as the expiry of the required training, into *out. The
  * members that come from the session are not filled. */
 enum gz_err user_security_state_read(struct db *db, const struct account *who,

@@ -30,7 +30,9 @@ static struct settlement_event read_settlement_event(struct event_field_reader *
     case SETTLEMENT_AGREE:
         e.suit = event_field_as_choice_index(r, event_field_take_json_value(r, "suit"), suits);
         [[fallthrough]];
-    case SETTLEMENT_REFUSE: e.offer_number = event_field_take_integer_count(r, "number"); break;
+    case SETTLEMENT_REFUSE:
+        e.offer_number = event_field_take_nonnegative_integer(r, "number");
+        break;
     case SETTLEMENT_FULFIL:
     case SETTLEMENT_BREACH: e.paid = event_field_take_money(r, "paid"); break;
     case SETTLEMENT_LAPSE: break;

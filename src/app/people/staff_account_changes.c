@@ -58,8 +58,9 @@ bool staff_has_password(const struct staff_member *s)
     return s->account.password[0] == '$';
 }
 
-enum gz_err staff_claim_login_name(struct db *db, const char *name, const char *person,
-                                   struct staff_member *out, struct buf *why)
+enum gz_err staff_prepare_account_for_login_name(struct db *db, const char *name,
+                                                 const char *person, struct staff_member *out,
+                                                 struct buf *why)
 {
     const enum gz_err e = staff_account_get(db, bytes_str(name), out);
     if (e != GZ_MISSING) TRY(e);
@@ -222,8 +223,8 @@ static enum gz_err deactivate_account_if_unused(struct staff_change_context *o,
         s->account.is_disabled = true;
         return account_update(o->db, &s->account);
     }
-    /* Sign-ins were not recorded before real-name accounts became required (`people: named`), so an
-     * account's inactivity counts from that switch. */
+    /* Sign-ins are recorded only since real-name accounts became required. So no account counts as
+     * dormant until DORMANT_AFTER_DAYS have passed since then. */
     if (account_is_active_or_locked(&s->lifecycle) && named_days < DORMANT_AFTER_DAYS) return GZ_OK;
     if (account_is_last_administrator(&o->roster, &s->lifecycle)) return GZ_OK;
     const enum gz_err e =
@@ -247,6 +248,6 @@ enum gz_err staff_mark_dormant_accounts(struct db *db, struct time now)
     struct staff_member *all = (void *)list.p;
     for (size_t i = 0; i < list.n / sizeof *all; i++)
         TRY(deactivate_account_if_unused(&o, &all[i], named_days));
-    TRY(dormant_account_check_mark_done(db, today));
+    TRY(dormant_account_check_set_last_run_day(db, today));
     return db_commit(db);
 }

@@ -34,19 +34,19 @@ void        staff_change_context_fini(struct staff_change_context *o);
  * GZ_CONFLICT with *why: the event is refused. */
 enum gz_err staff_apply_account_event(struct staff_change_context *o, struct staff_member *s,
                                       struct account_event e, struct buf *why);
-/* Prepares *out for a first administrator or an invited person. *out is a new account, or the
- * person's account from before the switch to real-name accounts. GZ_CONFLICT with *why: the login
- * name belongs to someone else. */
-enum gz_err staff_claim_login_name(struct db *db, const char *name, const char *person,
-                                   struct staff_member *out, struct buf *why);
+/* Checks that a new staff member may use this login name, and prepares the account in *out. If the
+ * person already had an account before real names became required, it is reused. GZ_CONFLICT with
+ * *why: the login name belongs to someone else. */
+enum gz_err staff_prepare_account_for_login_name(struct db *db, const char *name,
+                                                 const char *person, struct staff_member *out,
+                                                 struct buf *why);
 /* Returns whether the account has a password hash or the placeholder for an LDAP password. An
  * account with neither has never been usable. */
 bool        staff_has_password(const struct staff_member *s);
 /* Hashes a typed activation code, ignoring case, spaces and hyphens. */
 struct hash activation_code_hash(struct bytes typed);
 
-/* Marks unused accounts as dormant, and disables accounts from before the switch to real-name
- * accounts after FORMER_ACCOUNT_DAYS. It runs once a day, in its own transaction, and only with
- * `people: named`. The last administrator of a role never becomes dormant, because nobody could
- * reset two dormant administrators. */
+/* Marks unused accounts as dormant, once a day, if real-name accounts are required. A role's last
+ * administrator is exempt, because nobody could reset two dormant administrators. Accounts from
+ * before that requirement are disabled after FORMER_ACCOUNT_DAYS. Runs its own transaction. */
 enum gz_err staff_mark_dormant_accounts(struct db *db, struct time now);

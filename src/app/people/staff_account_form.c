@@ -47,13 +47,14 @@ static enum gz_err check_name_length_and_characters(struct form_value *v)
 
 /* Refuses a sub-branch that was closed, or whose name is probably a misspelling of a known one. Any
  * other unknown name is accepted, and the approver sees a warning. */
-static enum gz_err check_sub_branch(struct form_value *v, const struct known_branches *units,
-                                    bool is_new)
+static enum gz_err reject_closed_or_misspelt_sub_branch(struct form_value           *v,
+                                                        const struct known_branches *units,
+                                                        bool                         is_new)
 {
     DEFER(buf_fini) struct buf message = {0};
     const int                  n = (int)v->text.n;
     const char                *unit = (const char *)v->text.p;
-    if (known_branches_is_confirmed_name(units, v->text) ||
+    if (known_branches_is_in_contracts_or_config(units, v->text) ||
         json_object_getn(units->from_accounts, unit, v->text.n) != NULL)
         return GZ_OK;
     const struct bytes successor =
@@ -83,9 +84,9 @@ static bool strip_new_sub_branch_suffix(struct bytes *unit)
     return false;
 }
 
-/* Validates the name of a staff member's branch, sub-branch or court. A suffix of the branch's full
- * name would grant access to the whole branch. Such a name is replaced by the top-level unit's
- * name, so that the approver notices this. */
+/* Validates the name of a staff member's branch, sub-branch or court. Typing only the end of the
+ * branch's full name would give access to the whole branch. Such input is therefore stored as the
+ * branch itself, so that the approver sees what is being granted. */
 static enum gz_err validate_branch_or_court_name(struct form_value *v, bool is_new)
 {
     const struct staff_organisation *site = v->form->ctx;
@@ -97,7 +98,8 @@ static enum gz_err validate_branch_or_court_name(struct form_value *v, bool is_n
         return form_reject_value(v, "不是本平台的法院代字：请填写如 鲁9902");
     if (!site->is_court && bytes_ends(name, v->text) && bytes_ends(name, site->top_unit))
         return form_set_value(v, json_stringn((const char *)site->top_unit.p, site->top_unit.n));
-    return site->units == NULL ? GZ_OK : check_sub_branch(v, site->units, is_new);
+    return site->units == NULL ? GZ_OK
+                               : reject_closed_or_misspelt_sub_branch(v, site->units, is_new);
 }
 
 static enum gz_err validate_staff_branch_field(struct form_value *v)
@@ -176,9 +178,9 @@ static void add_staff_role_field(struct form *form, const struct staff_organisat
 static void add_staff_branch_field(struct form *form, const struct staff_organisation *organisation,
                                    const struct staff_member *existing_staff)
 {
-    static const struct form_condition if_other = {"unit", {OTHER_UNIT}};
-    enum role                          chosen = ROLE_NOBODY;
-    const bool                         is_chosen =
+    static const struct form_field_display_condition if_other = {"unit", {OTHER_UNIT}};
+    enum role                                        chosen = ROLE_NOBODY;
+    const bool                                       is_chosen =
         role_parse_account_role(json_member_str(form->values, "role"), &chosen) == GZ_OK;
     const bool is_offered = organisation->units != NULL && form->body == NULL;
     DEFER(json_unref)
@@ -292,7 +294,7 @@ enum gz_err staff_invite(struct staff_change_context *o, const struct staff_form
     if (e == GZ_OK && strcmp(s.lifecycle.number, a->event.number) != 0)
         return refuse_all(why, GZ_CONFLICT, a->person, "已有工号为 ", s.lifecycle.number,
                           " 的账号，两个工号仅开头的 0 不同：一人只能有一个账号");
-    TRY(staff_claim_login_name(o->db, a->name, a->person, &s, why));
+    TRY(staff_prepare_account_for_login_name(o->db, a->name, a->person, &s, why));
     s.lifecycle.trained_until = a->event.trained_until;
     return staff_apply_account_event(o, &s, a->event, why);
 }

@@ -10,9 +10,9 @@ struct staff_organisation {
     bool         is_court;
     /* The name of the top-level branch or court, to which the administrators belong. */
     struct bytes top_unit;
-    /* Given the name of a staff member's organisational unit, returns the full name of its court or
-     * bank branch. For an unknown court it returns the same as for an empty name. If this callback
-     * is NULL, there is only the top-level unit. */
+    /* Returns the full name of the court or bank branch to which `unit` (such as a sub-branch)
+     * belongs. An unknown court gives the same result as "". The callback is NULL if there are no
+     * sub-units. */
     struct bytes (*branch_or_court_name)(void *ctx, struct bytes unit);
     void                        *ctx;
     /* The bank's known branches and sub-branches. NULL at a court, and while the first
@@ -35,9 +35,9 @@ enum gz_err staff_form_read(const struct staff_organisation *organisation,
 /* Appends the labels of the staff roles at this bank or court, joined by `separator`. */
 enum gz_err staff_append_role_labels(const struct staff_organisation *organisation,
                                      const char *separator, struct buf *out);
-/* Selects whether staff_find_by_staff_number searches current or departed staff. That search also
- * accepts a matching name with a number that lacks leading zeros, which spreadsheets drop. It
- * returns GZ_MISSING if no account matches. */
+/* Whether to search current or departed staff. staff_find_by_staff_number also accepts a number
+ * without its leading zeros, which spreadsheets drop, if the person's name matches. GZ_MISSING: no
+ * account matches. */
 enum staff_employment_status { STAFF_CURRENT, STAFF_DEPARTED };
 enum gz_err staff_find_by_staff_number(const struct staff_change_context *o,
                                        const struct staff_form_answers   *a,

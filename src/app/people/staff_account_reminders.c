@@ -34,7 +34,7 @@ enum gz_err staff_add_account_reminders(struct db *db, const struct account *use
     TRY(staff_visit_emergency_resets_since(db, now.s - EMERGENCY_RESET_NOTICE_S,
                                            add_emergency_reset_reminder, list));
     if (account_role_allows(user, ACT_ACCOUNT_READ))
-        TRY(staff_count_pending_and_locked(db, now.s, &n));
+        TRY(staff_count_pending_and_locked_accounts(db, now.s, &n));
     if (n.pending_requests > 0 && account_role_allows(user, ACT_ACCOUNT_ALLOW))
         TRY(json_append(
             list, json_sprintf("“人员与权限”中有 %d 项申请待审批。", (int)n.pending_requests)));

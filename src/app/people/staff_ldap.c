@@ -115,9 +115,9 @@ void staff_ldap_stop_monitoring(void)
 
 /* --- checking a password ---------------------------------------------------------------------- */
 
-/* Takes one of the limited slots for a password check, and lists the LDAP servers with the working
- * ones first. While all servers fail, one check at a time finds out whether they are back, and the
- * others are refused at once. */
+/* Takes one of the limited slots for a password check. `order` receives the LDAP servers, the
+ * working ones first. While all servers are down, only one check may run at a time, and further
+ * ones are refused at once. */
 static enum gz_err acquire_password_check_slot(size_t order[DIRECTORY_SERVERS_MAX], struct buf *why)
 {
     const int64_t until_ms = clock_monotonic_ms() + PLACE_WAIT_MS;

@@ -14,8 +14,9 @@ enum { TEMPLATE_COLUMNS = 7, REMARKS_LISTED = 100 };
 #define TEMPLATE_HELP "填写说明"
 #define EXAMPLE_MARK  "（示例）"
 
-/* The definitions below describe the staff list's columns to the parser for batch files. That
- * parser needs a unique "event number" for each row, so the staff number (工号) is used. */
+/* The staff list is read by the same parser as files of evidence records, and these definitions
+ * describe its columns. The parser needs a unique key for each row, so the staff number (工号) is
+ * used. */
 #define HEADER(text)                                                                               \
     {                                                                                              \
         (const uint8_t *)(text), sizeof(text) - 1                                                  \
@@ -274,7 +275,7 @@ static enum gz_err refuse_staff_file(const char *cause, struct buf *why)
     return refuse_all(why, GZ_MALFORMED, "名单未导入：", cause);
 }
 
-static enum gz_err refuse_staff_header(const struct batch_text *text, struct buf *why)
+static enum gz_err report_invalid_header_row(const struct batch_text *text, struct buf *why)
 {
     struct batch_header_location head;
     TRY(batch_head_find_header_row(&text->mapping, text->rows, &head));
@@ -313,7 +314,8 @@ static enum gz_err import_staff_rows(struct staff_import *x, struct row_reader *
     }
     if (x->errors.n > 0) {
         TRY(buf_addf(why, "名单未导入：%u 行有误，请更正后重新上传整份名单。", x->errors.n));
-        return append_error_else_refusal_code(append_row_messages(&x->errors, why), GZ_MALFORMED);
+        return refusal_code_unless_append_failed(append_row_messages(&x->errors, why),
+                                                 GZ_MALFORMED);
     }
     return x->invited + x->trained + x->unchanged + x->departed > 0
                ? GZ_OK
@@ -343,7 +345,8 @@ static enum gz_err append_import_summary(const struct staff_import *x, struct bu
     if (x->departed > 0) TRY(buf_addf(out, "%u 人已离职或停用，已跳过。", x->departed));
     TRY(append_ignored_column_names(x->mapping->head, out));
     json_object_foreach(x->units, unit, value) {
-        if (known_branches_is_confirmed_name(x->organisation->units, bytes_str(unit))) continue;
+        if (known_branches_is_in_contracts_or_config(x->organisation->units, bytes_str(unit)))
+            continue;
         TRY(buf_add_byte(out, '\n'));
         TRY(known_branches_warn_if_unknown(x->organisation->units, bytes_str(unit), out));
     }
@@ -367,7 +370,7 @@ enum gz_err staff_list_import_file(struct staff_change_context     *o,
     enum gz_err e = batch_text_open(&mapping, content, &text, &refusal);
     if (e != GZ_OK) return refusal.hint == NULL ? e : refuse_staff_file(refusal.hint, why);
     e = row_reader_open(&text.mapping, text.rows, &reader, &defect);
-    if (e == GZ_MALFORMED) return refuse_staff_header(&text, why);
+    if (e == GZ_MALFORMED) return report_invalid_header_row(&text, why);
     TRY(e);
     TRY(import_staff_rows(&x, reader, why));
     return append_import_summary(&x, summary);

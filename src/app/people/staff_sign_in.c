@@ -69,7 +69,7 @@ static enum gz_err set_new_password(struct sign_in_attempt *t)
     if (t->staff.lifecycle.state == ACCOUNT_INVITED)
         TRY(staff_apply_account_event(&o, &t->staff, (struct account_event){.kind = ACCOUNT_ACCEPT},
                                       t->why));
-    else TRY(staff_register_sign_in_success_or_failure(t->db, &t->staff, true, t->now));
+    else TRY(staff_record_sign_in_attempt(t->db, &t->staff, true, t->now));
     TRY(is_local ? staff_password_store(t->db, &t->staff, hash, t->now)
                  : staff_switch_from_local_password_to_ldap(t->db, &t->staff));
     return db_commit(t->db);
@@ -155,12 +155,11 @@ static enum gz_err check_password_not_expired(const struct sign_in_attempt *t)
     return GZ_OK;
 }
 
-/* A failure counts towards locking the account only if the password or the code was right. An
- * attacker with one of the two gets five guesses at the other. An attacker with neither learns
- * nothing and cannot lock anyone out.
- *
- * The account is read again in the transaction, so parallel guesses are all counted. If a new
- * password follows, the code is used up only when that password is accepted. */
+/* Signs in with a password and a one-time code. A failure counts towards locking the account only
+ * if one of the two was right. So an attacker with neither cannot lock anyone out, and an attacker
+ * with one gets five guesses at the other.
+ * The account is read again in the transaction, so that parallel guesses are all counted. If the
+ * user must also choose a new password, the code is used up only once that is accepted. */
 static enum gz_err authenticate_by_password_and_totp(struct sign_in_attempt *t)
 {
     const struct account tried = t->staff.account;
@@ -173,13 +172,13 @@ static enum gz_err authenticate_by_password_and_totp(struct sign_in_attempt *t)
     if (!may_account_sign_in(t)) return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     if (e != GZ_OK || strcmp(tried.password, t->staff.account.password) != 0 ||
         staff_verify_totp_code(&t->staff, t->credentials->code, t->now) != TOTP_GOOD) {
-        TRY(staff_register_sign_in_success_or_failure(t->db, &t->staff, false, t->now));
+        TRY(staff_record_sign_in_attempt(t->db, &t->staff, false, t->now));
         TRY(db_commit(t->db));
         return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (t->credentials->new_password.n > 0) return GZ_OK;
     TRY(check_password_not_expired(t));
-    TRY(staff_register_sign_in_success_or_failure(t->db, &t->staff, true, t->now));
+    TRY(staff_record_sign_in_attempt(t->db, &t->staff, true, t->now));
     return db_commit(t->db);
 }
 

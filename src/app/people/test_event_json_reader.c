@@ -28,8 +28,8 @@ static const char *json_string_or_empty(const json_t *value)
     return json_is_string(value) ? json_string_value(value) : "";
 }
 
-static struct bytes read_name_limited_to_characters(struct event_field_reader *r,
-                                                    const json_t *value, const char *alphabet)
+static struct bytes read_name_with_allowed_characters(struct event_field_reader *r,
+                                                      const json_t *value, const char *alphabet)
 {
     const char  *text = json_string_or_empty(value);
     const size_t n = strspn(text, alphabet);
@@ -39,12 +39,12 @@ static struct bytes read_name_limited_to_characters(struct event_field_reader *r
 
 struct bytes event_field_as_id_number(struct event_field_reader *r, const json_t *value)
 {
-    return read_name_limited_to_characters(r, value, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    return read_name_with_allowed_characters(r, value, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ");
 }
 
 struct bytes event_field_as_login_name(struct event_field_reader *r, const json_t *value)
 {
-    return read_name_limited_to_characters(r, value, "abcdefghijklmnopqrstuvwxyz0123456789.-");
+    return read_name_with_allowed_characters(r, value, "abcdefghijklmnopqrstuvwxyz0123456789.-");
 }
 
 unsigned event_field_as_choice_index(struct event_field_reader *r, const json_t *value,
@@ -98,7 +98,7 @@ struct money event_field_take_money(struct event_field_reader *r, const char *na
     return amount;
 }
 
-int64_t event_field_take_integer_count(struct event_field_reader *r, const char *name)
+int64_t event_field_take_nonnegative_integer(struct event_field_reader *r, const char *name)
 {
     const json_t *value = event_field_take_json_value(r, name);
     r->has_error |= !json_is_integer(value) || json_integer_value(value) < 0;

@@ -26,7 +26,7 @@ struct date   event_field_take_date(struct event_field_reader *r, const char *na
 /* Reads a time, whose UTC offset must be +08:00. */
 struct time   event_field_take_time(struct event_field_reader *r, const char *name);
 struct money  event_field_take_money(struct event_field_reader *r, const char *name);
-int64_t       event_field_take_integer_count(struct event_field_reader *r, const char *name);
+int64_t       event_field_take_nonnegative_integer(struct event_field_reader *r, const char *name);
 bool          event_field_take_flag(struct event_field_reader *r, const char *name);
 /* Reads a JSON array into *list, and returns arena space for item_size bytes per element. */
 void        *event_field_take_list(struct event_field_reader *r, const char *name, size_t item_size,

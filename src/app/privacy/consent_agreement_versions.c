@@ -108,8 +108,9 @@ void agreement_add_form_fields(struct form                            *form,
     for (size_t i = 0; i < n; i++) form_declare_and_read_field(form, &fields[i], values[i]);
 }
 
-/* Checks that this version of a consent agreement lists a purpose that records of this kind
- * require. Otherwise every such incoming record would be rejected for lack of consent. */
+/* Some kinds of record are accepted only if the customer has consented to a certain purpose. Checks
+ * that the agreement `t` lists such a purpose for `kind`, because otherwise every incoming record
+ * of that kind would be rejected. */
 static enum gz_err check_consent_purposes_allow_record_kind(const struct privacy_request_context *x,
                                                             const struct agreement_version       *t,
                                                             const struct kind *kind)

@@ -13,11 +13,12 @@ struct all_consent_agreement_versions {
 };
 void        all_agreement_versions_fini(struct all_consent_agreement_versions *t);
 enum gz_err all_agreement_versions_read(struct db *db, struct all_consent_agreement_versions *out);
-/* Returns the published text of this agreement with this version number, or NULL. */
+/* Returns this version of the agreement, or NULL if it does not exist or is still a draft. */
 const struct consent_agreement_version *find_published_agreement_version(
     const struct all_consent_agreement_versions *t, enum agreement a, struct bytes version);
-/* Builds the terms of one version of an agreement. Their SM3 hash covers these values, joined by
- * line feeds: title, version, scope, required purposes, optional purposes, receivers and body. */
+/* Converts a stored version of an agreement and computes its SM3 hash. The hash covers the title,
+ * version number, scope, required and optional purposes, receivers and body, joined by line
+ * feeds. */
 struct agreement_version agreement_version_from_database_row(
     const struct consent_agreement_version *r, struct memory_pool *pool);
 

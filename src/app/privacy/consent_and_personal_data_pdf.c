@@ -21,7 +21,7 @@ static enum gz_err write_labelled_text_to_pdf(struct writing *w, const char *lab
 {
     DEFER(wiped_buf_fini) struct buf safe = {0};
     if (text.n == 0) return GZ_OK;
-    TRY(append_user_text_made_printable(w->fonts, text, &safe));
+    TRY(append_user_text_for_pdf_table_cell(w->fonts, text, &safe));
     if (label != NULL) return write_value(w, label, buf_bytes(&safe), PAGE_BODY);
     TRY(buf_add_byte(&safe, 0));
     return write_paragraph(w, PAGE_BODY, (const char *)safe.p);

@@ -17,8 +17,8 @@
 struct consent_action_state {
     const struct privacy_request_context *x;
     const struct data_subject            *subject;
-    /* All versions of the consent agreements. Their memory pool also holds the purposes that the
-     * customer consents to, and the new consent records. */
+    /* All versions of the consent agreements. The action's other data is also allocated from this
+     * member's memory pool. */
     struct all_consent_agreement_versions texts;
     struct form                           form;
     struct consent_event                  event;
@@ -57,7 +57,7 @@ static enum gz_err parse_consent_request_body(struct consent_action_state *w)
     TRY(form_read(&w->form, fields, x->why));
     const struct bytes until = json_member_bytes(w->form.values, "until");
     if (until.n > 0) TRY(date_decode(until, &e->until));
-    e->by = privacy_actor(x);
+    e->by = privacy_request_user_as_actor(x);
     e->version = json_member_bytes(x->body, "version");
     e->sm3 = json_member_bytes(x->body, "sm3");
     for (size_t i = 0; i < json_array_size(items); i++) {
@@ -68,8 +68,8 @@ static enum gz_err parse_consent_request_body(struct consent_action_state *w)
     return pool_check_for_failed_allocation(&w->texts.pool);
 }
 
-static enum gz_err check_contract_in_force(const struct privacy_request_context *x, int64_t loan_id,
-                                           bool *is_in_force)
+static enum gz_err is_loan_contract_in_force(const struct privacy_request_context *x,
+                                             int64_t loan_id, bool *is_in_force)
 {
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(x->bank->gate);
     DEFER(matter_keys_fini) struct matter_keys keys = {0};
@@ -96,7 +96,7 @@ static enum gz_err load_consent_state(struct consent_action_state *w, struct cus
     out->of[a].shown_version = bytes_str(w->showing.version);
     if (w->showing.shows_withdrawal_effects) out->of[a].withdrawal_previewed_at.s = w->showing.at_s;
     else out->of[a].shown_at.s = w->showing.at_s;
-    return check_contract_in_force(w->x, w->showing.loan_id, &out->is_contract_active);
+    return is_loan_contract_in_force(w->x, w->showing.loan_id, &out->is_contract_active);
 }
 
 static enum gz_err explain_consent_refusal(const struct consent_action_state *w,
@@ -195,8 +195,7 @@ static enum gz_err add_consent_grant_record(struct consent_action_state *w)
     return x->is_on_phone ? consent_render_pdf(x->now, fields, text->body, &w->document) : GZ_OK;
 }
 
-static enum gz_err mark_displayed_consent_form_as_submitted(void       *action_state,
-                                                            const char *record_id)
+static enum gz_err guard_against_double_consent_submit(void *action_state, const char *record_id)
 {
     const struct consent_action_state *w = action_state;
     const enum gz_err                  e = consent_text_shown_to_user_delete(w->x->db, &w->showing);
@@ -228,8 +227,8 @@ static enum gz_err apply_consent_event_effect(struct consent_action_state   *w,
     return GZ_OK;
 }
 
-static enum gz_err record_consent(struct consent_action_state             *w,
-                                  const struct consent_event_side_effects *effects)
+static enum gz_err store_consent_change_as_evidence(
+    struct consent_action_state *w, const struct consent_event_side_effects *effects)
 {
     const struct privacy_request_context *x = w->x;
     const struct manual_record_context    entering = {x->bank, x->db, x->user, NULL, x->now};
@@ -238,9 +237,9 @@ static enum gz_err record_consent(struct consent_action_state             *w,
     for (size_t i = 0; i < effects->n; i++) TRY(apply_consent_event_effect(w, effects->of[i]));
     assert(w->records != NULL);
     w->records->files[0] = x->is_on_phone ? buf_bytes(&w->document) : x->signed_document_scan;
-    w->records->on_record = mark_displayed_consent_form_as_submitted;
+    w->records->on_record = guard_against_double_consent_submit;
     w->records->ctx = w;
-    return enter_loan_record(&entering, w->records, id, x->why);
+    return enter_loan_record_by_hand(&entering, w->records, id, x->why);
 }
 
 /* --- detecting a renewed consent that changes nothing ----------------------------------------- */
@@ -295,7 +294,7 @@ enum gz_err consent_run_requested_action(const struct privacy_request_context *x
     const enum event_refusal refusal = consent_handle_event(&machine, &w.event, &effects);
     if (refusal != STEP_ACCEPTED) return explain_consent_refusal(&w, refusal);
     if (is_unchanged_consent_renewal(&w)) return GZ_OK;
-    if (effects.n > 0) return record_consent(&w, &effects);
+    if (effects.n > 0) return store_consent_change_as_evidence(&w, &effects);
     if (w.showing.shows_withdrawal_effects)
         consent_list_effects_of_withdrawal(&machine, w.event.agreement, withdrawal_effects);
     else

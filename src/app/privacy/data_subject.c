@@ -16,8 +16,7 @@ bool agreement_concerns_company(enum agreement a)
 }
 
 /* Returns whether a recorded consent belongs to this person. It does if it has the person's
- * identity number, or the credit code of the person's firm. Incoming records are matched to
- * consents by both numbers, so a firm's representative must see both. */
+ * identity number, or the credit code of the firm that the person represents. */
 static bool is_consent_of_subject(const struct data_subject *s, const struct voucher_record *r,
                                   enum agreement a)
 {
@@ -32,8 +31,9 @@ static struct date beijing_date_of_unix_ms(int64_t ms)
     return date_in_beijing((struct time){.s = ms / 1000});
 }
 
-static enum gz_err add_granted_consent(const struct privacy_request_context *x,
-                                       struct data_subject *s, const struct voucher_record *r)
+static enum gz_err add_consent_if_given_by_subject(const struct privacy_request_context *x,
+                                                   struct data_subject                  *s,
+                                                   const struct voucher_record          *r)
 {
     DEFER(record_fini) struct record stored = {0};
     struct given_consent             given;
@@ -81,7 +81,7 @@ enum gz_err data_subject_read(const struct privacy_request_context *x,
     find_company_of_data_subject(out);
     for (size_t i = 0; i < loan->rows.records_n; i++)
         if (bytes_eq(loan->rows.records[i].kind, BYTES_LIT("consent.grant")))
-            TRY(add_granted_consent(x, out, &loan->rows.records[i]));
+            TRY(add_consent_if_given_by_subject(x, out, &loan->rows.records[i]));
     return GZ_OK;
 }
 

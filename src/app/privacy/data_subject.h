@@ -18,7 +18,7 @@ struct data_subject {
     struct person_role_in_loan party;
     uint8_t                    person_hash[PERSON_HASH_SIZE];
     struct bytes               name, firm, credit_code; /* firm and credit_code may be empty. */
-    bool               has_ambiguous_borrower; /* Two borrowers share the contract number. */
+    bool               has_ambiguous_borrower; /* Different borrowers have this contract number. */
     struct memory_pool pool;
     struct {
         struct granted_consent *all;

@@ -12,15 +12,15 @@
 
 /* --- the kinds of stored personal data and their retention periods ---------------------------- */
 
-struct retention_period {
+struct retention_end_date_calculation {
     const struct catalog *catalog;
     int64_t               last_id, last_retention_day, records_n;
 };
 
-static enum gz_err extend_retention_period(void *period, const struct record *r)
+static enum gz_err extend_retention_end_for_record(void *period, const struct record *r)
 {
-    struct retention_period *p = period;
-    const struct kind       *kind = catalog_kind(p->catalog, bytes_str(r->kind));
+    struct retention_end_date_calculation *p = period;
+    const struct kind                     *kind = catalog_kind(p->catalog, bytes_str(r->kind));
     const int64_t day = date_to_days(date_in_beijing((struct time){.s = r->received_ms / 1000})) +
                         (kind == NULL ? 0 : (int64_t)kind->retention_days);
     if (day > p->last_retention_day && strcmp(r->kind, LOAN_TALLY_KIND) != 0)
@@ -33,10 +33,10 @@ static enum gz_err extend_retention_period(void *period, const struct record *r)
 enum gz_err loan_get_retention_end_date(const struct privacy_request_context *x, int64_t loan_id,
                                         struct date *out)
 {
-    struct retention_period p = {.catalog = x->bank->catalog};
+    struct retention_end_date_calculation p = {.catalog = x->bank->catalog};
     for (int64_t after = -1; after != p.last_id;) {
         after = p.last_id;
-        TRY(search_by_loan(x->db, loan_id, after, extend_retention_period, &p));
+        TRY(search_by_loan(x->db, loan_id, after, extend_retention_end_for_record, &p));
     }
     *out = date_of_days(p.last_retention_day);
     return GZ_OK;
@@ -62,15 +62,15 @@ static enum gz_err add_stored_data_category(const struct privacy_request_context
                                             const struct data_subject *s, const struct kind *kind,
                                             json_t *list)
 {
-    static const char *const grounds[] = {[BASIS_NONE] = "保障系统安全",
-                                          [BASIS_CONSENT] = "您的授权",
-                                          [BASIS_CONTRACT] = "订立、履行合同",
-                                          [BASIS_DUTY] = "法律的要求"};
-    struct retention_period  p = {.catalog = x->bank->catalog};
+    static const char *const              grounds[] = {[BASIS_NONE] = "保障系统安全",
+                                                       [BASIS_CONSENT] = "您的授权",
+                                                       [BASIS_CONTRACT] = "订立、履行合同",
+                                                       [BASIS_DUTY] = "法律的要求"};
+    struct retention_end_date_calculation p = {.catalog = x->bank->catalog};
     for (size_t i = 0; i < s->loan->rows.records_n; i++) {
         const struct voucher_record *r = &s->loan->rows.records[i];
         if (bytes_eq(r->kind, kind->name) && is_record_of_data_subject(s, r))
-            TRY(search_by_uuid(x->db, r->id, extend_retention_period, &p));
+            TRY(search_by_uuid(x->db, r->id, extend_retention_end_for_record, &p));
     }
     if (p.records_n == 0) return GZ_OK;
     json_t *row = json_pack("{ss% sI ss ss% so}", "name", kind->label.p, kind->label.n, "count",

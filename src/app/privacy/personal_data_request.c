@@ -88,8 +88,8 @@ enum gz_err personal_data_requests_each(const struct privacy_request_context *x,
 
 /* --- storing a request about personal data ---------------------------------------------------- */
 
-static enum gz_err add_todo_to_answer_request(const struct privacy_request_context *x,
-                                              const struct personal_data_request   *r)
+static enum gz_err create_staff_todo_for_data_request(const struct privacy_request_context *x,
+                                                      const struct personal_data_request   *r)
 {
     char                            key[TEXT_U64_SIZE];
     const struct work_item_deadline due = {
@@ -118,7 +118,7 @@ static enum gz_err apply_data_request_effect(const struct privacy_request_contex
                                              enum consent_event_side_effect        effect)
 {
     switch (effect) {
-    case DO_TELL_PROTECTION_ASKED: return add_todo_to_answer_request(x, r);
+    case DO_TELL_PROTECTION_ASKED: return create_staff_todo_for_data_request(x, r);
     case DO_TELL_CUSTOMER_ANSWERED: return notify_customer_of_answer(x, r);
     /* No code is needed for these two effects. A to-do item tells staff to mark or unmark the
      * customer's credit report by hand, in the credit bureau's system. */
@@ -171,7 +171,7 @@ enum gz_err personal_data_request_submit(const struct privacy_request_context *x
         .type = selected_choice_index(&form, "what", data_wish_choices),
         .requested_s = x->now.s};
     memcpy(row.person_hash, s->person_hash, PERSON_HASH_SIZE);
-    const struct consent_event        ask = {CONSENT_OPEN_REQUEST, privacy_actor(x),
+    const struct consent_event        ask = {CONSENT_OPEN_REQUEST, privacy_request_user_as_actor(x),
                                              .request_type = row.type};
     struct customer_consents          machine = {0};
     struct consent_event_side_effects effects = {0};
@@ -242,9 +242,9 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
     if (field[0] == 0 || value[0] == 0)
         return refuse(x->why, GZ_MALFORMED, "同意更正的，须填写“更正项目”和“更正为”");
     TRY(loan_facts_read_without_size_limit(x->bank, x->db, bytes_str(r->loan), &loan));
-    /* If the requester's identity number was corrected after the request, no party record matches
-     * the requester any more. An answer in the form of a note is then attached to the loan
-     * contract's record. */
+    /* The requester is not found among the loan's parties if their identity number was corrected
+     * after the request. An explanatory note can then still be attached to the loan contract's
+     * record instead. */
     if (!loan_find_person_by_id_hash(x->bank, &loan, r->row.person_hash, &me))
         me.party = is_note ? loan_first_contract(&loan) : NULL;
     if (me.party == NULL)
@@ -260,7 +260,7 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
                                                 .fields = fields,
                                                 .on_record = store_request_answer,
                                                 .ctx = a};
-    return enter_loan_record(
+    return enter_loan_record_by_hand(
         &(struct manual_record_context){x->bank, x->db, x->user, x->permit, x->now}, &addition, id,
         x->why);
 }
@@ -279,7 +279,8 @@ static enum gz_err check_retention_period_ended(const struct privacy_request_con
                    date_encode(until, day));
 }
 
-static enum gz_err answer_data_request(void *answer_context, const struct personal_data_request *r)
+static enum gz_err store_bank_answer_to_data_request(void *answer_context,
+                                                     const struct personal_data_request *r)
 {
     struct data_request_answer_context   *a = answer_context;
     const struct privacy_request_context *x = a->x;
@@ -289,7 +290,7 @@ static enum gz_err answer_data_request(void *answer_context, const struct person
     personal_data_request_add_answer_fields(&form, r->row.type);
     TRY(form_finish_and_report_errors(&form, x->why));
     const struct consent_event e = {
-        CONSENT_ANSWER_REQUEST, privacy_actor(x),
+        CONSENT_ANSWER_REQUEST, privacy_request_user_as_actor(x),
         .outcome = selected_choice_index(&form, "outcome", wish_outcome_choices),
         .has_ground = true};
     if (consent_handle_event(&(struct customer_consents){.request = r->status}, &e, &a->effects) !=
@@ -312,6 +313,6 @@ static enum gz_err answer_data_request(void *answer_context, const struct person
 enum gz_err personal_data_request_answer(const struct privacy_request_context *x, int64_t id)
 {
     struct data_request_answer_context a = {.x = x};
-    TRY(personal_data_requests_each(x, REQUESTS_BY_ID, id, answer_data_request, &a));
+    TRY(personal_data_requests_each(x, REQUESTS_BY_ID, id, store_bank_answer_to_data_request, &a));
     return a.request.row.id != 0 ? GZ_OK : refuse(x->why, GZ_MISSING, "该请求不存在");
 }

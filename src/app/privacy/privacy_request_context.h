@@ -21,7 +21,8 @@ struct privacy_request_context {
     struct buf                      *why; /* Receives the explanation of a refusal. */
 };
 
-static inline struct event_actor privacy_actor(const struct privacy_request_context *x)
+static inline struct event_actor privacy_request_user_as_actor(
+    const struct privacy_request_context *x)
 {
     const struct account *person = x->user;
     return (struct event_actor){x->now, bytes_str(person->name), person->role};

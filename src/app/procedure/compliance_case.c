@@ -207,9 +207,9 @@ enum gz_err compliance_case_append_event(const struct bank *bank, struct db *db,
     item.values = v.values;
     TRY(record_make(bank, db, &item, 0, now, &answer));
     if (answer.result != INTAKE_ACCEPTED) return GZ_CONFLICT;
-    /* An event that names a customer says that the notice of the service's shutdown was sent to or
-     * received by that customer. It is left out of the events that are replayed to rebuild the
-     * case's state, because each customer's notice dates are stored separately. */
+    /* Only events about one customer's notice of the service's shutdown have a "customer" field.
+     * They are not linked to the case, because each customer's notice dates are stored
+     * separately. */
     if (json_object_get(event, "customer") == NULL)
         TRY(compliance_case_link_evidence_record(db, f->row.number, answer.record_id));
     f->row.state = f->state_machine.state;

@@ -44,9 +44,9 @@ enum gz_err compliance_case_append_event(const struct bank *bank, struct db *db,
 /* Stores only the case's deadline. Call it in a transaction. */
 enum gz_err compliance_case_store_deadline(struct db *db, const struct compliance_case *f);
 
-/* Finds a compliance case by its number. The compensation fund is a case with a fixed number, which
- * is found even before it has any event. For the service's shutdown (PROCEDURE_EXIT), an empty
- * number finds the current case. */
+/* Finds a compliance case by its number. The bank's compensation fund is kept as a case too, under
+ * FUND_NUMBER, and is always found. For the service's shutdown (PROCEDURE_EXIT), an empty number
+ * finds the current case. */
 enum gz_err compliance_case_find_by_number(struct db *db, enum procedure_kind kind,
                                            struct bytes number, struct procedure_row *out);
 /* Formats a time like 2026-03-05T09:30:00+08:00. */

@@ -206,8 +206,8 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
     case THEN_REPORT:
     case THEN_CALL:
     case THEN_CLOSE_LOG:
-    /* Stopping and resuming new business need no action, because new_business_stopped_since reads
-     * the time of the stop from the case's database row. */
+    /* Stopping and resuming the bank's new business need no code here. The time of the stop is
+     * stored in the case's database row, where new_business_stopped_since finds it. */
     case THEN_STOP:
     case THEN_RESUME:
     /* No code is needed here: complaint_and_incident_statistics.c computes the statistics from the

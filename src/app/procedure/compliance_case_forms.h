@@ -8,8 +8,8 @@
 #include "compliance/permission_action_codes.h"
 #include "compliance/procedure.h"
 
-/* The type of a form field, which decides the member of struct procedure_event that it fills. The
- * case's state machine ignores the first five types, SLOT_TEXT to SLOT_REASON. */
+/* The type of a field in the form for a compliance event. The first five types are only stored,
+ * whereas the others also affect the case's state. */
 enum compliance_event_field_type {
     SLOT_TEXT,
     SLOT_LOAN,   /* A loan. The user types its contract number, and its internal ID is stored. */

@@ -9,16 +9,17 @@
 static const char *const watched_lists[] = {"grievances", "compensations", "consents", "incidents",
                                             "exit"};
 struct earliest_case_deadlines {
-    int64_t days[COUNT_OF(watched_lists)], report_s;
+    int64_t deadline_days[COUNT_OF(watched_lists)], incident_report_due_s;
 };
 
 static enum gz_err track_earliest_case_deadline(void *ctx, const struct work_item_deadline *due)
 {
     struct earliest_case_deadlines *first = ctx;
-    if (due->has_time_of_day && first->report_s == 0) first->report_s = due->due_at.s;
+    if (due->has_time_of_day && first->incident_report_due_s == 0)
+        first->incident_report_due_s = due->due_at.s;
     for (size_t i = 0; !due->has_time_of_day && i < COUNT_OF(watched_lists); i++)
-        if (first->days[i] == 0 && bytes_eq(due->list_name, bytes_str(watched_lists[i])))
-            first->days[i] = procedure_day_of(due->due_at.s);
+        if (first->deadline_days[i] == 0 && bytes_eq(due->list_name, bytes_str(watched_lists[i])))
+            first->deadline_days[i] = procedure_day_of(due->due_at.s);
     return GZ_OK;
 }
 
@@ -54,9 +55,9 @@ enum gz_err compliance_update_alarms(struct db *db, int64_t min_fund_fen, struct
     TRY(compliance_case_totals_get(db, PROCEDURE_COMPENSATION, &fund));
     TRY(new_business_stopped_since(db, &stopped_s));
     for (size_t i = 0; i < COUNT_OF(watched_lists); i++)
-        update_case_deadline_alarm(watched_lists[i], first.days[i], now);
-    if (first.report_s == 0) metric_unset(METRIC_REPORT_DUE, NULL);
-    else metric_set(METRIC_REPORT_DUE, "", first.report_s - now.s);
+        update_case_deadline_alarm(watched_lists[i], first.deadline_days[i], now);
+    if (first.incident_report_due_s == 0) metric_unset(METRIC_REPORT_DUE, NULL);
+    else metric_set(METRIC_REPORT_DUE, "", first.incident_report_due_s - now.s);
     metric_set(METRIC_FUND, "", fund.compensation_fund_fen);
     alarm_set_level(ALARM_FUND_LOW, "",
                     compensation_fund_alarm_level(fund.compensation_fund_fen, min_fund_fen));
@@ -94,7 +95,7 @@ static enum gz_err recalculate_case_deadline(const struct compliance_monitor_run
     return db_commit(r->db);
 }
 
-static enum gz_err update_deadline_or_close_complaint(void *ctx, const struct procedure_row *row)
+static enum gz_err refresh_deadline_and_auto_close_case(void *ctx, const struct procedure_row *row)
 {
     const struct compliance_monitor_run_context       *r = ctx;
     DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
@@ -153,7 +154,7 @@ enum gz_err compliance_monitor_run_checks(struct compliance_monitor *t, struct t
     if (t->checked_day == r.today) return GZ_OK;
     for (enum procedure_kind kind = 0; kind < PROCEDURE_KINDS; kind++)
         TRY(compliance_case_rows_visit(db, kind, PROCEDURE_NOT_ENDED,
-                                       update_deadline_or_close_complaint, &r));
+                                       refresh_deadline_and_auto_close_case, &r));
     t->checked_day = r.today;
     return GZ_OK;
 }

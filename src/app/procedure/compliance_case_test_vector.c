@@ -28,8 +28,8 @@ static void compliance_simulation_fini(struct compliance_simulation *l)
     json_decref(l->notice_received_days);
 }
 
-static enum gz_err find_simulated_case(struct compliance_simulation *l, const char *name,
-                                       struct procedure **out)
+static enum gz_err find_or_create_simulated_case(struct compliance_simulation *l, const char *name,
+                                                 struct procedure **out)
 {
     const struct procedure fresh = {.kind = l->kind};
     if (l->cases.p == NULL || json_object_get(l->case_offsets, name) == NULL) {
@@ -114,7 +114,7 @@ static json_t *case_state_to_json(const struct compliance_simulation *l, const s
             "{ss so so so so}", "state", state, "due", day_number_to_json_date(due), "sent",
             day_number_to_json_date(json_member_int(l->notice_sent_days, customer)), "told",
             day_number_to_json_date(received_day), "ends",
-            day_number_to_json_date(shutdown_customer_agreement_end_day(&p->exit, received_day)));
+            day_number_to_json_date(shutdown_service_end_day_for_customer(&p->exit, received_day)));
     }
 }
 
@@ -146,7 +146,7 @@ static json_t *simulate_case_event(struct compliance_simulation *l, const json_t
         read_customers_affected_by_shutdown(&r, planned);
     if (!event_fields_all_valid(&r) || (is_notice && customer[0] == 0))
         return event_refusal_to_json(STEP_FORM);
-    if (find_simulated_case(l, json_member_str(event, "case"), &p) != GZ_OK) return NULL;
+    if (find_or_create_simulated_case(l, json_member_str(event, "case"), &p) != GZ_OK) return NULL;
     p->last_event_at = l->last_event_at;
     p->compensation.fund_fen = l->fund_fen;
     p->compensation.open_cases = l->open_cases;

@@ -24,7 +24,7 @@ static bool parse_incident_facts(const json_t *object, int64_t *out)
         const struct incident_fact_definition *f = &incident_facts[i];
         if (!event_has_field(&r, f->key)) continue;
         out[i] = f->is_flag ? event_field_take_flag(&r, f->key)
-                            : event_field_take_integer_count(&r, f->key);
+                            : event_field_take_nonnegative_integer(&r, f->key);
     }
     return json_is_object(object) && event_fields_all_valid(&r) &&
            out[INCIDENT_FACT_ORDERED] < INCIDENT_LOWEST_GRADE;
@@ -45,7 +45,7 @@ static void read_compliance_event_field(struct event_field_reader           *r,
         r->has_error |= e->fen == 0 && !f->may_be_zero;
         break;
     case SLOT_INTEGER:
-        e->whole_number = event_field_take_integer_count(r, f->key);
+        e->whole_number = event_field_take_nonnegative_integer(r, f->key);
         r->has_error |= f->max != 0 && e->whole_number > f->max;
         break;
     case SLOT_DAY: {

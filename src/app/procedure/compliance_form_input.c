@@ -49,7 +49,7 @@ struct loans_of_person {
     int64_t ids[PERSON_LOANS_MAX];
 };
 
-static enum gz_err collect_loan_of_person(void *ctx, const struct person_loan *p)
+static enum gz_err add_loan_id_to_list(void *ctx, const struct person_loan *p)
 {
     struct loans_of_person *l = ctx;
     if (l->n == 0 || l->ids[l->n - 1] != p->matter_id) l->ids[l->n++] = p->matter_id;
@@ -64,7 +64,7 @@ static enum gz_err list_customer_contract_numbers(const struct compliance_user_c
     struct loans_of_person loans = {0};
     uint8_t                person[PERSON_HASH_SIZE];
     TRY(text_from_hex(bytes_str(u->account->name), person, sizeof person));
-    TRY(person_list_loan_roles(u->db, person, collect_loan_of_person, &loans));
+    TRY(person_list_loan_roles(u->db, person, add_loan_id_to_list, &loans));
     for (size_t i = 0; i < loans.n; i++) {
         DEFER(buf_fini) struct buf number = {0};
         if (append_contract_number_of_loan(u, loans.ids[i], &number) == GZ_OK && number.n > 0)
@@ -98,7 +98,7 @@ static enum gz_err parse_person_id_form_value(struct form_value *v)
     if (text_from_hex(v->text, person, sizeof person) != GZ_OK)
         lookup_hash_person(u->bank, v->text, person);
     text_to_hex(BYTES_OF(person), hex);
-    TRY(person_list_loan_roles(u->db, person, collect_loan_of_person, &loans));
+    TRY(person_list_loan_roles(u->db, person, add_loan_id_to_list, &loans));
     for (size_t i = 0; i < loans.n; i++)
         if (loan_check_user_access(u->bank, u->db, &u->permit, loans.ids[i]) == GZ_OK)
             return form_set_value(v, json_string(hex));
@@ -111,7 +111,7 @@ struct staff_name_search {
     struct account found;
 };
 
-static enum gz_err match_staff_name(void *ctx, const struct account *a)
+static enum gz_err count_account_if_name_matches(void *ctx, const struct account *a)
 {
     struct staff_name_search *s = ctx;
     if (role_is_customer_or_party(a->role)) return GZ_OK;
@@ -125,7 +125,7 @@ static enum gz_err match_staff_name(void *ctx, const struct account *a)
 static enum gz_err find_staff_by_name(struct form_value *v, struct staff_name_search *s)
 {
     const struct compliance_user_context *u = v->form->ctx;
-    TRY(account_list_staff(u->db, match_staff_name, s));
+    TRY(account_list_staff(u->db, count_account_if_name_matches, s));
     return s->n == 1 ? GZ_OK : form_reject_value(v, "查无此人，或有重名：请填写登录名");
 }
 

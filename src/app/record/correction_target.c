@@ -52,14 +52,13 @@ static enum gz_err append_corrected_field_name(const struct bank *bank, struct d
     return GZ_OK;
 }
 
-/* Handles a new correction whose target, t->record, is itself an earlier correction. The new one
- * may mean to change the original data again. *earlier_record_id then receives the ID of the
- * original record. This is assumed if the new correction names the field "value", the field
- * corrected before, or a field that corrections do not have. If it names another field of the
- * earlier correction, such as the reason, *earlier_record_id is 0. */
-static enum gz_err find_original_of_twice_corrected_record(const struct bank *bank, struct db *db,
-                                                           struct correction_target *t,
-                                                           int64_t *earlier_record_id)
+/* Handles a correction of a correction (t->record). If the new one means to change the original
+ * data again, *earlier_record_id receives the original record's ID. That is assumed if it names the
+ * field "value", the field corrected before, or a field that corrections do not have. If it changes
+ * the earlier correction itself, such as its reason, *earlier_record_id is 0. */
+static enum gz_err resolve_correction_of_correction(const struct bank *bank, struct db *db,
+                                                    struct correction_target *t,
+                                                    int64_t                  *earlier_record_id)
 {
     DEFER(wiped_buf_fini) struct buf earlier = {0};
     *earlier_record_id = 0;
@@ -83,7 +82,7 @@ enum gz_err correction_target_find(const struct bank *bank, struct db *db, int64
         TRY(record_get_head(db, record_id, &t.record));
         t.kind = catalog_kind(bank->catalog, bytes_str(t.record.kind));
         t.field = field_by_name_or_label(t.kind, buf_bytes(&t.called));
-        TRY(find_original_of_twice_corrected_record(bank, db, &t, &record_id));
+        TRY(resolve_correction_of_correction(bank, db, &t, &record_id));
     }
     *out = t;
     t.called = (struct buf){0};

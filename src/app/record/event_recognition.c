@@ -177,8 +177,8 @@ static enum gz_err compare_content_with_stored_record(const struct event_search 
 }
 
 /* Compares an incoming record with the stored record that has the same event number. They count as
- * different if the stored one belongs to another loan, or to a separately encrypted part of the
- * same loan. */
+ * different if they belong to different loans, or to different separately encrypted groups of one
+ * loan's records. */
 static enum gz_err compare_incoming_item_with_stored_record(const struct event_search *s,
                                                             int64_t record_id, struct event *event,
                                                             enum event_answer *match)

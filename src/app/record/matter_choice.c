@@ -86,10 +86,10 @@ static enum gz_err find_record_referenced_by_incoming_item(struct db            
     return find_record_by_event_number(db, item->source, bytes_str(with_zeros), id);
 }
 
-/* A loan's records may be stored in several separately encrypted parts, and this function chooses
- * the part for an incoming record. A duplicate, correction or annotation joins the record that it
- * refers to, because it needs that record's keys. A record about a consent stays with the earlier
- * consents from its source system. Everything else goes into the loan's main part. */
+/* Chooses which of a loan's separately encrypted groups of records receives an incoming record:
+ * - A duplicate, correction or annotation joins the record it refers to, whose keys it needs.
+ * - A record about a consent joins the earlier consents from the same system.
+ * - Any other record joins the loan's main group. */
 static enum gz_err choose_where_in_loan_to_store_record(struct db                *db,
                                                         const struct intake_item *item,
                                                         int64_t loan_id, struct matter *found)

@@ -9,12 +9,12 @@ struct matter_choice {
     /* False if the incoming record is the first one of its loan, so that the loan is not stored
      * yet. */
     bool                             is_stored;
-    /* True if the loan's records are stored in several separately encrypted parts, so that its
-     * other incoming records may go into a different part. */
+    /* True if the loan's records are split into several groups, each with its own encryption keys.
+     * Two incoming records of that loan may then go into different groups. */
     bool                             is_parted;
     struct loan_doubts               doubts;
-    /* If the incoming record starts a new loan, the loan will later be looked up by this hash of
-     * the sender's reference, or by the hashes of its contract number below. */
+    /* The hash of the sending system's own reference for the loan. A new loan is stored under this
+     * hash, so that later records can find it. */
     uint8_t                          reference[HASH_SIZE];
     bool                             has_name;
     struct contract_number_index_row name;
@@ -23,8 +23,7 @@ struct matter_choice {
  * row, but only if the row already exists (out->is_stored). */
 enum gz_err  matter_choose(const struct bank *bank, struct db *db, const struct intake_item *item,
                            struct matter_choice *out, struct matter *matter);
-/* Returns the incoming record's contract number as JSON text, or empty. This number, the sending
- * system (`source`) and the sender's reference (`matter`) are normally all that decides where the
- * record is stored. That does not hold for a loan whose records are stored in several separately
- * encrypted parts. */
+/* Returns the incoming record's contract number as JSON text, or empty. Records with the same
+ * contract number, sending system (`source`) and reference (`matter`) are stored together. The
+ * exception is a loan whose records are split into separately encrypted groups. */
 struct bytes matter_choice_number(const struct intake_item *item);

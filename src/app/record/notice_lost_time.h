@@ -8,7 +8,7 @@
  * so, stores the gap and raises one alarm until they are imported (import_submissions.h). GZ_BUSY:
  * the log is still asking the courts for its size, so a gap cannot be detected yet. */
 enum gz_err lost_time_notice(const struct bank *bank, struct db *db);
-/* Records that the submissions missing after a database restore have now been imported from the
- * evidence log. `submissions` is how many were imported, and `lost` is the number of items that are
- * permanently lost. */
+/* Notes in the database that the data lost in a restore has been imported again from the evidence
+ * log. `submissions` counts the imported submissions, and `lost` counts the records that could not
+ * be recovered. */
 enum gz_err lost_time_end(struct db *db, uint64_t submissions, uint64_t lost);

@@ -18,10 +18,10 @@ void staged_files_fini(struct staged_files *s);
  * blob_draft_place inside the transaction. `s` owns *out. */
 enum gz_err staged_files_add(struct staged_files *s, struct vault *v, const struct vault_key *k,
                              struct bytes content, struct blob_draft **out);
-/* Encrypts the attached file v->original with the key of the item's loan, stores it, and sets
- * v->sealed to the stored file. Does nothing if that key is lost or destroyed, or if the item would
- * start a new loan. Call it outside a transaction, while holding the lock against key replacement
- * (key_gate_enter). `item` needs only the members that matter_choose reads. */
+/* Encrypts the attachment v->original with its loan's key, stores it, and sets v->sealed to the
+ * stored file. Does nothing if the loan does not exist yet, or its key is lost or destroyed. `item`
+ * is the incoming record, and need only identify the loan. Call it outside a transaction, holding
+ * the lock against key replacement (key_gate_enter). */
 enum gz_err staged_files_add_original(struct staged_files *s, const struct bank *bank,
                                       struct db *db, const struct intake_item *item,
                                       struct intake_value *v);

@@ -8,8 +8,8 @@ enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 1024 };
 
 /* Appends one field's value. `disclosures` holds a record's fields with their salts, one per line.
  * GZ_MISSING: the field is not among them. */
-static enum gz_err find_disclosed_field_value(struct bytes disclosures, const char *field,
-                                              struct buf *out)
+static enum gz_err append_field_value_from_disclosures(struct bytes disclosures, const char *field,
+                                                       struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct bytes                     line;
@@ -33,7 +33,8 @@ enum gz_err record_read_field_value(const struct bank *bank, struct db *db, int6
     TRY(record_parts_open(bank, db, &r, &parts));
     for (size_t i = 0; i < SIDES; i++) {
         if (parts.state[i] != GZ_OK) return parts.state[i] == GZ_ERASED ? GZ_ERASED : GZ_CORRUPT;
-        const enum gz_err e = find_disclosed_field_value(buf_bytes(&parts.plain[i]), field, out);
+        const enum gz_err e =
+            append_field_value_from_disclosures(buf_bytes(&parts.plain[i]), field, out);
         if (e != GZ_MISSING) return e;
     }
     return GZ_OK;

@@ -76,7 +76,7 @@ static void free_table_row_texts(struct pdf_table_row_text *rows, size_t n)
     free(rows);
 }
 
-static enum gz_err fill_rows_and_render_data_table(struct fonts              *fonts,
+static enum gz_err render_collected_items_as_table(struct fonts              *fonts,
                                                    const json_t              *collected_items,
                                                    struct pdf_table_row_text *row_texts,
                                                    struct court_document_row *rows, struct buf *out)
@@ -113,7 +113,7 @@ static enum gz_err render_collected_data_table(struct fonts *fonts, const json_t
     const enum gz_err          e =
         lines == NULL || rows == NULL
                      ? GZ_MEMORY
-                     : fill_rows_and_render_data_table(fonts, collected_items, lines, rows, out);
+                     : render_collected_items_as_table(fonts, collected_items, lines, rows, out);
     free_table_row_texts(lines, n);
     free(rows);
     return e;

@@ -25,8 +25,8 @@ struct single_document_ocr_context {
 
 /* --- reporting OCR fields that were read with low confidence ---------------------------------- */
 
-static enum gz_err report_doubtful_ocr_field(const struct single_document_ocr_context *s,
-                                             const char *name, const json_t *text)
+static enum gz_err add_ocr_field_to_doubtful_values(const struct single_document_ocr_context *s,
+                                                    const char *name, const json_t *text)
 {
     json_t *row = json_pack("{s:s, s:O, s:s, s:s}", "label", name, "value", text, "remedy",
                             s->low_confidence_advice, "system", s->system);
@@ -34,12 +34,12 @@ static enum gz_err report_doubtful_ocr_field(const struct single_document_ocr_co
     return json_append(s->output->unconverted_values, row);
 }
 
-static enum gz_err report_low_confidence_ocr_field(const struct single_document_ocr_context *s,
-                                                   const json_t                             *field)
+static enum gz_err report_ocr_field_if_low_confidence(const struct single_document_ocr_context *s,
+                                                      const json_t *field)
 {
     const json_t *text = json_object_get(field, "text");
     if (json_string_length(text) == 0 || recognition_field_is_confident(field)) return GZ_OK;
-    return report_doubtful_ocr_field(s, json_member_str(field, "name"), text);
+    return add_ocr_field_to_doubtful_values(s, json_member_str(field, "name"), text);
 }
 
 /* Takes a document's OCR fields, {name: field}, and returns a new {name: text} with only the values
@@ -55,10 +55,10 @@ static json_t *select_confident_ocr_values(json_t *ocr_fields)
     return values;
 }
 
-/* Adds the values that OCR read from an identity document to the collected data. Nobody reviews a
- * document that is already recorded as evidence. In that case a doubtful ID number is corrected
- * from the loan's parties, because one misread character would otherwise discard all the values. A
- * new document waits for a person's review instead. */
+/* Adds the values that OCR read from an identity document to the collected data. One misread digit
+ * of the ID number would discard them all. So if the document is already recorded as evidence, a
+ * doubtful number is corrected from the loan's parties. A new document needs no such guess, because
+ * a person will review it. */
 static enum gz_err add_document_to_collected_data(const struct single_document_ocr_context *s,
                                                   const struct loan_facts                  *f,
                                                   const struct identity_document_type      *kind,
@@ -101,7 +101,7 @@ static enum gz_err add_id_cards_and_licences(const struct single_document_ocr_co
             scan_identity_document_type(of_file, place, paper);
         if (kind == NULL && *place == 0) continue;
         json_object_foreach(paper, name, field)
-            TRY(report_low_confidence_ocr_field(*place == 0 ? s : &further, field));
+            TRY(report_ocr_field_if_low_confidence(*place == 0 ? s : &further, field));
         if (kind != NULL) TRY(add_document_to_collected_data(s, f, kind, paper));
     }
     return GZ_OK;
@@ -149,7 +149,7 @@ static enum gz_err check_guarantee_ocr_confidence(const struct single_document_o
             recognition_field_is_confident(field) || json_member_str(field, "text")[0] == 0)
             continue;
         *is_sure = false;
-        TRY(report_doubtful_ocr_field(s, name, json_object_get(field, "text")));
+        TRY(add_ocr_field_to_doubtful_values(s, name, json_object_get(field, "text")));
     }
     return GZ_OK;
 }
@@ -269,8 +269,8 @@ enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_docum
                   json_object_get(file, "at"), "picture", json_object_get(file, "picture"));
     const bool is_pdf = strcmp(content_type_of(content), "application/pdf") == 0;
     const bool is_new = *json_member_str(file, "known") == 0;
-    /* A scan that is not yet recorded also goes into a queue for manual review. For such a scan,
-     * the advice on doubtful OCR values sends the user to that queue. */
+    /* The user gets advice on how to check doubtful OCR values. For a scan that is not yet recorded
+     * as evidence, it points to the queue in which that scan awaits manual review. */
     const struct single_document_ocr_context s = {
         r->output, json_member_str(file, "system"), place,
         is_new ? "本项图像识别结果存疑：请在“识别待确认”中对照图片核对"
@@ -281,7 +281,7 @@ enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_docum
         return GZ_OK;
     const enum gz_err e =
         is_pdf
-            ? extract_fields_as_detected_and_as_contract(reader->r, content, &read, &contract, &why)
+            ? extract_fields_by_own_and_contract_rules(reader->r, content, &read, &contract, &why)
             : recognition_extract_file_fields(reader->r, content, RECOGNITION_UNKNOWN, &read, &why);
     if (e == GZ_OK && is_new &&
         json_object_set(r->ocr_results, json_member_str(file, "sm3"), read) != 0)

@@ -19,9 +19,9 @@ void gathered_files_fini(struct gathered_files *f)
     *f = (struct gathered_files){0};
 }
 
-/* Size limits for a loan's gathered files. They are all attached to one record, which may hold at
- * most 64 MiB. For a file that does not fit, the record holds only its hash. A scanned document
- * also gets a record of its own. */
+/* Size limits for the screenshots and downloads of one loan. They are all attached to one evidence
+ * record, which may hold at most 64 MiB. If a file does not fit, only its hash is recorded
+ * there. */
 enum { FILES_SIZE_MAX = 40 * 1024 * 1024, ALL_SIZE_MAX = 56 * 1024 * 1024 };
 
 /* Adds a file to the gathered files if it fits the size limit, and then takes ownership of `name`
@@ -80,7 +80,7 @@ struct search_for_loans_holding_file {
     bool    is_in_many_loans;
 };
 
-static enum gz_err track_loans_holding_file(void *ctx, const struct record *r)
+static enum gz_err note_loan_that_holds_same_file(void *ctx, const struct record *r)
 {
     struct search_for_loans_holding_file *x = ctx;
     if (r->matter_id == x->matter_id) memcpy(x->record_in_this_loan, r->uuid, sizeof r->uuid);
@@ -124,7 +124,7 @@ static enum gz_err gather_downloaded_file(const struct robot_result_gathering_co
     const struct hash h = hash_of(SUITE_GM, buf_bytes(&content));
     text_to_hex(BYTES_OF(h.b), sm3);
     lookup_hash_file(g->task_context.bank, h, digest);
-    TRY(search_by_file(g->task_context.db, digest, 0, track_loans_holding_file, &x));
+    TRY(search_by_file(g->task_context.db, digest, 0, note_loan_that_holds_same_file, &x));
     json_t *row = JSON_OBJECT_OF(
         PUT("name", buf_bytes(&name)), PUT("sm3", sm3), PUT("size", content.n),
         PUT("known", x.record_in_this_loan),

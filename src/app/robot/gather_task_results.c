@@ -115,13 +115,13 @@ static enum gz_err merge_and_store_task_results(const struct robot_result_gather
     return e;
 }
 
-enum gz_err gather_next_loan_task_results(const struct robot_result_gathering_context *g,
-                                          struct time now, bool *found_loan)
+enum gz_err merge_robot_results_of_next_loan(const struct robot_result_gathering_context *g,
+                                             struct time now, bool *found_loan)
 {
     DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
     int64_t                                                                        ended_ms;
     *found_loan = false;
-    enum gz_err e = next_loan_with_unmerged_robot_results(g->task_context.db, &c, &ended_ms);
+    enum gz_err e = next_loan_with_new_robot_results(g->task_context.db, &c, &ended_ms);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     c.results_until_ms = ended_ms;
     e = merge_and_store_task_results(g, &c, now);

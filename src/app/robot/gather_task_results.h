@@ -21,5 +21,5 @@ struct robot_result_gathering_context {
 
 /* Merges and stores the results of the next loan whose robot tasks have all ended. *found_loan says
  * whether there was one. GZ_BUSY: the clock is not trusted at the moment. */
-enum gz_err gather_next_loan_task_results(const struct robot_result_gathering_context *g,
-                                          struct time now, bool *found_loan);
+enum gz_err merge_robot_results_of_next_loan(const struct robot_result_gathering_context *g,
+                                             struct time now, bool *found_loan);

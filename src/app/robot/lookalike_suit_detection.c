@@ -14,8 +14,8 @@ static const json_t *filing_parameters_of_task(const json_t *task_json)
     return json_object_get(json_object_get(task_json, "parameters"), "申请");
 }
 
-/* Compares two suits by the same fields by which the robot script court-filing.yaml recognises a
- * suit on the court's site. */
+/* Returns whether two suits have the same defendants and amount claimed. A robot cannot tell such
+ * suits apart on the court's website. */
 static bool are_suits_alike(const json_t *a, const json_t *b)
 {
     static const char *const members[] = {"被告名单", "标的额"};
@@ -68,6 +68,6 @@ enum gz_err add_other_suits_receipt_numbers_to_task(const struct robot_task_cont
     TRY(list_website_receipts_of_duplicate_filings(o->db, f->system, append_receipt_number,
                                                    receipts));
     return x.application == NULL ? GZ_OK
-                                 : list_other_website_tasks_lacking_receipt(
+                                 : list_other_robot_tasks_without_receipt(
                                        o->db, &asker, detect_similar_pending_suit, &x);
 }

@@ -18,7 +18,7 @@ struct files_needing_no_ocr {
     const json_t *ocr_results;
 };
 
-static enum gz_err exclude_queued_scan_from_ocr(void *ctx, const struct scanned_document_row *p)
+static enum gz_err mark_scan_as_already_queued(void *ctx, const struct scanned_document_row *p)
 {
     const struct files_needing_no_ocr *known = ctx;
     DEFER(json_unref) json_t          *about = NULL;
@@ -38,7 +38,7 @@ static enum gz_err find_files_needing_no_ocr(struct files_needing_no_ocr *known,
                                 json_true());
     }
     return scanned_document_list_of_loan(known->g->task_context.db, matter_id,
-                                         exclude_queued_scan_from_ocr, known);
+                                         mark_scan_as_already_queued, known);
 }
 
 static enum gz_err append_number_to_json_array(void *ctx, int64_t number)
@@ -46,8 +46,9 @@ static enum gz_err append_number_to_json_array(void *ctx, int64_t number)
     return json_append(ctx, json_integer(number));
 }
 
-static enum gz_err queue_scan_file(const struct files_needing_no_ocr *known,
-                                   struct scan_submission *o, int64_t number, struct time now)
+static enum gz_err queue_downloaded_scan_for_ocr(const struct files_needing_no_ocr *known,
+                                                 struct scan_submission *o, int64_t number,
+                                                 struct time now)
 {
     DEFER(wiped_buf_fini) struct buf name = {0}, content = {0};
     const struct robot_task_context *office = &known->g->task_context;
@@ -80,7 +81,7 @@ enum gz_err queue_downloaded_scans(const struct robot_result_gathering_context *
         TRY(robot_file_list_ids(g->task_context.db, json_member_int(run, "task"), ROBOT_DOWNLOAD,
                                 append_number_to_json_array, numbers));
         JSON_EACH(number, numbers)
-            TRY(queue_scan_file(&known, &o, json_integer_value(number), now));
+            TRY(queue_downloaded_scan_for_ocr(&known, &o, json_integer_value(number), now));
     }
     return GZ_OK;
 }

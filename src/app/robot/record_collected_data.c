@@ -14,7 +14,8 @@
 
 enum { COUNT_SIZE = 24 };
 
-static bool provide_pdf_attachment(void *ctx, struct bytes name, struct json_item_part *out)
+static bool supply_pdf_as_record_attachment(void *ctx, struct bytes name,
+                                            struct json_item_part *out)
 {
     const struct bytes *paper = ctx;
     (void)name;
@@ -37,7 +38,7 @@ static json_t *source_system_names_json(const json_t *collected)
     return json_of_bytes(buf_bytes(&text));
 }
 
-static json_t *count_as_json_string(size_t n)
+static json_t *number_to_json_string(size_t n)
 {
     char text[COUNT_SIZE];
     (void)snprintf(text, sizeof text, "%zu", n);
@@ -69,11 +70,11 @@ static char *build_collection_record_json(const char *source, struct bytes contr
     json_t *fields = JSON_OBJECT_OF(
         PUT("contract_no", contract_no), PUT("systems", source_system_names_json(collected)),
         PUT("values_n",
-            count_as_json_string(count_collected_values(json_object_get(collected, "cards")))),
+            number_to_json_string(count_collected_values(json_object_get(collected, "cards")))),
         PUT("unknown_n",
-            count_as_json_string(json_array_size(json_object_get(collected, "unknown")))),
-        PUT("files_n", count_as_json_string(json_array_size(files) - known)),
-        PUT("files_known_n", count_as_json_string(known)), PUT("gen_mechanism", "机器人"),
+            number_to_json_string(json_array_size(json_object_get(collected, "unknown")))),
+        PUT("files_n", number_to_json_string(json_array_size(files) - known)),
+        PUT("files_known_n", number_to_json_string(known)), PUT("gen_mechanism", "机器人"),
         PUT("collected_at", now), PUT("occurred_at", now));
     DEFER(json_unref)
     json_t *item = JSON_OBJECT_OF(
@@ -91,9 +92,9 @@ static enum gz_err store_collected_data_as_evidence_record(const struct robot_ta
                                                            struct time now, json_t *collected)
 {
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
-    const struct json_item_parts                    parts = {&pdf, provide_pdf_attachment, NULL};
-    struct intake_item                              item;
-    struct intake_answer                            answer;
+    const struct json_item_parts parts = {&pdf, supply_pdf_as_record_attachment, NULL};
+    struct intake_item           item;
+    struct intake_answer         answer;
     TRY(json_item_open(o->bank->catalog, &reader));
     TRY(json_item_read(reader, bytes_str(text), 0, now, &parts, &item));
     if (item.defects_n > 0) {

@@ -161,7 +161,7 @@ static enum gz_err add_customer_to_collected_data(const struct values_read_from_
 
 /* --- converting a robot task's whole result --------------------------------------------------- */
 
-static enum gz_err add_robot_result_value_to_collected_data(
+static enum gz_err convert_result_value_to_collected_items(
     const struct values_read_from_pages_and_scans *c, enum collected_item_type item_type,
     const char *system, const json_t *result, const json_t *value)
 {
@@ -178,9 +178,9 @@ static enum gz_err add_robot_result_value_to_collected_data(
                                              json_copy((json_t *)(uintptr_t)value));
 }
 
-static enum gz_err report_uninterpreted_value(const struct values_read_from_pages_and_scans *c,
-                                              const char *system, const json_t *remark,
-                                              const json_t *text, const char *advice)
+static enum gz_err report_value_robot_could_not_parse(
+    const struct values_read_from_pages_and_scans *c, const char *system, const json_t *remark,
+    const json_t *text, const char *advice)
 {
     DEFER(json_unref)
     json_t *card = describe_source_page_of_value_as_json(json_member_str(remark, "page"), remark);
@@ -202,7 +202,7 @@ static enum gz_err report_values_robot_could_not_read(
     DEFER(json_unref) json_t *nothing = json_string("");
     JSON_EACH(one, json_object_get(result, "unknown")) {
         const json_t *text = json_object_get(one, "text");
-        TRY(report_uninterpreted_value(
+        TRY(report_value_robot_could_not_parse(
             c, system, one, text == NULL ? nothing : text,
             "请在“当事人”中手工填写；如需今后自动采用，请运维人员补入词典"));
     }
@@ -210,7 +210,7 @@ static enum gz_err report_values_robot_could_not_read(
         DEFER(buf_fini) struct buf advice = {0};
         TRY(flow_write_missing_label_advice(one, &advice));
         TRY(buf_add_byte(&advice, 0));
-        TRY(report_uninterpreted_value(c, system, one, nothing, (const char *)advice.p));
+        TRY(report_value_robot_could_not_parse(c, system, one, nothing, (const char *)advice.p));
     }
     return GZ_OK;
 }
@@ -220,7 +220,7 @@ enum gz_err collected_data_add_task_result(const struct values_read_from_pages_a
 {
     const json_t *values = json_object_get(result, "values");
     for (size_t i = 0; i < COUNT_OF(results); i++)
-        TRY(add_robot_result_value_to_collected_data(c, results[i].about, system, result,
-                                                     json_object_get(values, results[i].name)));
+        TRY(convert_result_value_to_collected_items(c, results[i].about, system, result,
+                                                    json_object_get(values, results[i].name)));
     return report_values_robot_could_not_read(c, system, result);
 }

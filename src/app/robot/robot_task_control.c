@@ -95,7 +95,7 @@ enum gz_err robot_find_loan_by_contract_no(const struct robot_task_context *o,
     return loan_number_search(o->bank, o->db, (struct bytes){0}, contract_no, matter_id);
 }
 
-static enum gz_err detect_unfinished_task(void *ctx, const struct robot_task *t)
+static enum gz_err set_flag_if_task_unfinished(void *ctx, const struct robot_task *t)
 {
     bool *is_open = ctx;
     if (t->state == ROBOT_WAITING || t->state == ROBOT_RUNNING) *is_open = true;
@@ -132,14 +132,14 @@ const char *robot_format_start_time(int64_t from_ms, struct time now, char out[R
     return out;
 }
 
-/* Reschedules the loan's later robot tasks to start at from_ms. Sets *refusal_reason if there are
- * no such tasks. */
+/* Moves the start of the loan's robot tasks forward to from_ms, if they are scheduled for later.
+ * Sets *refusal_reason if there are no such tasks. */
 static enum gz_err start_loan_tasks_earlier(const struct robot_task_context *o, int64_t matter_id,
                                             int64_t from_ms, const char **refusal_reason)
 {
     uint64_t n = 0;
     DB_BEGIN(o->db);
-    TRY(robot_task_schedule_earlier(o->db, matter_id, from_ms, &n));
+    TRY(robot_task_bring_forward_tasks_of_loan(o->db, matter_id, from_ms, &n));
     if (n > 0) return db_commit(o->db);
     *refusal_reason = "该合同已在机器人处理中";
     return GZ_OK;
@@ -170,7 +170,7 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
     audit_note_loan(order.matter_id);
     if (o->check_may_collect != NULL) TRY(o->check_may_collect(o, order.matter_id, refusal_reason));
     if (*refusal_reason != NULL) return GZ_OK;
-    TRY(robot_task_list_of_loan(o->db, order.matter_id, detect_unfinished_task, &is_open));
+    TRY(robot_task_list_of_loan(o->db, order.matter_id, set_flag_if_task_unfinished, &is_open));
     if (is_open)
         return start_loan_tasks_earlier(o, order.matter_id,
                                         order.earliest_start_ms == 0 ? time_to_ms(now)

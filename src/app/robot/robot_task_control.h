@@ -56,9 +56,9 @@ enum gz_err robot_queue_requested_tasks(const struct robot_task_context *o,
 /* Finds the loan with this contract number from any source system. GZ_MISSING: there is none. */
 enum gz_err robot_find_loan_by_contract_no(const struct robot_task_context *o,
                                            struct bytes contract_no, int64_t *matter_id);
-/* The input of robot_queue_data_collection, which queues the data-collecting robot scripts for each
- * contract, or brings forward tasks that are already queued. start_time is empty to start at once,
- * or a Beijing time such as "20:00", when legacy systems are less busy.
+/* A request that robots collect the data of these contracts (robot_queue_data_collection).
+ * start_time is a Beijing time such as "20:00", or empty for now. Tasks already queued for later
+ * are moved forward.
  * The answer is {"asked": count, "begins": start time text or "", "refused": [{"contract_no",
  * "why"}]}. GZ_MALFORMED: start_time is invalid, or a contract number is not a string. */
 struct data_collection_request {

@@ -109,7 +109,7 @@ struct search_for_login_reserved_by_browser {
     char         system[ROBOT_SYSTEM_MAX + 1], name[ROBOT_NAME_MAX + 1];
 };
 
-static enum gz_err match_login_reserved_by_browser(void *ctx, const struct robot_account *a)
+static enum gz_err copy_login_if_reserved_by_browser(void *ctx, const struct robot_account *a)
 {
     struct search_for_login_reserved_by_browser *own = ctx;
     if (!bytes_eq(bytes_str(a->reserved_by_robot), own->browser)) return GZ_OK;
@@ -118,11 +118,10 @@ static enum gz_err match_login_reserved_by_browser(void *ctx, const struct robot
     return GZ_OK;
 }
 
-/* Chooses the robot script whose task is assigned to a robot next. Filing a suit comes first,
- * because it has deadlines, and shares the court website's rate limit with status checks, which can
- * wait. Otherwise the script with the most waiting tasks per running browser is chosen, so that all
- * scripts finish together and browsers seldom change to another system. GZ_MISSING: no untried
- * script has a waiting task. */
+/* Chooses the robot script whose task is assigned next. Scripts that file suits come first, because
+ * suits have deadlines. Otherwise the script with the most waiting tasks per running browser wins,
+ * so that all scripts finish at about the same time. GZ_MISSING: no script that is still eligible
+ * has a waiting task. */
 static enum gz_err find_most_urgent_robot_script(const struct robot_task_context *o,
                                                  const struct buf *tried_flows, int64_t now_ms,
                                                  size_t *flow_index)
@@ -144,8 +143,8 @@ static enum gz_err find_most_urgent_robot_script(const struct robot_task_context
     return most.waiting == 0 ? GZ_MISSING : GZ_OK;
 }
 
-/* Leases the most urgent task to a robot. tried_flows has one byte per robot script (flow), which
- * is 0 if that script may still be chosen. */
+/* Leases the most urgent waiting task to a robot. tried_flows has one byte for each robot script.
+ * Tasks of a script whose byte is not 0 are skipped. */
 static enum gz_err lease_most_urgent_task(const struct robot_task_context *o,
                                           struct buf *tried_flows, struct bytes robot,
                                           struct bytes browser, struct time now, json_t **answer)
@@ -187,7 +186,7 @@ enum gz_err robot_worker_lease_task(const struct robot_task_context *o, struct b
     struct search_for_login_reserved_by_browser own = {.browser = browser};
     *answer = NULL;
     DB_BEGIN(o->db);
-    TRY(robot_account_list(o->db, match_login_reserved_by_browser, &own));
+    TRY(robot_account_list(o->db, copy_login_if_reserved_by_browser, &own));
     /* A browser that asks for work is idle. If it still holds a task, the browser must have been
      * killed during that task. */
     for (size_t i = 0; own.name[0] != 0 && i < flow_library_count(o->scripts); i++) {
@@ -240,7 +239,7 @@ struct task_document_search {
     bool    is_found;
 };
 
-static enum gz_err match_document_number(void *ctx, int64_t number)
+static enum gz_err set_found_if_document_id_matches(void *ctx, int64_t number)
 {
     struct task_document_search *own = ctx;
     own->is_found |= number == own->document_id;
@@ -254,7 +253,7 @@ enum gz_err robot_worker_fetch_document(const struct robot_task_context *o,
     DEFER(robot_task_fini) struct robot_task t = {0};
     struct task_document_search              own = {.document_id = number};
     TRY(get_task_if_lease_current(o, l, &t));
-    TRY(robot_file_list_ids(o->db, t.id, ROBOT_UPLOAD, match_document_number, &own));
+    TRY(robot_file_list_ids(o->db, t.id, ROBOT_UPLOAD, set_found_if_document_id_matches, &own));
     return own.is_found ? robot_file_decrypt(o, number, name, content) : GZ_MISSING;
 }
 

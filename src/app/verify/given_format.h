@@ -1,6 +1,6 @@
-/* Detects the format of a file that the user supplied as an original. A file that matches no
- * disclosed original counts as an altered original only if it has the same format: a photograph is
- * not an altered PDF. */
+/* Detects the format of a file that a user wants to verify against a certificate. If the file's
+ * hash does not match, it is reported as altered only if it has the original's format. A photograph
+ * of a PDF, for example, is not an altered PDF. */
 #pragma once
 #include <stdbool.h>
 

@@ -67,7 +67,7 @@ static int compare_files_by_size(const void *a, const void *b)
     return strcmp(x->path, y->path);
 }
 
-static size_t first_index_of_file_size(const struct loose_files *l, uint64_t size)
+static size_t index_of_first_file_with_size(const struct loose_files *l, uint64_t size)
 {
     size_t from = 0, to = l->n;
     while (from < to) {
@@ -95,7 +95,7 @@ static void hash_file(struct loose_file *f)
 struct loose_file *loose_files_find(struct loose_files *l, const struct disclosed_file *wanted)
 {
     sort_files_by_size(l);
-    for (size_t i = first_index_of_file_size(l, wanted->size); i < l->n; i++) {
+    for (size_t i = index_of_first_file_with_size(l, wanted->size); i < l->n; i++) {
         struct loose_file *f = &l->list[i];
         if (f->content.size != wanted->size) break;
         hash_file(f);
@@ -111,7 +111,7 @@ void loose_files_use_copies(struct loose_files *l)
     for (size_t i = 0; i < l->n; i++) {
         const struct loose_file *used = &l->list[i];
         if (!used->is_used || !used->is_hashed) continue;
-        for (size_t k = first_index_of_file_size(l, used->content.size);
+        for (size_t k = index_of_first_file_with_size(l, used->content.size);
              k < l->n && l->list[k].content.size == used->content.size; k++) {
             hash_file(&l->list[k]);
             l->list[k].is_used |= hash_eq(l->list[k].content.sm3, used->content.sm3);

@@ -9,8 +9,8 @@ bool is_record_kind_suit_exhibit(struct bytes kind)
     return bytes_eq(kind, BYTES_LIT("case.exhibit"));
 }
 
-/* Returns whether an exhibit cites no records. Such an exhibit is an existing document that staff
- * added, so it has its own event date. */
+/* Returns whether a suit's exhibit was not generated from evidence records. It is then an existing
+ * document that staff added, with an event date of its own. */
 static bool is_exhibit_citing_no_evidence_records(const struct verify_report *r)
 {
     for (size_t i = 0; i < r->disclosures_n; i++)

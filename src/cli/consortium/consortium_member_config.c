@@ -99,8 +99,8 @@ enum gz_err consortium_member_lock_folders(const struct consortium_member_proces
 {
     DEFER(buf_fini) struct buf none = {0};
     char                       chain[LEDGER_PATH_SIZE];
-    /* A witness (a court's cosigning process) locks its whole folder, because it has no `chain`
-     * sub-folder unless it keeps a copy of the log. */
+    /* Lock the log's `chain` sub-folder. A witness (a court's cosigning process) may not have one,
+     * so its whole log folder is locked instead. */
     enum gz_err                e =
         path_join(m->log_folder, m->process == MEMBER_WITNESS ? "." : "chain", chain, sizeof chain);
     if (e == GZ_OK && access(chain, F_OK) == 0) e = folder_lock(chain, &locks->chain_lock_fd);

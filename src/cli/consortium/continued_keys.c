@@ -8,7 +8,8 @@
 
 enum { KEYS_FILE_MAX = 64 * 1024 };
 
-static enum gz_err print_key_refusal(const char *name, enum key_purpose purpose, const char *reason)
+static enum gz_err print_why_new_key_is_refused(const char *name, enum key_purpose purpose,
+                                                const char *reason)
 {
     fprintf(stderr, "guzheng init-chain: %s 的 %s 密钥%s\n", name, process_purpose_word(purpose),
             reason);
@@ -38,7 +39,7 @@ enum gz_err continued_keys_read(const char *path, struct continued_keys *out)
         e = out->n < CONTINUED_KEYS_MAX ? key_decode(line, &k) : GZ_LIMIT;
         if (e != GZ_OK) break;
         if (find_replacement_key(out, k.purpose, bytes_str(k.name)) != NULL)
-            return print_key_refusal(k.name, k.purpose, "重复提供 (given twice)");
+            return print_why_new_key_is_refused(k.name, k.purpose, "重复提供 (given twice)");
         out->list[out->n++] = k;
     }
     if (e == GZ_OK && out->n > before) return GZ_OK;
@@ -75,12 +76,13 @@ static enum gz_err check_replacement_key(const struct continued_keys *keys, cons
                                  : find_old_key_in_policy(old->genesis.policy, k) != NULL;
     TRY(key_encode(k, &vkey));
     if (!is_known || k->suite != old->genesis.suite)
-        return print_key_refusal(k->name, k->purpose, "在原创世文件中无对应项 (it replaces none)");
+        return print_why_new_key_is_refused(k->name, k->purpose,
+                                            "在原创世文件中无对应项 (it replaces none)");
     if (buffer_contains(&old->wire, &vkey) || buffer_contains(&old->earlier, &vkey))
-        return print_key_refusal(k->name, k->purpose, "已使用过 (it has been used)");
+        return print_why_new_key_is_refused(k->name, k->purpose, "已使用过 (it has been used)");
     if (k->purpose == KEY_RECEIPT &&
         find_replacement_key(keys, KEY_SUBMISSION, bytes_str(k->name)) == NULL)
-        return print_key_refusal(k->name, k->purpose, "须与其 submission 密钥一并更换");
+        return print_why_new_key_is_refused(k->name, k->purpose, "须与其 submission 密钥一并更换");
     return GZ_OK;
 }
 
@@ -100,15 +102,15 @@ static enum gz_err check_keys_replaced_for_successor_log(const struct continued_
     }
     for (size_t i = 0; i < keys->n; i++) TRY(check_replacement_key(keys, &keys->list[i], old));
     if (find_replacement_key(keys, KEY_LOG, old->genesis.origin) == NULL)
-        return print_key_refusal(old->origin, KEY_LOG,
-                                 "每次接续都须更换：银行执行 guzheng ledger new-keys");
+        return print_why_new_key_is_refused(old->origin, KEY_LOG,
+                                            "每次接续都须更换：银行执行 guzheng ledger new-keys");
     for (size_t i = 0; i < ledger_count_orgs(ledger); i++) {
         const struct bytes org = ledger_org_name(ledger, (uint16_t)i);
         char               name[SUBMISSION_ORG_MAX + 1];
         (void)snprintf(name, sizeof name, "%.*s", (int)org.n, (const char *)org.p);
         if (continued_log_count_left(l, org) > 0 &&
             find_replacement_key(keys, KEY_SUBMISSION, org) == NULL)
-            return print_key_refusal(
+            return print_why_new_key_is_refused(
                 name, KEY_SUBMISSION,
                 "也须更换，因其有条目留在接续点之后：请该机构执行 guzheng ledger new-keys");
     }
@@ -143,8 +145,8 @@ static enum gz_err set_genesis_row_key(json_t *row, const char *member, const st
 /* Replaces an organisation's key for signing log submissions in the genesis file, if it has a new
  * one. The organisation's old `row` becomes valid only up to log index `log_size`, and a row with
  * the new key is appended to `added`. */
-static enum gz_err add_new_key_row_to_genesis(const struct continued_keys *keys, json_t *row,
-                                              json_int_t log_size, json_t *added)
+static enum gz_err replace_submission_key_in_genesis(const struct continued_keys *keys, json_t *row,
+                                                     json_int_t log_size, json_t *added)
 {
     const struct bytes name = json_member_bytes(row, "name");
     const struct key  *submission = find_replacement_key(keys, KEY_SUBMISSION, name);
@@ -172,7 +174,7 @@ static enum gz_err replace_keys_in_genesis(const struct continued_keys  *keys,
     }
     JSON_EACH(row, list)
         if (json_is_null(json_object_get(row, "until_index")))
-            TRY(add_new_key_row_to_genesis(keys, row, (json_int_t)size, added));
+            TRY(replace_submission_key_in_genesis(keys, row, (json_int_t)size, added));
     if (json_array_extend(list, added) != 0) return GZ_MEMORY;
     *rows = json_incref(list);
     return GZ_OK;

@@ -12,10 +12,10 @@ struct continued_keys {
 /* Adds the public keys, one per line, from a file that `guzheng ledger new-keys` wrote. This
  * function and the following ones explain failures on standard error. */
 enum gz_err continued_keys_read(const char *path, struct continued_keys *out);
-/* Builds the policy (trusted keys and quorum) and the `organisations` list of the new genesis file,
- * with the members' keys replaced. GZ_MISMATCH: a new key replaces no old key or was used before,
- * or a required key is missing. The log's signing key must be replaced. So must the submission key
- * of each organisation whose entries the new log leaves out. */
+/* Builds the new genesis file's trust policy and list of organisations, using the members' new
+ * keys. GZ_MISMATCH: a new key replaces none or was used before, or a required new key is missing.
+ * New keys are required for signing the log, and for each organisation whose latest entries the new
+ * log drops. */
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows);
 

@@ -5,8 +5,8 @@
 struct ledger_options {
     const char  *config, *genesis, *other_config, *operator_name;
     bool         as_json, takes_over;
-    /* The value of --no-quorum: the log size at a checkpoint that this court cosigned but too few
-     * others did. */
+    /* The option --no-quorum: the operator confirms that too few courts cosigned the checkpoint at
+     * this log size. */
     uint64_t     no_quorum_size;
     char *const *arguments; /* The arguments after the subcommand. */
     size_t       arguments_n;

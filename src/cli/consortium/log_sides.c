@@ -223,8 +223,8 @@ enum gz_err log_sides_head_at(struct log_sides *s, uint64_t size, struct quorum_
     return GZ_MISSING;
 }
 
-static enum gz_err keep_checkpoint_if_newer_and_has_quorum(struct log_sides *s, uint64_t size,
-                                                           struct quorum_head *best)
+static enum gz_err update_newest_quorum_checkpoint(struct log_sides *s, uint64_t size,
+                                                   struct quorum_head *best)
 {
     DEFER(quorum_head_fini) struct quorum_head found = {0};
     if (size <= best->checkpoint.size) return GZ_OK;
@@ -238,9 +238,8 @@ static enum gz_err keep_checkpoint_if_newer_and_has_quorum(struct log_sides *s, 
 
 /* Looks for a newer checkpoint with a quorum among those that this court stores, from the best one
  * found so far up to the court's last one. */
-static enum gz_err search_court_for_quorum_checkpoint(struct log_sides                   *s,
-                                                      const struct court_last_checkpoint *court,
-                                                      struct quorum_head                 *best)
+static enum gz_err fetch_newer_quorum_checkpoint_from_court(
+    struct log_sides *s, const struct court_last_checkpoint *court, struct quorum_head *best)
 {
     for (uint64_t size = best->checkpoint.size; size < court->last_cosigned.size;) {
         DEFER(buf_fini) struct buf wire = {0};
@@ -252,25 +251,26 @@ static enum gz_err search_court_for_quorum_checkpoint(struct log_sides          
             !parse_signed_checkpoint(buf_bytes(&wire), &note, &c) || c.size <= size)
             return GZ_OK;
         size = c.size;
-        TRY(keep_checkpoint_if_newer_and_has_quorum(s, size, best));
+        TRY(update_newest_quorum_checkpoint(s, size, best));
     }
     return GZ_OK;
 }
 
-/* Finds the last checkpoint with a quorum. A bank stores only such checkpoints, so its newest is
- * enough. A court stores every checkpoint that it cosigned, so each of those must be tried. */
+/* Finds the log's last checkpoint that enough courts cosigned (a quorum). A bank stores only such
+ * checkpoints, so its newest one qualifies. A court also stores those that lack a quorum, so each
+ * of its checkpoints must be checked. */
 enum gz_err log_sides_last_head(struct log_sides *s, struct quorum_head *out)
 {
     for (size_t i = 0; i < s->courts_n; i++)
-        TRY(keep_checkpoint_if_newer_and_has_quorum(s, s->courts[i].last_cosigned.size, out));
+        TRY(update_newest_quorum_checkpoint(s, s->courts[i].last_cosigned.size, out));
     for (size_t i = 0; i < s->n; i++) {
         struct kept_checkpoint kept = {.size = UINT64_MAX};
         while (checkpoint_store_before(s->sides[i].store, kept.size, NULL, &kept) == GZ_OK &&
                kept.size > out->checkpoint.size)
-            TRY(keep_checkpoint_if_newer_and_has_quorum(s, kept.size, out));
+            TRY(update_newest_quorum_checkpoint(s, kept.size, out));
     }
     for (size_t i = 0; i < s->courts_n; i++)
-        TRY(search_court_for_quorum_checkpoint(s, &s->courts[i], out));
+        TRY(fetch_newer_quorum_checkpoint_from_court(s, &s->courts[i], out));
     return GZ_OK;
 }
 

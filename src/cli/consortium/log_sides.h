@@ -1,5 +1,5 @@
-/* Finds the last checkpoint that a quorum of courts cosigned. It compares several copies of one log
- * (each a log_side) and the checkpoints that the courts report. Only signatures are trusted. */
+/* Finds the last checkpoint of the evidence log that enough courts cosigned (a quorum). It searches
+ * several copies of the log and asks the courts, and verifies every signature that it finds. */
 #pragma once
 #include "host/http_client.h"
 #include "log/checkpoint_store.h"
@@ -64,9 +64,9 @@ const struct log_side *log_sides_find(const struct log_sides *s, const struct ch
 /* Returns how many leading entries two copies of the log have in common, at most `size`. The copy
  * `with` must have at least `size` entries. */
 uint64_t log_side_common(const struct log_side *side, const struct log_side *with, uint64_t size);
-/* Summarises one organisation's entries in one copy of the log, relative to a given log index: the
- * number of entries from that index on, and the sequence number of the last submission before
- * it. */
+/* Describes what one organisation wrote to one copy of the log, before and after a given log index.
+ * `entries` counts its entries from that index on. `last_seq` is the sequence number of its last
+ * submission before that index. */
 struct side_share {
     uint64_t entries, last_seq;
 };

@@ -54,9 +54,8 @@ static enum gz_err open_local_bank_database(struct offline_bank_instance *b)
                        process_open_vaults(c, b->db, b->vaults, &why), &why);
 }
 
-/* Opens the database and the encrypted file stores of the server whose records are to be merged in.
- * Its log of the writes since the last backup stays closed, because both servers are configured
- * with the same such log. */
+/* Opens a stopped bank server's database and encrypted file stores. Its continuous backup is not
+ * opened, because both copies of the server are configured to write to the same one. */
 static enum gz_err open_bank_database_and_encrypted_stores(struct offline_bank_instance *b,
                                                            struct buf                   *why)
 {

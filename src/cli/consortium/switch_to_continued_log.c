@@ -37,7 +37,7 @@ struct log_switch_state {
     struct key                       submission;
     struct chain_files              *chain; /* The new log, opened in the new log folder. */
     struct uncopied_checkpoint_summary left;
-    struct log_switch_result           store;
+    struct evidence_log_switch_result  store;
     bool has_printed_error; /* The reason for a failure has been printed. */
 };
 
@@ -66,9 +66,9 @@ static bool is_new_genesis_configured(const struct log_switch_state *a)
     return bytes_eq(buf_bytes(&a->member.genesis.wire), buf_bytes(&a->new_genesis.wire));
 }
 
-/* Checks that the new log's history of policies (trusted keys and quorum) includes the policy of
- * this member's current genesis file, at the right log position. Without this check, arbitrary keys
- * could have cosigned the old log's last checkpoint. */
+/* Checks that the new log's history of trust policies (keys and quorum) includes the policy that
+ * this member trusts now, at the right log position. Otherwise a forger could have signed the old
+ * log's last checkpoint with keys of their own. */
 static bool is_current_policy_in_new_log_history(const struct log_switch_state *a)
 {
     const struct genesis    *own_genesis = &a->member.genesis.genesis;
@@ -167,7 +167,7 @@ static bool is_key_file_valid_in_new_genesis(struct log_switch_state *a, enum ke
     return true;
 }
 
-static enum gz_err find_key_files_for_new_genesis(struct log_switch_state *a)
+static enum gz_err check_member_keys_match_new_genesis(struct log_switch_state *a)
 {
     for (size_t i = 0; i < a->member.keys_n; i++) {
         const struct member_key *k = &a->member.keys[i];
@@ -211,9 +211,9 @@ static enum gz_err copy_and_verify_new_log(struct log_switch_state *a)
                              reason);
 }
 
-/* Refuses to switch logs because this court cosigned a checkpoint that the new log lacks. If that
- * checkpoint reached a quorum, certificates may depend on it. A court stores only its own
- * cosignature, so it must ask the other courts. */
+/* Refuses to switch to the new log, because it lacks a checkpoint that this court cosigned. If
+ * enough other courts cosigned it too, certificates may depend on it. This court cannot know that,
+ * so the message tells the operator to ask them. */
 static enum gz_err refuse_new_log_lacking_cosigned_entries(struct log_switch_state *a)
 {
     const unsigned long long size = a->left.max_size;
@@ -257,13 +257,13 @@ static enum gz_err switch_database_to_new_log(struct log_switch_state *a)
         chain_next_seq(a->chain, bytes_str(a->member.organisation)) == 1)
         return GZ_OK;
     TRY(consortium_member_open_database(&a->member, &db));
-    const struct log_switch_request c = {.chain = a->chain,
-                                         .organisation = bytes_str(a->member.organisation),
-                                         .operator_name = bytes_str(a->o->operator_name),
-                                         .key = &a->submission,
-                                         .accepts_unknown_entries = a->o->takes_over,
-                                         .now_ms = now.s * 1000 + now.ns / 1000000};
-    const enum gz_err               e = switch_to_new_evidence_log(&c, db, &a->store);
+    const struct evidence_log_switch_request c = {.chain = a->chain,
+                                                  .organisation = bytes_str(a->member.organisation),
+                                                  .operator_name = bytes_str(a->o->operator_name),
+                                                  .key = &a->submission,
+                                                  .accepts_unknown_entries = a->o->takes_over,
+                                                  .now_ms = now.s * 1000 + now.ns / 1000000};
+    const enum gz_err                        e = switch_to_new_evidence_log(&c, db, &a->store);
     if (e != GZ_CONFLICT || a->store.unknown_entries == 0) return e;
     fprintf(stderr, "guzheng ledger: 账本中有 %llu 条以本机构名义写入、但本库缺少的条目\n",
             (unsigned long long)a->store.unknown_entries);
@@ -299,7 +299,7 @@ static enum gz_err mark_backups_outdated(const char *folder)
     return backup_state_write(folder, &state);
 }
 
-static enum gz_err switch_log_folder(struct log_switch_state *a)
+static enum gz_err replace_old_log_folder_with_new(struct log_switch_state *a)
 {
     TRY(build_new_log_folder(a));
     TRY(switch_database_to_new_log(a));
@@ -374,13 +374,13 @@ static enum gz_err switch_member_to_new_log(struct log_switch_state *a)
     TRY(load_new_genesis_and_policies(a));
     TRY(check_new_policy_history_extends_old(a));
     TRY(find_replaced_keys(a));
-    TRY(find_key_files_for_new_genesis(a));
+    TRY(check_member_keys_match_new_genesis(a));
     TRY(path_append_suffix(a->member.log_folder, a->suffix, a->archive_folder));
     const bool was_adopted = is_log_already_switched(a);
     if (!was_adopted && access(a->archive_folder, F_OK) == 0 &&
         access(a->member.log_folder, F_OK) == 0)
         return refuse_log_switch(a, a->archive_folder, " 已存在：请先将其移走");
-    if (!was_adopted) TRY(switch_log_folder(a));
+    if (!was_adopted) TRY(replace_old_log_folder_with_new(a));
     TRY(install_new_keys(a));
     TRY(install_new_genesis(a));
     print_log_switch_result(a, was_adopted);

@@ -155,8 +155,8 @@ static void warn_of_evidence_log_problems(struct printed_warnings *a, const json
 }
 
 /* Warns that the evidence log holds submissions in the bank's name that the bank has no record of.
- * Either its key was stolen, or a restore lost them. This warning is printed before the advice on
- * restores, because following that advice would keep a stolen key in use. */
+ * Either its key was stolen, or a restore lost them. This is printed before the advice to confirm a
+ * restore, which the operator must not follow if the key was stolen. */
 static void warn_of_conflicting_chain_submissions(struct printed_warnings *a, const json_t *status)
 {
     if (json_member_int(json_object_get(status, "log"), "conflicts") > 0 &&
@@ -167,8 +167,8 @@ static void warn_of_conflicting_chain_submissions(struct printed_warnings *a, co
                              "见 guzheng ledger --help");
 }
 
-/* After a restore from an old copy, publishing stays stopped until an operator confirms that the
- * old machine is off. */
+/* After a restore from backup, no records are sent to the chain until an operator confirms that the
+ * old machine is off. This prints a warning until then. */
 static void warn_if_restore_awaits_confirmation(struct printed_warnings *a, const json_t *status)
 {
     const json_t *restore_confirmation = json_object_get(status, "comeback");

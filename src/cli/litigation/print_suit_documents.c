@@ -43,7 +43,7 @@ static const char usage[] =
     "  --form     各行与文字取自该文件，代替内置表格 (data/forms)\n"
     "退出码：0 完成，1 被拒绝，或核对发现须先处理的问题，2 参数错误，4 读写失败\n";
 
-static const struct court_document_choice {
+static const struct named_court_document_kind {
     const char              *name;
     enum court_document_kind kind;
 } papers[] = {
@@ -53,7 +53,7 @@ static const struct court_document_choice {
 };
 
 struct suit_documents_command_options {
-    const struct court_document_choice
+    const struct named_court_document_kind
                *document; /* The document to print; NULL for the `check` subcommand. */
     /* The file with the complaint form's template; NULL for the built-in form. */
     const char *form_template_path;
@@ -170,9 +170,9 @@ static int warn_if_filing_is_blocked(struct parsed_suit_input *s)
     return STATUS_OK;
 }
 
-static int report_complaint_form_error(const struct parsed_suit_input              *s,
-                                       const struct suit_documents_command_options *o,
-                                       const struct template_error                 *fault)
+static int report_bad_complaint_template(const struct parsed_suit_input              *s,
+                                         const struct suit_documents_command_options *o,
+                                         const struct template_error                 *fault)
 {
     DEFER(buf_fini) struct buf versions = {0};
     if (fault->message != NULL)
@@ -214,7 +214,7 @@ static int output_court_document(struct parsed_suit_input                    *s,
     if (e == GZ_OK && o->form_template_path != NULL)
         e = document_template_check(&form, &s->arena, &fault);
     if (e == GZ_OK) e = document_make_for_suit(kind, &form, &s->facts, &s->arena, &paper, &fault);
-    if (e == GZ_MISSING || e == GZ_MALFORMED) return report_complaint_form_error(s, o, &fault);
+    if (e == GZ_MISSING || e == GZ_MALFORMED) return report_bad_complaint_template(s, o, &fault);
     if (e == GZ_OK && o->pdf_path == NULL)
         e = o->json ? court_document_to_json(&paper, &out)
                     : court_document_to_plain_text(&paper, &out);

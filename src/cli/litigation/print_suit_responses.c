@@ -178,7 +178,7 @@ static void print_filings(const json_t *answer)
         printf("  补正“%s”：%s\n", json_member_str(item, "asked"), json_member_str(item, "says"));
 }
 
-static void print_document_stamp_status(const json_t *suit)
+static void print_seal_status_of_suit_documents(const json_t *suit)
 {
     const json_t *papers = json_object_get(suit, "papers");
     printf("  %s  %s\n", json_member_str(suit, "reference"), json_member_str(suit, "borrower"));
@@ -195,7 +195,7 @@ enum gz_err suit_print_response_as_text(const char *subcommand, const json_t *an
     *needs_user_action = suit_response_needs_user_action(answer);
     if (strcmp(subcommand, "list") == 0) print_suits_and_overdue_loans(answer);
     else if (strcmp(subcommand, "draft") == 0) print_suit_drafting_results(answer);
-    else if (strcmp(subcommand, "seal") == 0) print_document_stamp_status(answer);
+    else if (strcmp(subcommand, "seal") == 0) print_seal_status_of_suit_documents(answer);
     else if (strcmp(subcommand, "check") == 0) print_court_precheck_result(answer);
     else if (json_object_get(answer, "suits") != NULL) print_filings(answer);
     else print_suit(answer);

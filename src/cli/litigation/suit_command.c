@@ -243,9 +243,9 @@ static enum gz_err send_request_for_each_suit(const struct suit_command_options 
     return GZ_OK;
 }
 
-/* The state of `guzheng case show --into`, which requests suits in batches, so that the bank checks
- * the password once per batch and renders PDFs on all cores. The command writes one batch's files
- * while the bank renders the next. */
+/* The state of `guzheng case show --into`, which downloads suits in batches. Batching lets the bank
+ * check the password less often and render PDFs in parallel. One batch is written to disk while the
+ * next is being fetched. */
 struct suit_download_pipeline {
     const struct suit_command_options *o;
     struct bank_client                *bank;
@@ -293,7 +293,7 @@ static enum gz_err write_suit_batch_files(const struct suit_download_pipeline *x
     return GZ_OK;
 }
 
-static void fetch_or_write_suit_batch(void *ctx, size_t thread_index, size_t job_index)
+static void run_fetch_or_write_job(void *ctx, size_t thread_index, size_t job_index)
 {
     struct suit_download_pipeline *x = ctx;
     (void)thread_index;
@@ -313,7 +313,7 @@ static enum gz_err download_suits_to_folders(const struct suit_command_options *
         x.writing = x.fetching;
         x.fetching = (struct suit_download_batch){
             .first_index = from, .n = left < SHOWN_TOGETHER_MAX ? left : SHOWN_TOGETHER_MAX};
-        parallel_work_run(&(struct parallel_work){2, &x, fetch_or_write_suit_batch, NULL}, 2);
+        parallel_work_run(&(struct parallel_work){2, &x, run_fetch_or_write_job, NULL}, 2);
         TRY(x.writing.error);
         TRY(x.fetching.error);
     } while (x.fetching.n > 0);

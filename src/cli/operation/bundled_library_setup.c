@@ -1,6 +1,6 @@
-/* Start-up code that is linked only into the self-contained release. That release bundles Debian's
- * libraries, which look for their data files at Debian's paths. Other systems lack those files or
- * have other versions. The environment is left unchanged, because child processes inherit it. */
+/* Start-up code for the self-contained release, which bundles Debian's libraries. It stops them
+ * from looking for data files at Debian's paths, where other systems have none or different ones.
+ * It leaves the environment unchanged, because child processes inherit it. */
 #include <fontconfig/fontconfig.h>
 #include <iconv.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
-/* Checks the settings for backups, for the file that copies all writes since the last backup, and
- * for the people who hold the master keys in escrow. */
+/* Checks the settings for full backups, for the continuous backup between them, and for the people
+ * who hold the master keys in escrow. */
 #include <errno.h>
 #include <sys/stat.h>
 

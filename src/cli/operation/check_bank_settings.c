@@ -201,7 +201,7 @@ static void check_expiry_date_settings(const struct config_check_context *c)
                                  "请改正路径，否则按已经到期告警");
 }
 
-static void check_settings_of_api_for_signed_calls(const struct config_check_context *c)
+static void check_signed_api_settings(const struct config_check_context *c)
 {
     DEFER(bank_calls_close) struct bank_calls calls = {0};
     DEFER(buf_fini) struct buf                why = {0};
@@ -268,7 +268,7 @@ void check_bank_config(const struct config_check_context *c)
     check_listen_address(c, "listen_address");
     if (config_integer(c->config, "api_port") != 0) check_listen_address(c, "api_address");
     check_ports_distinct_and_free(c, bank_config, bank_config_n, probe_process_run_state(c));
-    check_settings_of_api_for_signed_calls(c);
+    check_signed_api_settings(c);
     check_web_ui_url_setting(c);
     check_staff_ldap_settings(c);
     check_customer_website_settings(c);

@@ -12,7 +12,7 @@
 
 enum { KEY_NOTICE_DAYS = 30 };
 
-static void check_key_allowed_to_file_suits(const struct config_check_context *item)
+static void check_one_admitted_filer_key(const struct config_check_context *item)
 {
     struct admitted_filer_key a = {0};
     if (config_is_refused(item->config, "key")) return;
@@ -38,7 +38,7 @@ static void check_key_allowed_to_file_suits(const struct config_check_context *i
     if (a.callback_url[0] != 0) check_report_mark_as_skipped(item, "申请人的回调地址");
 }
 
-static void check_keys_allowed_to_file_suits(const struct config_check_context *c)
+static void check_all_admitted_filer_keys(const struct config_check_context *c)
 {
     const size_t n = config_count(c->config, "filers");
     if (n == 0 && !config_is_refused(c->config, "filers"))
@@ -46,7 +46,7 @@ static void check_keys_allowed_to_file_suits(const struct config_check_context *
                                   "未准入任何申请人：请填写银行的请求签名公钥");
     for (size_t i = 0; i < n; i++) {
         const struct config_check_context item = check_context_for_list_item(c, "filers", i);
-        check_key_allowed_to_file_suits(&item);
+        check_one_admitted_filer_key(&item);
     }
     check_report_mark_as_checked(c, "准入名单");
 }
@@ -90,8 +90,8 @@ static void check_case_management_system_settings(const struct config_check_cont
         check_peer_responds(c, "case_system_url", PEER_ANY, NULL);
 }
 
-static void check_urls_for_reading_chain(const struct config_check_context *c,
-                                         const struct genesis              *g)
+static void check_node_or_log_mirror_urls(const struct config_check_context *c,
+                                          const struct genesis              *g)
 {
     const bool is_chain = get_valid_setting_text(c, "node_url")[0] != 0;
     const bool is_log = get_valid_setting_text(c, "mirror_url")[0] != 0 &&
@@ -135,7 +135,7 @@ void check_court_platform_config(const struct config_check_context *c)
             NULL);
     check_databases_and_vaults(c, DB_OF_COURT);
     check_party_sign_in_settings(c);
-    check_keys_allowed_to_file_suits(c);
+    check_all_admitted_filer_keys(c);
     check_filing_rules_file(c);
     check_socket_path_setting(c, "socket");
     check_listen_address(c, "listen_address");
@@ -145,6 +145,6 @@ void check_court_platform_config(const struct config_check_context *c)
     check_mail_and_chat_settings(c);
     check_staff_ldap_settings(c);
     check_clock_is_synchronised(c);
-    check_urls_for_reading_chain(c, g);
+    check_node_or_log_mirror_urls(c, g);
     check_case_management_system_settings(c);
 }

@@ -152,9 +152,8 @@ static bool read_master_key_state(const struct config_check_context *c, const ch
     check_file_is_writable(c, setting);
     enum gz_err e = db_look(get_valid_setting_text(c, setting), kind, &db, &why);
     if (e == GZ_OK) check_report_mark_as_checked(c, "数据库能否打开");
-    /* Passing SIDE_BUSINESS makes vault_state_get read the connection's main database. That is also
-     * right for the database of identity data, because it is opened alone here and so is the main
-     * one. */
+    /* SIDE_BUSINESS only selects the connection's main database. Each database is opened on its own
+     * here, so this also works for the one with identity data. */
     if (e == GZ_OK) e = vault_state_get(db, SIDE_BUSINESS, out);
     if (e == GZ_OK || e == GZ_MISSING) return true;
     check_report_add_if_error(c, setting, e, &why, "请改正权限或路径；损坏的，从备份恢复");
@@ -176,9 +175,9 @@ static bool check_pkcs11_settings(const struct config_check_context  *c,
     return false;
 }
 
-/* Checks the setting of one master encryption key. Most master keys are created at the first start,
- * so they may be missing. The key for business data must already exist at a bank, and wherever it
- * is kept in a PKCS#11 token. */
+/* Checks the setting of one master encryption key. A missing key is usually fine, because the first
+ * start creates it. The exception is the key for business data, which must already exist at a bank
+ * or in a PKCS#11 token. */
 static void check_master_key(const struct config_check_context *c, enum db_kind kind,
                              enum vault_side side, const struct vault_state *state)
 {

@@ -164,7 +164,7 @@ enum process_run_state probe_process_run_state(const struct config_check_context
     return is_pair && bank_client_finds_standby(path) ? RUN_STATE_STANDBY : RUN_STATE_RUNNING;
 }
 
-static bool may_listen_on(const struct config_check_context *c, const char *address)
+static bool is_allowed_listen_address(const struct config_check_context *c, const char *address)
 {
     const struct http_options o = {
         .address = address, .allow_other = process_is_set(c->config, "test_allow_other_address")};
@@ -174,7 +174,7 @@ static bool may_listen_on(const struct config_check_context *c, const char *addr
 void check_listen_address(const struct config_check_context *c, const char *setting)
 {
     if (get_valid_setting_text(c, setting)[0] == 0 ||
-        may_listen_on(c, get_valid_setting_text(c, setting)))
+        is_allowed_listen_address(c, get_valid_setting_text(c, setting)))
         return;
     check_report_add_problemf(c, CHECK_ERROR, setting,
                               "不是本机回环地址，明文 HTTP 不对外提供：请用 127.0.0.1，由网关转发");
@@ -230,7 +230,8 @@ void check_ports_distinct_and_free(const struct config_check_context *c,
                                       "端口 %u 通常只有 root 能监听：请用 1024 以上的，由网关转发",
                                       port);
         const bool is_own = process == RUN_STATE_STANDBY && strcmp(setting, "metrics_port") == 0;
-        if (probes_ports && !is_own && may_listen_on(c, address) && is_port_taken(address, port))
+        if (probes_ports && !is_own && is_allowed_listen_address(c, address) &&
+            is_port_taken(address, port))
             check_report_add_problemf(
                 c, CHECK_ERROR, setting,
                 "端口 %u 已被其他程序占用：请更换端口，或停止该程序 (ss -ltnp)", port);

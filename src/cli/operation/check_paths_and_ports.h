@@ -20,9 +20,9 @@ void check_paths_are_distinct(const struct config_check_context *c, const char *
 /* Checks that a listening address is a loopback address. */
 void check_listen_address(const struct config_check_context *c, const char *setting);
 /* Whether the configured process is stopped, a failover standby, or running.
- * check_ports_distinct_and_free checks that all *_port settings differ, and that no other program
- * uses those ports. The test for other programs is skipped with --offline, and for ports that the
- * process itself holds: all of them if it is running, only metrics_port on a standby. */
+ * check_ports_distinct_and_free needs this, so that it does not report the process's own ports as
+ * taken. A running process holds all its ports, and a standby only metrics_port. With --offline, it
+ * checks only that the ports differ. */
 enum process_run_state { RUN_STATE_STOPPED, RUN_STATE_STANDBY, RUN_STATE_RUNNING };
 void                   check_ports_distinct_and_free(const struct config_check_context *c,
                                                      const struct config_row *rows, size_t n,

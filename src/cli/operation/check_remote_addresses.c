@@ -84,8 +84,8 @@ static void report_peer_down(const struct config_check_context *c, const struct 
                               a->name, a->url, status == 0 ? "无响应" : "的网关报告后端服务不可用");
 }
 
-static void mark_peer_as_responding(const struct config_check_context *c,
-                                    const struct peer_to_probe *a, const char *detail)
+static void note_in_report_that_peer_responds(const struct config_check_context *c,
+                                              const struct peer_to_probe *a, const char *detail)
 {
     char topic[URL_SIZE];
     (void)snprintf(topic, sizeof topic, "%s的响应%s", a->name, detail);
@@ -101,8 +101,8 @@ enum peer_match_result {
     IS_OTHER_SERVICE
 };
 
-static enum peer_match_result compare_chain_name(struct bytes          reported_name,
-                                                 const struct genesis *g)
+static enum peer_match_result match_peer_by_reported_chain_name(struct bytes          reported_name,
+                                                                const struct genesis *g)
 {
     if (reported_name.n == 0) return IS_OTHER_SERVICE;
     if (g == NULL) return IS_CHAIN_UNCHECKED;
@@ -114,7 +114,8 @@ static enum peer_match_result identify_witness_from_response(const json_t       
 {
     enum peer_match_result is = IS_OTHER_SERVICE;
     for (size_t i = 0; i < json_array_size(logs) && is != IS_EXPECTED_PEER; i++)
-        is = compare_chain_name(json_member_bytes(json_array_get(logs, i), "origin"), g);
+        is = match_peer_by_reported_chain_name(json_member_bytes(json_array_get(logs, i), "origin"),
+                                               g);
     return is;
 }
 
@@ -129,7 +130,7 @@ static enum peer_match_result identify_log_server_from_response(const struct htt
     if (note_decode(buf_bytes(&answer->body), &note) != GZ_OK ||
         checkpoint_decode(note.text, &head) != GZ_OK)
         return IS_OTHER_SERVICE;
-    return compare_chain_name(head.origin, g);
+    return match_peer_by_reported_chain_name(head.origin, g);
 }
 
 static enum peer_match_result identify_peer_from_response(enum check_peer_kind      peer,
@@ -141,7 +142,8 @@ static enum peer_match_result identify_peer_from_response(enum check_peer_kind  
     switch (peer) {
     case PEER_LOG: return identify_log_server_from_response(answer, g);
     case PEER_WITNESS: return identify_witness_from_response(json_object_get(response, "logs"), g);
-    case PEER_NODE: return compare_chain_name(json_member_bytes(response, "origin"), g);
+    case PEER_NODE:
+        return match_peer_by_reported_chain_name(json_member_bytes(response, "origin"), g);
     case PEER_ENGINE:
         return json_object_get(response, "jsonrpc") != NULL ? IS_EXPECTED_PEER : IS_OTHER_SERVICE;
     default: return IS_CHAIN_UNCHECKED;
@@ -157,7 +159,7 @@ static void probe_peer(const struct config_check_context *c, const struct peer_t
     if (status_means_unreachable(answer.status)) return report_peer_down(c, a, answer.status);
     const enum peer_match_result is = identify_peer_from_response(a->peer, &answer, g);
     const long long apart_s = answer.date_s == 0 ? 0 : llabs(answer.date_s - clock_now().s);
-    mark_peer_as_responding(c, a, is == IS_CHAIN_UNCHECKED ? "（仅确认有响应）" : "");
+    note_in_report_that_peer_responds(c, a, is == IS_CHAIN_UNCHECKED ? "（仅确认有响应）" : "");
     if (is == IS_OTHER_SERVICE)
         check_report_add_problemf(
             c, CHECK_ERROR, a->setting,
@@ -197,9 +199,9 @@ void check_node_urls_respond(const struct config_check_context *c, const struct 
     }
 }
 
-static void probe_peers_in_trust_policy(const struct config_check_context *c,
-                                        const struct peer_to_probe *list, const struct policy *p,
-                                        const struct genesis *g)
+static void probe_witnesses_listed_in_policy(const struct config_check_context *c,
+                                             const struct peer_to_probe        *list,
+                                             const struct policy *p, const struct genesis *g)
 {
     for (size_t i = 0; i < policy_count_witnesses(p); i++) {
         struct bytes      given;
@@ -216,14 +218,14 @@ static void probe_peers_in_trust_policy(const struct config_check_context *c,
 void check_witnesses_respond(const struct config_check_context *c, const char *setting,
                              const struct policy *p, const struct genesis *g)
 {
-    probe_peers_in_trust_policy(
+    probe_witnesses_listed_in_policy(
         c, &(struct peer_to_probe){.setting = setting, .peer = PEER_WITNESS}, p, g);
 }
 
 void check_member_nodes_respond(const struct config_check_context *c, const struct genesis *g)
 {
-    probe_peers_in_trust_policy(c, &(struct peer_to_probe){.setting = "genesis", .peer = PEER_NODE},
-                                g->policy, g);
+    probe_witnesses_listed_in_policy(
+        c, &(struct peer_to_probe){.setting = "genesis", .peer = PEER_NODE}, g->policy, g);
 }
 
 bool is_process_already_listening(const struct config_check_context *c, enum check_peer_kind peer)
@@ -299,7 +301,7 @@ void check_court_platform_access(const struct config_check_context *c, const str
         (void)!court_api_send_request(&client, "/v1/policy", NULL, (struct bytes){0}, &answer);
     if (status_means_unreachable(answer.status) || answer.status == 429)
         return report_peer_down(c, &a, answer.status);
-    mark_peer_as_responding(c, &a, "");
+    note_in_report_that_peer_responds(c, &a, "");
     if (answer.outcome != COURT_DONE || json_object_get(answer.body, "courts") == NULL)
         check_report_add_problemf(c, CHECK_ERROR, "court_url",
                                   "%s 有响应 (%d)，但未给出受理规则：请核对地址和网关", court->url,
@@ -324,7 +326,7 @@ void check_timestamp_authority(const struct config_check_context *c, enum suite 
     if (e == GZ_OK)
         e = stamp_digest(suite, &(struct stamping){a.url, roots, http}, &digest, &token, &why);
     if (e != GZ_OK && e != GZ_MISMATCH) return report_peer_down(c, &a, 0);
-    mark_peer_as_responding(c, &a, "（已试加一个时间戳）");
+    note_in_report_that_peer_responds(c, &a, "（已试加一个时间戳）");
     if (e == GZ_MISMATCH)
         check_report_add_problemf(c, CHECK_ERROR, "tsa_url",
                                   "其返回的时间戳不能采信 (%s)：请核对该地址和 tsa_roots", why);

@@ -38,7 +38,7 @@ bool is_process_already_listening(const struct config_check_context *c, enum che
 /* check_court_platform_access makes two test requests to the court's filing platform. A signed one
  * shows whether the platform accepts the bank's key. A large one shows whether a gateway in between
  * blocks file uploads. */
-struct court; /* Defined in app/litigation/filing/court_client.h. */
+struct court; /* The bank's connection settings for the court platform (court_client.h). */
 void check_court_platform_access(const struct config_check_context *c, const struct court *court);
 /* Requests one trial timestamp from the timestamp authority in the setting tsa_url. */
 void check_timestamp_authority(const struct config_check_context *c, enum suite suite,

@@ -32,8 +32,8 @@ static void witnessed_log_genesis_list_fini(struct witnessed_log_genesis_list *l
     for (size_t i = 0; i < COUNT_OF(l->list); i++) process_genesis_fini(&l->list[i]);
 }
 
-static void check_additional_witnessed_log_config(const struct config_check_context *item,
-                                                  struct witnessed_log_genesis_list *logs, size_t i)
+static void check_extra_log_entry_of_witness(const struct config_check_context *item,
+                                             struct witnessed_log_genesis_list *logs, size_t i)
 {
     const struct genesis *g = check_and_load_genesis_setting(item, &logs->list[i]);
     for (size_t k = 0; k < i && g != NULL; k++)
@@ -58,7 +58,7 @@ void check_witness_config(const struct config_check_context *c)
     check_peer_responds(c, "log_url", PEER_LOG, g);
     for (size_t i = 0; i < config_count(c->config, "logs"); i++) {
         const struct config_check_context item = check_context_for_list_item(c, "logs", i);
-        check_additional_witnessed_log_config(&item, &logs, i + 1);
+        check_extra_log_entry_of_witness(&item, &logs, i + 1);
     }
 }
 

@@ -47,9 +47,9 @@ struct config_problem {
 };
 void check_report_add_problem(const struct config_check_context *c, enum problem_severity level,
                               const struct config_problem *problem);
-/* Adds each error line in *why to the report, and empties *why. A line that begins with "file:line:
- * " is reported at that place, and one that begins with a setting's name at that setting. All
- * others go under `setting`. `remedy` is the default advice. */
+/* Moves the error lines in *why into the report. A line that names a file position or a setting is
+ * reported there, and any other line under `setting`. `remedy` is the advice for lines that give
+ * none. */
 void check_report_add_error_lines(const struct config_check_context *c, enum problem_severity level,
                                   const char *setting, struct buf *why, const char *remedy);
 /* If `e` is an error, reports the lines in *why as CHECK_ERROR, or the error code's text if *why

@@ -78,9 +78,9 @@ static void print_move_progress(void *ctx, uint64_t done, uint64_t total)
 
 /* --- Opening the source and target databases -------------------------------------------------- */
 
-/* Keeps the service from running while its database is moved. Locks the database, and also the file
- * that records the submissions sent to the evidence log. A process that started before database_url
- * was configured holds only that file's lock. */
+/* Takes the two locks that keep the service from running while its database is moved. One is on the
+ * database, and one on the file of submissions sent to the evidence log. Both are needed, because a
+ * process that started before database_url was configured holds only the second. */
 static enum gz_err lock_out_running_service(struct database_move *m)
 {
     TRY(store_engine_lock(m->config, STORE_EXCLUSIVE, &m->why));
@@ -183,7 +183,7 @@ static enum gz_err make_next_backup_due_now(const struct database_move *m)
     const char         *folder = config_text(m->config, "folder");
     const char         *database = config_text(m->config, "database");
     struct backup_state known;
-    if (backup_journal_state_dir_exists(database)) TRY(backup_journal_reset_state(database));
+    if (backup_journal_state_dir_exists(database)) TRY(backup_journal_force_fresh_start(database));
     backup_state_read(folder, &known);
     if (known.first_start_s == 0) return GZ_OK;
     struct backup_state kept = {.first_start_s = known.first_start_s,

@@ -31,7 +31,7 @@ static const char usage[] =
     "  --kinds   本行的类别目录；未指定则使用内置类别\n"
     "退出码：0 各行均可受理且无需核对，1 仍需核对或修改，2 参数错误，或样本无法读取\n";
 
-struct init_mapping_options {
+struct field_mapping_command_options {
     const char *sample, *kind, *source, *out, *mapping_to_test, *kinds_folder;
 };
 
@@ -51,11 +51,11 @@ static void field_mapping_test_run_fini(struct field_mapping_test_run *a)
 }
 
 struct mapping_draft_context {
-    const struct init_mapping_options *options;
-    struct catalog                    *catalog;
-    struct buf                         sample_content, why;
-    struct sample                      sample;
-    char                               folder[PATH_MAX];
+    const struct field_mapping_command_options *options;
+    struct catalog                             *catalog;
+    struct buf                                  sample_content, why;
+    struct sample                               sample;
+    char                                        folder[PATH_MAX];
 };
 
 static void mapping_draft_context_fini(struct mapping_draft_context *d)
@@ -87,8 +87,8 @@ static enum gz_err test_mapping_on_sample(const struct mapping_draft_context *d,
     return m.usable ? mapping_dry_run_file(&m.mapping, &file, &a->trial) : GZ_OK;
 }
 
-static enum gz_err report_error_and_list_valid_record_kinds(struct mapping_draft_context *d,
-                                                            const char                   *reason)
+static enum gz_err fail_and_list_valid_record_kinds(struct mapping_draft_context *d,
+                                                    const char                   *reason)
 {
     TRY(buf_add_all(&d->why, reason, "：请用 --kind 指明其中之一"));
     for (size_t i = 0; i < catalog_count_kinds(d->catalog); i++) {
@@ -121,12 +121,11 @@ static enum gz_err guess_record_kind_and_columns(struct mapping_draft_context  *
 {
     if (d->options->kind == NULL) {
         const enum gz_err e = guess_record_kind(&d->sample, d->catalog, clock_now(), g, other_kind);
-        return e == GZ_MISSING
-                   ? report_error_and_list_valid_record_kinds(d, "无法根据列名判断记录类别")
-                   : e;
+        return e == GZ_MISSING ? fail_and_list_valid_record_kinds(d, "无法根据列名判断记录类别")
+                               : e;
     }
     const struct kind *k = find_record_kind_by_name(d->catalog, bytes_str(d->options->kind));
-    return k == NULL ? report_error_and_list_valid_record_kinds(d, "该存证类别不存在")
+    return k == NULL ? fail_and_list_valid_record_kinds(d, "该存证类别不存在")
                      : guess_fields_of_columns(&d->sample, k, clock_now(), g);
 }
 
@@ -179,8 +178,8 @@ static enum gz_err output_field_mapping(struct mapping_draft_context        *d,
 static enum gz_err draft_or_test_field_mapping(struct mapping_draft_context  *d,
                                                struct field_mapping_test_run *a)
 {
-    const struct init_mapping_options *o = d->options;
-    const char                        *slash = strrchr(o->sample, '/');
+    const struct field_mapping_command_options *o = d->options;
+    const char                                 *slash = strrchr(o->sample, '/');
     (void)snprintf(d->folder, sizeof d->folder, "%.*s",
                    slash == NULL ? 1 : (int)(slash + 1 - o->sample),
                    slash == NULL ? "." : o->sample);
@@ -218,7 +217,7 @@ static void print_mapping_test_result(FILE *to, const struct field_mapping_test_
             t->rows, t->valid_rows, t->rows - t->valid_rows);
 }
 
-static int run_mapping_command(const struct init_mapping_options *o)
+static int run_mapping_command(const struct field_mapping_command_options *o)
 {
     DEFER(mapping_draft_context_fini) struct mapping_draft_context   d = {.options = o};
     DEFER(field_mapping_test_run_fini) struct field_mapping_test_run a = {0};
@@ -237,16 +236,16 @@ static int run_mapping_command(const struct init_mapping_options *o)
 
 int command_init_mapping(int argc, char **argv)
 {
-    struct init_mapping_options o = {.source = "core"};
-    bool                        is_help = false;
-    const struct command_option options[] = {{"kind", .text = &o.kind},
-                                             {"source", .text = &o.source},
-                                             {"out", .text = &o.out},
-                                             {"try", .text = &o.mapping_to_test},
-                                             {"kinds", .text = &o.kinds_folder},
-                                             {"help", .flag = &is_help, .stops_parsing = true},
-                                             {0}};
-    bool                        is_good = options_parse_despite_errors(argc, argv, options);
+    struct field_mapping_command_options o = {.source = "core"};
+    bool                                 is_help = false;
+    const struct command_option          options[] = {{"kind", .text = &o.kind},
+                                                      {"source", .text = &o.source},
+                                                      {"out", .text = &o.out},
+                                                      {"try", .text = &o.mapping_to_test},
+                                                      {"kinds", .text = &o.kinds_folder},
+                                                      {"help", .flag = &is_help, .stops_parsing = true},
+                                                      {0}};
+    bool is_good = options_parse_despite_errors(argc, argv, options);
     if (is_help) return fputs(usage, stdout) < 0;
     is_good &= o.mapping_to_test == NULL || (o.kind == NULL && o.out == NULL);
     o.sample = argv[optind];

@@ -99,9 +99,8 @@ static enum gz_err add_bank_template_values(struct init_transaction   *r,
 /* --- The first step of init-bank: keys and editable files ------------------------------------- */
 
 /* Writes the bank's editable definitions of record kinds, and its field mappings for imported
- * files. The demo's mappings are installed only as inactive examples, because they would otherwise
- * record the bank's real files under the source "demo". With --node they are active, because
- * existing scripts rely on that. */
+ * files. The demo's mappings are installed as inactive examples, so that no real file is recorded
+ * as demo data. Only --node activates them, because existing scripts rely on that. */
 static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction   *r,
                                                          const struct init_options *o)
 {
@@ -123,7 +122,7 @@ static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction
     return init_write_file(r, o->folder, "suits.json", buf_bytes(&suits));
 }
 
-static enum gz_err create_bank_keys_and_data(struct init_transaction   *r,
+static enum gz_err run_first_bank_setup_step(struct init_transaction   *r,
                                              const struct init_options *o, struct buf *output)
 {
     DEFER(json_unref) json_t *described = init_describe_own_organisation_as_json(o, "bank");
@@ -151,7 +150,7 @@ static enum gz_err add_court_url_and_key_to_template(const json_t *court, json_t
     return init_add_url_template_values(values, "platform", bank_url_port(values) + COURT_AFTER);
 }
 
-static enum gz_err make_batch_inbox_folders(struct init_transaction *r, const char *folder)
+static enum gz_err create_import_inbox_folders(struct init_transaction *r, const char *folder)
 {
     static const char *const names[] = {"in", "in/files", "done"};
     char                     path[INIT_PATH_SIZE];
@@ -174,7 +173,7 @@ static enum gz_err write_bank_keys_and_config(struct init_transaction   *r,
                                 values));
     TRY(init_template_fill("bank-nginx.conf", values, &gateway));
     TRY(render_config_template("bank.yaml", values, bank_config, bank_config_n, &config));
-    if (!o->uses_package_folders) TRY(make_batch_inbox_folders(r, o->folder));
+    if (!o->uses_package_folders) TRY(create_import_inbox_folders(r, o->folder));
     TRY(init_write_file(r, o->folder, "nginx.conf", buf_bytes(&gateway)));
     return init_write_file(r, o->folder, "config.yaml", buf_bytes(&config));
 }
@@ -201,8 +200,7 @@ static enum gz_err configure_bank_to_join_consortium(struct init_transaction   *
 
 /* --- Setting up a bank that uses a node of the consortium chain (--node) ---------------------- */
 
-/* Sets values[name] to the loopback URL with this port, unless the port is empty or 0. Without the
- * URL, the bank listens on any free port ("url") or offers no API for pushing records ("push"). */
+/* Sets values[name] to http://127.0.0.1:port. Does nothing if the port is empty or 0. */
 static enum gz_err add_loopback_url_value(json_t *values, const char *name, const char *port)
 {
     if (port[0] == 0 || strcmp(port, "0") == 0) return GZ_OK;
@@ -251,9 +249,8 @@ static enum gz_err write_minimal_bank_config(struct init_transaction   *r,
                     o->folder, o->folder, o->folder);
 }
 
-static enum gz_err set_up_bank_for_existing_chain_node(struct init_transaction   *r,
-                                                       const struct init_options *o,
-                                                       struct buf                *output)
+static enum gz_err set_up_bank_beside_chain_node(struct init_transaction   *r,
+                                                 const struct init_options *o, struct buf *output)
 {
     json_t     *values = o->values;
     const char *node = json_member_str(values, "node");
@@ -299,8 +296,8 @@ static enum gz_err set_up_bank(struct init_transaction *r, const struct init_opt
     TRY(init_check_installed_folders(r, o));
     TRY(init_master_keys_check_folders(r, o->values));
     if (o->join_folder != NULL) return configure_bank_to_join_consortium(r, o, output);
-    return is_option_given(o, "node") ? set_up_bank_for_existing_chain_node(r, o, output)
-                                      : create_bank_keys_and_data(r, o, output);
+    return is_option_given(o, "node") ? set_up_bank_beside_chain_node(r, o, output)
+                                      : run_first_bank_setup_step(r, o, output);
 }
 
 int command_init_bank(int argc, char **argv)

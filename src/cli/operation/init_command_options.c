@@ -21,7 +21,8 @@
 enum {
     OPTIONS_MAX = 20,
     NAME_SIZE = 40,
-    PORTS_BEHIND = 5 /* The number of local ports that are needed above the port of --url. */
+    /* The process needs this many local ports that directly follow the port of --url. */
+    PORTS_BEHIND = 5
 };
 
 void init_options_fini(struct init_options *o)
@@ -72,7 +73,7 @@ static bool is_crypto_suite_name(const char *text)
     return suite_decode(bytes_str(text), &suite) == GZ_OK;
 }
 
-static bool is_clock_check_mode(const char *text)
+static bool is_valid_clock_check_option(const char *text)
 {
     return strcmp(text, "kernel") == 0 || strcmp(text, "peers") == 0;
 }
@@ -114,7 +115,7 @@ static const struct init_option_rule {
     {"origin", init_is_valid_chain_name, "须为小写字母、数字、点、连字符和斜线，如 guzheng/yunting",
      false},
     {"suite", is_crypto_suite_name, "须为 gm 或 intl", false},
-    {"clock-check", is_clock_check_mode, "须为 kernel 或 peers", false},
+    {"clock-check", is_valid_clock_check_option, "须为 kernel 或 peers", false},
     {"url", is_valid_local_service_url,
      "须为 http://本机在隧道内的地址:端口，如 http://10.1.0.2:18080", false},
     {"pages", is_tls_or_loopback_url, GUARDED_FORM, false},
@@ -305,8 +306,8 @@ enum gz_err init_add_url_template_values(json_t *values, const char *name,
     return failed ? GZ_MEMORY : GZ_OK;
 }
 
-static json_int_t get_numeric_url_part_from_template(const json_t *values, const char *name,
-                                                     const char *part)
+static json_int_t get_port_from_template_values(const json_t *values, const char *name,
+                                                const char *part)
 {
     char whole[NAME_SIZE];
     (void)snprintf(whole, sizeof whole, "%s_%s", name, part);
@@ -322,11 +323,11 @@ static json_int_t find_colliding_port(const json_t *values, const char *a, const
     if (!init_address_decode(json_member_str(values, a), &of_a) ||
         !init_address_decode(json_member_str(values, b), &of_b))
         return 0;
-    const json_int_t local = get_numeric_url_part_from_template(values, b, "local");
+    const json_int_t local = get_port_from_template_values(values, b, "local");
     if (of_a.way == INIT_TLS && of_a.port == local) return local;
     if (a == b) return 0;
     if (is_same_server_address(&of_a, &of_b)) return of_a.port;
-    return get_numeric_url_part_from_template(values, a, "local") == local ? local : 0;
+    return get_port_from_template_values(values, a, "local") == local ? local : 0;
 }
 
 enum gz_err init_check_port_collisions(struct init_transaction *r, const json_t *values,

@@ -147,7 +147,7 @@ static enum gz_err write_config_snippet_for_bank(struct init_transaction *r, con
     return init_write_file(r, folder, "for-bank.yaml", buf_bytes(&text));
 }
 
-static enum gz_err set_up_filing_platform_for_existing_node(struct court_setup *c)
+static enum gz_err set_up_court_platform_beside_node(struct court_setup *c)
 {
     struct init_transaction *r = &c->run;
     json_t                  *values = c->options.values;
@@ -205,7 +205,7 @@ static enum gz_err set_up_court(struct court_setup *c)
     if (c->options.join_folder != NULL) return configure_court_to_join_consortium(c);
     return json_object_get(c->options.values, "node") == NULL
                ? create_court_keys_and_files(c)
-               : set_up_filing_platform_for_existing_node(c);
+               : set_up_court_platform_beside_node(c);
 }
 
 int command_init_court(int argc, char **argv)

@@ -36,7 +36,8 @@ static const char *court_level_from_name(const char *name)
     return strstr(name, "中级") != NULL ? "intermediate" : "basic";
 }
 
-/* Adds a court, given as "code=name". File formats and size limits are copied from `model`. */
+/* Adds a court, given as "code=name", to the rules for accepting filings. Its allowed file formats
+ * and size limits are copied from the existing court entry `model`. */
 static enum gz_err add_court_to_filing_rules(struct init_transaction *r, const char *given,
                                              json_t *model, json_t *rows)
 {

@@ -297,8 +297,8 @@ enum gz_err init_members_check_private_keys(struct init_transaction *r,
 
 /* --- Printing the members and the shared files' hashes ---------------------------------------- */
 
-static void print_hash_of_genesis_or_policy_file(const struct init_member_organisations *m,
-                                                 const char *name, const struct buf *content)
+static void print_hash_of_shared_setup_file(const struct init_member_organisations *m,
+                                            const char *name, const struct buf *content)
 {
     char              hex[2 * HASH_SIZE + 1];
     const bool        is_gm = json_member_is(m->bank, "suite", suite_name(SUITE_GM));
@@ -323,8 +323,8 @@ void init_members_print_with_hashes(const struct init_member_organisations *m)
     if (m->platform == NULL) printf("  注意：没有法院带 --platform，银行不能在线提交诉讼\n");
     /* Print the hashes of both genesis.json and members.json, because the genesis contains neither
      * the request-signing keys nor the court platform's address. */
-    print_hash_of_genesis_or_policy_file(m, "genesis.json", &m->genesis);
+    print_hash_of_shared_setup_file(m, "genesis.json", &m->genesis);
     if (init_serialise_json(m->list, &list) == GZ_OK)
-        print_hash_of_genesis_or_policy_file(m, "members.json", &list);
+        print_hash_of_shared_setup_file(m, "members.json", &list);
     printf("  请各方当面或以其他可靠途径核对这两个摘要 (compare both digests out of band)\n");
 }

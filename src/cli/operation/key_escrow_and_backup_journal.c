@@ -106,8 +106,8 @@ static enum gz_err write_key_escrow_file(struct key_escrow_command_state *c)
     return print_master_key_version_and_escrow_path(c, "已封存给两名保管人");
 }
 
-/* Opens a restored database without its backup journal, the copy of all writes since the last
- * backup. The database is only read here, and the old server may still be running. */
+/* Opens a restored database for reading. Its continuous backup is not attached, because the old
+ * server may still be running and writing to it. */
 static enum gz_err open_restored_database(struct key_escrow_command_state *c)
 {
     const enum gz_err e = process_open_store(c->config, DB_MIGRATE, &c->db, &c->why);
@@ -130,7 +130,7 @@ static enum gz_err recover_keys_from_escrow(struct key_escrow_command_state *c)
     return print_master_key_version_and_escrow_path(c, "已取回，出自");
 }
 
-/* --- Testing and restarting the log of all writes since the last backup ----------------------- */
+/* --- Testing and restarting the continuous backup --------------------------------------------- */
 
 static enum gz_err open_database_with_backup_journal(struct key_escrow_command_state *c)
 {

@@ -46,7 +46,8 @@ static void original_files_move_state_fini(struct original_files_move_state *o)
     buf_fini(&o->why);
 }
 
-static enum gz_err deny_move_with_message(struct original_files_move_state *o, const char *message)
+static enum gz_err refuse_to_move_original_files(struct original_files_move_state *o,
+                                                 const char                       *message)
 {
     return refuse_all(&o->why, GZ_DENIED, message, "\n");
 }
@@ -56,13 +57,14 @@ static enum gz_err open_encrypted_file_stores(struct original_files_move_state *
     TRY(config_read(o->config_path, o->is_court ? court_config : bank_config,
                     o->is_court ? court_config_n : bank_config_n, &o->config, &o->why));
     if (config_text(o->config, "object_store_url")[0] == 0)
-        return deny_move_with_message(
+        return refuse_to_move_original_files(
             o, "配置中缺少 object_store_url：请先填写；取回原件时同样需要该项");
     /* A server that has only been a failover standby has no folder of encrypted files
      * (vault_folder) yet. */
     if (access(config_text(o->config, "vault_folder"), F_OK) != 0 &&
         (!pair_is_configured(o->config) || process_lacks_database(o->config)))
-        return deny_move_with_message(o, "尚无保险库 (vault_folder)：新安装无需迁移，直接启动即可");
+        return refuse_to_move_original_files(
+            o, "尚无保险库 (vault_folder)：新安装无需迁移，直接启动即可");
     TRY((o->is_court ? process_open_court_database : process_open_database)(o->config, &o->db,
                                                                             &o->why));
     return process_open_vaults(o->config, o->db, o->vaults, &o->why);
@@ -79,10 +81,10 @@ static enum gz_err move_original_files(struct original_files_move_state *o,
            " 个不一致 (moved, bytes, differing)\n",
            moved.blobs, moved.bytes, moved.differing);
     if (e == GZ_BUSY)
-        return deny_move_with_message(o,
-                                      "对象存储不可用，迁移未完成；原件均完好。请排除后重新执行");
+        return refuse_to_move_original_files(
+            o, "对象存储不可用，迁移未完成；原件均完好。请排除后重新执行");
     if (e != GZ_OK || moved.differing == 0) return e;
-    return deny_move_with_message(
+    return refuse_to_move_original_files(
         o, "以上原件两侧不一致或不完整，均未改动："
            "请用 guzheng fsck 核查（存在文件时读取文件），移走损坏的一份后重新执行");
 }
@@ -107,10 +109,10 @@ static enum gz_err move_originals_to_local_files(struct original_files_move_stat
 {
     for (size_t i = 0; i < SIDES; i++)
         if (vault_lock(o->vaults[i]) != GZ_OK)
-            return deny_move_with_message(o, "保险库正在使用：请先停止进程");
+            return refuse_to_move_original_files(o, "保险库正在使用：请先停止进程");
     TRY(move_original_files(o, blob_move_to_local_files));
     for (size_t i = 0; i < SIDES; i++)
-        TRY(object_store_delete_local_in_use_marker(vault_objects(o->vaults[i])));
+        TRY(object_store_delete_local_marker_file(vault_objects(o->vaults[i])));
     print_object_store_addresses(
         o, "原件已取回保险库目录：请从配置中去掉 object_store_url，启动后立即备份。\n"
            "对象存储中的原件未删除；此前的备份均不再需要时，可删除以下两处：");
@@ -120,7 +122,7 @@ static enum gz_err move_originals_to_local_files(struct original_files_move_stat
 static enum gz_err claim_object_store_ownership(struct original_files_move_state *o)
 {
     for (size_t i = 0; i < SIDES; i++)
-        TRY(object_store_claim_for_installation(vault_objects(o->vaults[i])));
+        TRY(object_store_take_ownership(vault_objects(o->vaults[i])));
     print_object_store_addresses(o, "此后仅由本安装清理、销毁以下两处的原件：");
     return GZ_OK;
 }

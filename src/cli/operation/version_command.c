@@ -16,7 +16,7 @@ static const char usage[] =
     "  其他用户的进程仅 root 可见。\n"
     "退出码：0 无进程运行旧程序，1 有，2 参数错误，4 有进程无法查看\n";
 
-struct process_listing {
+struct service_version_listing {
     json_t *processes; /* The JSON output; NULL to print text lines instead. */
     size_t  total_n, replaced_n;
 };
@@ -29,9 +29,9 @@ static void print_running_service(const struct running_service *c)
     else printf("仍在运行旧版本 %s：systemctl restart %s\n", c->version.number, c->unit);
 }
 
-static enum gz_err report_running_service(void *ctx, const struct running_service *c)
+static enum gz_err add_service_to_version_listing(void *ctx, const struct running_service *c)
 {
-    struct process_listing *l = ctx;
+    struct service_version_listing *l = ctx;
     l->total_n++;
     l->replaced_n += c->is_replaced;
     if (l->processes == NULL) {
@@ -61,11 +61,11 @@ int command_version(int argc, char **argv)
     const bool as_json = argc == 2 && strcmp(argv[1], "--json") == 0;
     if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
     if (argc > 1 && !as_json) return print_usage_and_fail(usage);
-    DEFER(json_unref) json_t *processes = as_json ? json_array() : NULL;
-    struct process_listing    listing = {.processes = processes};
-    size_t                    hidden = 0;
+    DEFER(json_unref) json_t      *processes = as_json ? json_array() : NULL;
+    struct service_version_listing listing = {.processes = processes};
+    size_t                         hidden = 0;
     if (!as_json) printf("已安装 guzheng %s（%s）\n", version_own()->number, version_own()->commit);
-    if (running_services_visit(report_running_service, &listing, &hidden) != GZ_OK ||
+    if (running_services_visit(add_service_to_version_listing, &listing, &hidden) != GZ_OK ||
         (as_json && print_versions_as_json(processes, hidden) != GZ_OK)) {
         (void)fputs("guzheng version: 无法读取 /proc，无法确定运行中的进程\n", stderr);
         return STATUS_UNKNOWN;

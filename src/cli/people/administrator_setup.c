@@ -114,7 +114,7 @@ static enum gz_err create_first_administrator(const struct admin_setup_context *
     char                      hash[PASSWORD_HASH_SIZE];
     printf("请%s本人输入，其他人员请回避。\n", role_label(role));
     TRY(prompt_administrator_details(o, role, &answers));
-    TRY(staff_claim_login_name(o->db, answers.name, answers.person, &s, o->why));
+    TRY(staff_prepare_account_for_login_name(o->db, answers.name, answers.person, &s, o->why));
     TRY(prompt_new_password_and_totp(o, &s, hash));
     DEFER(staff_change_context_fini)
     struct staff_change_context office = {
@@ -163,7 +163,7 @@ static enum gz_err create_initial_administrators(const struct admin_setup_contex
             TRY(create_first_administrator(o, roles[i]));
         printf("%s已有账号。\n", role_label(roles[i]));
     }
-    TRY(require_real_name_accounts(o->db, clock_now()));
+    TRY(store_that_real_names_are_required(o->db, clock_now()));
     puts("实名管理已启用，无须重启服务。请由安全管理员登录页面，登记各人的培训。");
     if (strcmp(config_text(config, "people"), "named") != 0 &&
         require_real_name_accounts_in_config(config) != GZ_OK)
@@ -177,8 +177,8 @@ static enum gz_err create_initial_administrators(const struct admin_setup_contex
 
 /* --- Emergency reset of an administrator's account -------------------------------------------- */
 
-static enum gz_err authenticate_reset_approver(const struct admin_setup_context *o,
-                                               struct account                   *approver)
+static enum gz_err sign_in_approver_of_emergency_reset(const struct admin_setup_context *o,
+                                                       struct account                   *approver)
 {
     DEFER(password_input_fini) struct buf user = {0}, password = {0}, code = {0};
     TRY(shown_input_read("办理人的登录名", &user, o->why));
@@ -197,7 +197,7 @@ static enum gz_err emergency_reset_account(const struct admin_setup_context *o)
     const enum gz_err          e = staff_account_get(o->db, bytes_str(o->login_to_reset), &s);
     if (e == GZ_MISSING) TRY(buf_addf(o->why, "登录名 %s 不存在", o->login_to_reset));
     TRY(e);
-    for (size_t i = 0; i < COUNT_OF(two); i++) TRY(authenticate_reset_approver(o, &two[i]));
+    for (size_t i = 0; i < COUNT_OF(two); i++) TRY(sign_in_approver_of_emergency_reset(o, &two[i]));
     TRY(buf_add_all(&reason, two[0].person, "、", two[1].person, "应急重置了", s.account.person,
                     "的账号。"));
     const struct account_event event = {

@@ -65,20 +65,20 @@ static const char court_usage[] =
     "退出码：0 完成，1 被拒绝（未作改动），2 参数错误\n";
 
 /* The differences between managing the bank's accounts and the court platform's. */
-struct bank_or_court_command_config {
+struct account_command_variant {
     const char              *usage;
     const struct config_row *rows;
     const size_t            *rows_n;
     enum gz_err (*open)(const struct config *c, struct db **out, struct buf *why);
     bool has_borrowers;
 };
-static const struct bank_or_court_command_config at_bank = {usage, bank_config, &bank_config_n,
-                                                            process_open_database, true};
-static const struct bank_or_court_command_config at_court = {
-    court_usage, court_config, &court_config_n, process_open_court_database, false};
+static const struct account_command_variant at_bank = {usage, bank_config, &bank_config_n,
+                                                       process_open_database, true};
+static const struct account_command_variant at_court = {court_usage, court_config, &court_config_n,
+                                                        process_open_court_database, false};
 
 struct account_options {
-    const struct bank_or_court_command_config *bank_or_court;
+    const struct account_command_variant *bank_or_court;
     const char *subcommand, *config, *name, *person, *branch, *role, *operator_name, *file, *socket;
     bool        json, help;
     /* Holds a borrower's account name, which is derived from the identity number. */
@@ -90,8 +90,8 @@ static bool targets_borrower_account(const struct account_options *o)
     return o->role != NULL && strcmp(o->role, role_name(ROLE_BORROWER)) == 0;
 }
 
-/* Validates a command for a borrower. The identity number replaces --name, --person and
- * --branch. */
+/* Checks the options of an account command that targets a borrower. A borrower is identified by
+ * identity number, so --name, --person and --branch are not allowed. */
 static bool is_valid_borrower_command(const struct account_options *o)
 {
     static const char *const verbs[] = {"add", "password", "disable", "enable"};
@@ -204,8 +204,8 @@ static enum gz_err describe_account_error(enum gz_err e, const struct account_op
     return e;
 }
 
-static enum gz_err change_account(struct db *db, const struct account_options *o, struct account *a,
-                                  struct buf *why)
+static enum gz_err apply_subcommand_to_account(struct db *db, const struct account_options *o,
+                                               struct account *a, struct buf *why)
 {
     if (strcmp(o->subcommand, "password") == 0) {
         if (staff_ldap_holds_passwords_for_role(a))
@@ -228,7 +228,7 @@ static enum gz_err add_or_update_account(struct db *db, const struct account_opt
     if (is_new) TRY(fill_new_account_from_options(o, &a, why));
     else {
         TRY(describe_account_error(account_get(db, bytes_str(o->name), &a), o, why));
-        TRY(change_account(db, o, &a, why));
+        TRY(apply_subcommand_to_account(db, o, &a, why));
     }
     DB_BEGIN(db);
     TRY(describe_account_error(is_new ? account_add(db, &a) : account_update(db, &a), o, why));
@@ -260,7 +260,7 @@ static enum gz_err print_account_or_add_to_json(void *ctx, const struct account 
 static enum gz_err list_accounts(struct db *db, const struct account_options *o)
 {
     DEFER(json_unref) json_t *list = o->json ? json_array() : NULL;
-    TRY(account_list_with_customers(db, print_account_or_add_to_json, list));
+    TRY(account_list_staff_and_customers(db, print_account_or_add_to_json, list));
     if (list == NULL) return GZ_OK;
     const int failed = json_dumpf(list, stdout, JSON_INDENT(1));
     return failed || putchar('\n') == EOF ? GZ_IO : GZ_OK;
@@ -323,7 +323,7 @@ static enum gz_err invite_staff_from_file(const struct account_options *o)
     return GZ_OK;
 }
 
-static int run_account_command(const struct bank_or_court_command_config *site_kind, int argc,
+static int run_account_command(const struct account_command_variant *site_kind, int argc,
                                char **argv)
 {
     DEFER(buf_fini) struct buf why = {0};

@@ -18,7 +18,7 @@ static const char sign_in_usage[] =
     "退出码：0 完成，1 被拒绝，2 参数错误\n";
 
 /* Ends the saved session and signs in as `user`. If `user` is NULL, only signs out. */
-static enum gz_err renew_saved_session(const char *socket, const char *user, struct buf *why)
+static enum gz_err sign_out_then_sign_in_user(const char *socket, const char *user, struct buf *why)
 {
     DEFER(bank_client_close) struct bank_client *client = NULL;
     DEFER(password_input_fini) struct buf        password = {0};
@@ -52,7 +52,7 @@ int command_sign_in(int argc, char **argv)
     if (is_help) return fputs(sign_in_usage, stdout) < 0;
     if (!is_good || optind != argc || ends == (user != NULL))
         return print_usage_and_fail(sign_in_usage);
-    const enum gz_err e = renew_saved_session(socket, user, &why);
+    const enum gz_err e = sign_out_then_sign_in_user(socket, user, &why);
     if (why.n > 0) fprintf(stderr, "guzheng sign-in: %.*s", (int)why.n, (const char *)why.p);
     if (e == GZ_OK) puts(ends ? "已退出。" : "已登录，8 小时内有效。");
     return e != GZ_OK;

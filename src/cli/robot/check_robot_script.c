@@ -29,7 +29,7 @@ static int print_supported_script_steps(void)
 static enum gz_err print_robot_script_summary(const char *path, const struct flow *f)
 {
     DEFER(buf_fini) struct buf advice = {0};
-    TRY(flow_lint_warnings(f, &advice));
+    TRY(flow_append_lint_warnings(f, &advice));
     stream_write(stderr, &advice);
     printf("%s：%.*s（%s，%.*s），%zu 步，无缺陷\n", path, (int)f->name.n, (const char *)f->name.p,
            flow_purpose_name(f->purpose), (int)f->system.n, (const char *)f->system.p,

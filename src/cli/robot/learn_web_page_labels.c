@@ -18,17 +18,18 @@ void page_label_teaching_session_fini(struct page_label_teaching_session *l)
     json_decref(l->declined);
 }
 
-/* --- Saving learned labels in the robot's dictionary file ------------------------------------- */
+/* --- Saving the website labels that the user has taught the robot ----------------------------- */
 
-/* Adds a page label to the robot's dictionary file. Rereads the file first, because the user may
- * have edited it meanwhile. A missing file is created from the dictionary in memory. */
+/* Saves in the robot's file of known labels that a website uses `label` for the field `name`. The
+ * file is read again first, because the user may have edited it. If it is missing, it is created
+ * from the labels in memory. */
 static enum gz_err add_label_to_dictionary_file(struct page_label_teaching_session *l,
                                                 const char *name, const char *label)
 {
-    DEFER(buf_fini) struct buf                         file = {0};
-    DEFER(dictionary_edit_fini) struct dictionary_edit edit = {0};
-    char                                               real[PATH_MAX];
-    struct stat                                        s = {.st_mode = NEW_FILE_MODE};
+    DEFER(buf_fini) struct buf                                         file = {0};
+    DEFER(label_synonym_file_edit_fini) struct label_synonym_file_edit edit = {0};
+    char                                                               real[PATH_MAX];
+    struct stat s = {.st_mode = NEW_FILE_MODE};
     const char *path = label_dictionary_file_path(l->dictionary);
     if (realpath(path, real) != NULL && stat(real, &s) == 0) {
         path = real;
@@ -59,9 +60,9 @@ static bool save_label_or_print_error(struct page_label_teaching_session *l, con
 /* --- Asking the user to identify an unknown page label ---------------------------------------- */
 
 /* Returns the JSON key under which `question` holds the term that the user is asked about. It is
- * "name" for a dictionary name that the robot could not find on the page. It is "word" for a page
- * label that the dictionary does not know. */
-static const char *json_key_of_term_in_question(const json_t *question)
+ * "name" if the robot could not find a known field on the page. It is "word" if the page has a
+ * label that the robot does not know. */
+static const char *json_key_of_asked_label_or_field(const json_t *question)
 {
     return json_object_get(question, "name") != NULL ? "name" : "word";
 }
@@ -87,7 +88,8 @@ static void print_label_question(unsigned script_line, const json_t *question, s
     const bool    is_of_name = json_object_get(question, "name") != NULL;
     fprintf(stderr, "\n第 %u 行：%s%s“", script_line, is_of_name ? "" : "页面上的",
             json_member_str(question, "sort"));
-    print_sanitised_page_text(json_member_str(question, json_key_of_term_in_question(question)));
+    print_sanitised_page_text(
+        json_member_str(question, json_key_of_asked_label_or_field(question)));
     fputs(is_of_name ? "”在本页面的名称是？\n" : "”应填写哪一项？\n", stderr);
     for (size_t i = 0; i < json_array_size(choices) && i < choices_max; i++) {
         const json_t *choice = json_array_get(choices, i);
@@ -108,7 +110,7 @@ static bool has_choice_not_yet_rejected_by_user(const struct page_label_teaching
                                                 const json_t                             *question)
 {
     const json_t *declined = json_object_get(
-        l->declined, json_member_str(question, json_key_of_term_in_question(question)));
+        l->declined, json_member_str(question, json_key_of_asked_label_or_field(question)));
     for (size_t i = 0; i < json_array_size(json_object_get(question, "choices")); i++)
         if (json_object_get(declined, label_choice_text(question, i)) == NULL) return true;
     return false;
@@ -117,7 +119,7 @@ static bool has_choice_not_yet_rejected_by_user(const struct page_label_teaching
 static enum gz_err mark_choices_as_rejected_by_user(struct page_label_teaching_session *l,
                                                     const json_t                       *question)
 {
-    const char *subject = json_member_str(question, json_key_of_term_in_question(question));
+    const char *subject = json_member_str(question, json_key_of_asked_label_or_field(question));
     if (l->declined == NULL) l->declined = json_object();
     if (json_object_get(l->declined, subject) == NULL)
         json_object_set_new(l->declined, subject, json_object());

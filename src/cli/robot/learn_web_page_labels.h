@@ -1,22 +1,23 @@
-/* guzheng robot learn: when a page uses an unknown label, the user picks the right one from a
- * numbered list, and it is added to the dictionary file at once. */
+/* guzheng robot learn: teaches a robot what a website calls each field. When the robot cannot match
+ * a label, the user picks the right one from a list, and it is saved in the file of known
+ * labels. */
 #pragma once
 #include "robot/flow_runner.h"
 
 struct page_label_teaching_session {
-    /* The robot's label dictionary, owned by the caller; updated along with its file. */
+    /* The table of known website labels. The caller owns it; new labels go into it and its file. */
     struct label_dictionary *dictionary;
-    /* The answers that the user has declined and that are not offered again, as JSON: {term asked
-     * about: {answer: true}}. */
+    /* The suggested matches that the user has rejected, so that they are not offered again. The
+     * JSON is {term: {rejected match: true}}. */
     json_t                  *declined;
     unsigned                 labels_added;
 };
 /* Frees the session. Use with DEFER. */
 void        page_label_teaching_session_fini(struct page_label_teaching_session *l);
-/* Asks the user which label on a web page corresponds to which name in the robot's label
- * dictionary. The robot script calls this (as flow_teacher.choose) when its step at `line` finds no
- * match. `ctx` is a struct page_label_teaching_session. */
+/* Asks the user which label on a web page belongs to which of the robot's field names. It is called
+ * when the step at `line` of the robot's script finds no match. `ctx` is a struct
+ * page_label_teaching_session. */
 enum gz_err ask_user_to_identify_page_label(void *ctx, unsigned line, const json_t *question,
                                             enum flow_label_prompt_result *out);
-/* Prints how many labels the user has added to the robot's dictionary. */
+/* Prints how many website labels the user has taught the robot. */
 void        print_number_of_labels_added(const struct page_label_teaching_session *l);

@@ -66,7 +66,7 @@ static bool parse_robot_recording_options(int argc, char **argv, struct robot_re
         {"url", .text = &o->url},
         {"output", .text = &o->out, .short_name = 'o'},
         {"set", .parse_value = robot_parse_name_value_option, .parse_target = o->values},
-        {"values", .parse_value = robot_read_values_file_option, .parse_target = o->values},
+        {"values", .parse_value = robot_parse_json_values_file_option, .parse_target = o->values},
         {"system", .text = &o->system},
         {"purpose", .parse_value = parse_script_purpose_option, .parse_target = &o->purpose},
         {"words", .text = &o->dictionary_file},
@@ -88,12 +88,13 @@ static bool parse_robot_recording_options(int argc, char **argv, struct robot_re
 static void flatten_values_into_list(const struct label_dictionary *dictionary, const char *path,
                                      json_t *value, json_t *out)
 {
-    json_t                        *member;
-    const char                    *key, *dot = strrchr(path, '.');
-    const char                    *name = dot == NULL ? path : dot + 1;
-    size_t                         i;
-    char                           below[4 * NAME_SIZE];
-    const struct dictionary_entry *word = label_dictionary_find_entry(dictionary, bytes_str(name));
+    json_t                              *member;
+    const char                          *key, *dot = strrchr(path, '.');
+    const char                          *name = dot == NULL ? path : dot + 1;
+    size_t                               i;
+    char                                 below[4 * NAME_SIZE];
+    const struct label_dictionary_entry *word =
+        label_dictionary_find_entry(dictionary, bytes_str(name));
     if (json_is_string(value) && json_string_length(value) > 0)
         json_array_append_new(
             out, json_pack("{s:s, s:O, s:s}", "name", path, "value", value, "type",
@@ -115,8 +116,8 @@ static json_t *describe_fields_to_scrape_as_json(const struct label_dictionary *
 {
     json_t *model = json_copy((json_t *)(uintptr_t)group), *names = json_array();
     JSON_EACH(name, json_object_get(group, "names")) {
-        const struct bytes             text = bytes_str(json_string_value(name));
-        const struct dictionary_entry *word = label_dictionary_find_entry(dictionary, text);
+        const struct bytes                   text = bytes_str(json_string_value(name));
+        const struct label_dictionary_entry *word = label_dictionary_find_entry(dictionary, text);
         json_array_append_new(
             names, json_pack("{s:O, s:o, s:s}", "name", name, "words",
                              label_dictionary_list_synonyms(dictionary, text), "type",
@@ -316,7 +317,7 @@ static int record_robot_script(const struct robot_recording_options *o)
     fputs("请在浏览器中照常操作一遍，完成后回到此处按回车。\n", stderr);
     if (record_user_actions(b, r, &is_there) != GZ_OK) return STATUS_FAILED;
     const int64_t             minutes = (clock_monotonic_ms() - begun + 59999) / 60000;
-    DEFER(json_unref) json_t *first = recorder_first_step(r);
+    DEFER(json_unref) json_t *first = recorder_describe_first_step(r);
     if (first == NULL) {
         fputs("guzheng robot: 未录制到内容：登录后还须点击或填写\n", stderr);
         return STATUS_EMPTY;

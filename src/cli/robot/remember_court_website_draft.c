@@ -13,8 +13,8 @@
 enum { NOTE_MODE = 0600 };
 
 /* Returns the values that identify a draft filing on a court's website: the website's URL, the
- * user, the defendants and the amount claimed. If `values` does not describe a lawsuit, the whole
- * of `values` replaces the defendants. */
+ * user, the defendants and the amount claimed. If the script's input `values` has no defendants,
+ * the whole input is used in their place. */
 static json_t *values_identifying_draft_filing(const json_t *account, const json_t *values)
 {
     const json_t *suit = json_object_get(values, "申请");

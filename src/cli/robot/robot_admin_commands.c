@@ -98,8 +98,7 @@ static bool parse_opening_hours(const char *text, int *opens, int *closes)
            parse_minutes_since_midnight(bytes_slice(all, dash + 1, all.n), closes);
 }
 
-static enum gz_err build_request_to_set_robot_permission(const struct robot_admin_options *o,
-                                                         json_t                          **r)
+static enum gz_err build_website_permission_request(const struct robot_admin_options *o, json_t **r)
 {
     int opens = 0, closes = 0;
     *r = json_pack("{s:s, s:s}", "system", o->names[0], "by", o->operator_name);
@@ -116,8 +115,7 @@ static enum gz_err build_request_to_set_robot_permission(const struct robot_admi
     return GZ_OK;
 }
 
-static enum gz_err build_request_to_set_robot_account(const struct robot_admin_options *o,
-                                                      json_t                          **r)
+static enum gz_err build_website_account_request(const struct robot_admin_options *o, json_t **r)
 {
     json_t *values = NULL;
     *r = json_pack("{s:s, s:s, s:s}", "system", o->names[0], "name", o->names[1], "by",
@@ -134,7 +132,7 @@ static enum gz_err build_request_to_set_robot_account(const struct robot_admin_o
     return json_put(*r, "values", values);
 }
 
-static enum gz_err build_robot_task_request(const struct robot_admin_options *o, json_t **r)
+static enum gz_err build_task_management_request(const struct robot_admin_options *o, json_t **r)
 {
     DEFER(password_input_fini) struct buf password = {0};
     DEFER(buf_fini) struct buf            why = {0};
@@ -204,11 +202,10 @@ int robot_admin_command(int argc, char **argv)
     struct robot_admin_options                   o = {0};
     if (!parse_robot_admin_options(argc, argv, &o)) return print_usage_and_fail(usage);
     if (o.help) return fputs(usage, stdout) < 0;
-    enum gz_err e = o.user != NULL || o.operator_name == NULL
-                        ? build_robot_task_request(&o, &request)
-                    : strcmp(o.subcommand, "permission") == 0
-                        ? build_request_to_set_robot_permission(&o, &request)
-                        : build_request_to_set_robot_account(&o, &request);
+    enum gz_err e =
+        o.user != NULL || o.operator_name == NULL ? build_task_management_request(&o, &request)
+        : strcmp(o.subcommand, "permission") == 0 ? build_website_permission_request(&o, &request)
+                                                  : build_website_account_request(&o, &request);
     if (e != GZ_OK || request == NULL) return STATUS_REFUSED;
     json_object_set_new(request, "act",
                         json_string(strcmp(o.subcommand, "tasks") == 0 ? "list" : o.subcommand));

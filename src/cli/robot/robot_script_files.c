@@ -28,8 +28,8 @@ static enum gz_err print_file_error(const char *path, enum gz_err e, const struc
     return e;
 }
 
-/* Returns the text of the robot's default dictionary of page labels, which is built into the
- * executable. */
+/* Returns the text of the built-in table that lists the labels which websites use for each
+ * field. */
 static struct bytes built_in_label_dictionary(void)
 {
     for (size_t i = 0; i < built_in_flows_n; i++)
@@ -110,7 +110,7 @@ bool robot_parse_name_value_option(const struct command_option *option, const ch
     return false;
 }
 
-bool robot_read_values_file_option(const struct command_option *option, const char *path)
+bool robot_parse_json_values_file_option(const struct command_option *option, const char *path)
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *read = NULL;

@@ -1,5 +1,5 @@
-/* Reads robot scripts (flows) and their companion files for a command. Errors are printed on
- * standard error. */
+/* Reads a robot's script and the files that go with it, such as the table of website labels and the
+ * login details. Errors are printed on standard error. */
 #pragma once
 #include <jansson.h>
 
@@ -8,8 +8,8 @@
 #include "robot/suit_term_translation.h"
 #include "robot/label_dictionary.h"
 
-/* Reads the robot's dictionary of page labels from `path`. If that is NULL, uses words.yaml beside
- * the script `flow`, or else the built-in dictionary. */
+/* Reads the table of labels that websites use for each field. If `path` is NULL, uses words.yaml
+ * beside the robot script `flow`, or else the built-in table. */
 enum gz_err robot_script_read_label_dictionary(const char *path, const char *flow,
                                                struct label_dictionary **out);
 enum gz_err robot_script_read_lawsuit_field_mapping(const char                     *path,
@@ -22,7 +22,7 @@ enum gz_err robot_script_check_yaml_punctuation(const char *path);
  * details. The file is a YAML map that no other user may read (mode 0600). */
 enum gz_err robot_script_read_website_account(const char *path, json_t **out);
 /* Option handlers that add values to the JSON object at option->parse_target:
- * robot_parse_name_value_option parses "name=value", and robot_read_values_file_option reads a JSON
- * file. Both print an error and return false for invalid input. */
+ * robot_parse_name_value_option parses "name=value", and robot_parse_json_values_file_option reads
+ * a JSON file. Both print an error and return false for invalid input. */
 bool        robot_parse_name_value_option(const struct command_option *option, const char *text);
-bool        robot_read_values_file_option(const struct command_option *option, const char *path);
+bool robot_parse_json_values_file_option(const struct command_option *option, const char *path);

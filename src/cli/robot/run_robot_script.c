@@ -54,7 +54,7 @@ static bool parse_robot_run_options(int argc, char **argv, struct robot_run_opti
     const struct command_option options[] = {
         {"account", .text = &o->account},
         {"set", .parse_value = robot_parse_name_value_option, .parse_target = o->values},
-        {"values", .parse_value = robot_read_values_file_option, .parse_target = o->values},
+        {"values", .parse_value = robot_parse_json_values_file_option, .parse_target = o->values},
         {"words", .text = &o->dictionary_file},
         {"folder", .text = &o->folder},
         {"repeat", .number = &o->repeat, .max = INT32_MAX},
@@ -173,11 +173,11 @@ static int print_robot_run_result(const struct robot_run_options     *o,
     return is_done && once == FLOW_DUPLICATE_NONE ? STATUS_OK : STATUS_STOPPED;
 }
 
-static int run_robot_script_repeatedly(struct robot_run_options           *o,
-                                       const struct flow_execution_inputs *given)
+static int run_robot_script_n_times(struct robot_run_options           *o,
+                                    const struct flow_execution_inputs *inputs)
 {
     DEFER(flow_login_session_end) struct flow_login_session session = {0};
-    struct flow_execution_inputs                            play = *given;
+    struct flow_execution_inputs                            play = *inputs;
     int                                                     status = STATUS_OK;
     play.session = &session;
     for (uint64_t i = 0; i < o->repeat && status == STATUS_OK; i++) {
@@ -256,7 +256,7 @@ static int run_robot_script(struct robot_run_options *o)
                                                .callbacks = &host,
                                                .account = account,
                                                .parameters = o->values};
-    return run_robot_script_repeatedly(o, &play);
+    return run_robot_script_n_times(o, &play);
 }
 
 int robot_run_command(int argc, char **argv)

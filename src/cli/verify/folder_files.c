@@ -34,9 +34,9 @@ static size_t lower_bound_in_names(const struct string_list *names, const char *
     return from;
 }
 
-/* Lists a file as a certificate or as another file. A file without a certificate's extension may
- * still contain one, such as a copy saved as .txt or a certificate's PDF. Such a file goes into
- * `renamed`, and may also be the original document of another certificate. */
+/* Sorts a file into one of three lists: certificates (by extension), `renamed`, or other files.
+ * `renamed` gets files that contain a certificate under another extension, such as .txt or .pdf.
+ * Any file without a certificate's extension may also be an original document. */
 static enum gz_err list_as_certificate_or_other_file(struct folder_files *f, const char *name,
                                                      const char *path, struct string_list *renamed)
 {
@@ -65,7 +65,7 @@ static bool is_pdf_version_of_certificate(const char *path, const char *gzcert_p
            form_holds(path, buf_bytes(&gzcert));
 }
 
-static enum gz_err add_certificate_with_other_extension(
+static enum gz_err add_certificate_lacking_gzcert_extension(
     struct folder_files *f, const struct string_list *known_certificates, const char *name)
 {
     DEFER(buf_fini) struct buf path = {0}, other = {0};
@@ -146,7 +146,7 @@ enum gz_err folder_files_list(struct folder_files *f)
     const size_t named_n = f->certificates.n;
     for (size_t i = 0; i < l.renamed_certificates.n; i++) {
         const struct string_list named = {.list = f->certificates.list, .n = named_n};
-        TRY(add_certificate_with_other_extension(f, &named, l.renamed_certificates.list[i]));
+        TRY(add_certificate_lacking_gzcert_extension(f, &named, l.renamed_certificates.list[i]));
     }
     string_list_sort(&f->certificates);
     return GZ_OK;

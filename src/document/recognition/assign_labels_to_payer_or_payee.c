@@ -50,9 +50,9 @@ struct payer_or_payee_label_blocks {
 
 /* Returns true if the printed label in `line` extends `b`, a column of labels for one party (payer
  * or payee). A label that is already in the column starts the other party's column instead. */
-static bool label_continues_block(const struct payer_or_payee_label_block *b,
-                                  const struct page_ocr_text *t, size_t line,
-                                  const struct document_type_rules *kind)
+static bool label_belongs_to_same_party_block(const struct payer_or_payee_label_block *b,
+                                              const struct page_ocr_text *t, size_t line,
+                                              const struct document_type_rules *kind)
 {
     const struct printed_label *label = find_label_equal_to_line(kind, page_text_of_line(t, line));
     const struct deskewed_line_position *p = &t->places[line];
@@ -64,8 +64,8 @@ static bool label_continues_block(const struct payer_or_payee_label_block *b,
         if (bytes_eq(find_label_equal_to_line(kind, page_text_of_line(t, b->lines[i]))->bare_label,
                      label->bare_label))
             return false;
-    /* A party's heading between the previous label and the new one also ends the block of
-     * labels. */
+    /* A "payer" or "payee" heading between the previous label and this one starts the other party's
+     * group of labels. */
     for (size_t i = b->lines[b->n - 1] + 1; i < line; i++)
         if (t->places[i].right > b->place.left + line_position_height(p) &&
             t->places[i].left < p->right &&
@@ -82,11 +82,12 @@ static void add_label_to_blocks(struct payer_or_payee_label_blocks *all,
     const struct deskewed_line_position *p = &t->places[line];
     struct payer_or_payee_label_block   *b = NULL;
     if (label == NULL || !(label->is_under_heading || label->is_combined)) return;
-    /* If several blocks of labels are in the same column, a new label can only join the lowest. */
+    /* Find the group of payer or payee labels that this label may extend: the lowest group in the
+     * same column. */
     for (size_t i = 0; i < all->n; i++)
         if (p->left <= all->list[i].place.right && p->right >= all->list[i].place.left)
             b = &all->list[i];
-    if (b == NULL || !label_continues_block(b, t, line, kind)) {
+    if (b == NULL || !label_belongs_to_same_party_block(b, t, line, kind)) {
         if (all->n == BLOCKS_MAX) return;
         b = &all->list[all->n++];
         *b = (struct payer_or_payee_label_block){.place = *p};
@@ -97,21 +98,21 @@ static void add_label_to_blocks(struct payer_or_payee_label_blocks *all,
     if (label->party != NULL) b->party = label->party;
 }
 
-static bool is_level_with_label_block(const struct payer_or_payee_label_block *b,
-                                      const struct deskewed_line_position     *p)
+static bool is_at_same_height_as_label_block(const struct payer_or_payee_label_block *b,
+                                             const struct deskewed_line_position     *p)
 {
     return line_position_middle_y(p) > b->place.top - 0.3f * line_position_height(p) &&
            line_position_middle_y(p) < b->place.bottom + 0.3f * line_position_height(p);
 }
 
-/* Returns the distance from a party's heading, such as 付款人, to the block of labels `b`, or -1 if
- * the heading cannot belong to that block. */
+/* Returns the distance from a bank slip's "payer" or "payee" heading to the group of labels `b`, or
+ * -1 if the heading cannot belong to that group. */
 static float heading_distance_to_block(const struct payer_or_payee_label_blocks *all,
                                        const struct payer_or_payee_label_block  *b,
                                        const struct deskewed_line_position      *head)
 {
     const float h = line_position_height(head), middle = (head->left + head->right) / 2;
-    const bool  is_before = is_level_with_label_block(b, head) && middle < b->place.left;
+    const bool  is_before = is_at_same_height_as_label_block(b, head) && middle < b->place.left;
     const bool  is_above = line_position_middle_y(head) < b->place.top &&
                           b->place.top - head->bottom < 3 * h && head->right > b->place.left;
     for (const struct payer_or_payee_label_block *o = all->list; o < all->list + all->n; o++) {
@@ -121,7 +122,7 @@ static float heading_distance_to_block(const struct payer_or_payee_label_blocks 
             return -1;
         if (is_above && is_level && o->place.left > b->place.left && head->right > o->place.left)
             return -1;
-        if (is_above && is_level_with_label_block(o, head) && middle < o->place.left &&
+        if (is_above && is_at_same_height_as_label_block(o, head) && middle < o->place.left &&
             o->place.left - head->right < 3 * h)
             return -1;
     }
@@ -173,8 +174,8 @@ static enum gz_err prefix_label_column_with_payer_or_payee(
     return GZ_OK;
 }
 
-/* Returns true if the line is a party's heading, or part of one, directly left of a block of
- * labels. Such a line is neither a label nor a value. */
+/* Returns true if the OCR line is a bank slip's "payer" or "payee" heading, or part of one,
+ * directly left of that party's labels. Such a line is neither a label nor a value. */
 static bool is_payer_payee_heading_beside_labels(const struct payer_or_payee_label_blocks *all,
                                                  const struct page_ocr_text *t, size_t line,
                                                  const struct document_type_rules *kind)
@@ -189,7 +190,7 @@ static bool is_payer_payee_heading_beside_labels(const struct payer_or_payee_lab
         if (next < t->n && t->places[next].right < b->place.left + line_position_height(p) / 2)
             continue;
         const float gap = b->place.left - p->right;
-        if (is_level_with_label_block(b, p) && p->left < b->place.left &&
+        if (is_at_same_height_as_label_block(b, p) && p->left < b->place.left &&
             gap < 2.5f * line_position_height(p))
             return true;
     }
@@ -205,10 +206,10 @@ static float horizontal_centre_of(const struct deskewed_line_position *p)
 
 /* Handles a bank slip with one column of labels and two columns of values: finds the two parties'
  * headings above the values, and stores the headings' line indexes in `heading_lines`. */
-static bool find_side_by_side_headings(const struct payer_or_payee_label_blocks *all,
-                                       const struct page_ocr_text               *t,
-                                       const struct document_type_rules         *kind,
-                                       size_t                                    heading_lines[2])
+static bool find_payer_and_payee_column_headings(const struct payer_or_payee_label_blocks *all,
+                                                 const struct page_ocr_text               *t,
+                                                 const struct document_type_rules         *kind,
+                                                 size_t heading_lines[2])
 {
     const struct payer_or_payee_label_block *b = all->list;
     for (size_t i = 0; all->n == 1 && b->n > 1 && i < b->lines[0]; i++) {
@@ -228,8 +229,8 @@ static bool find_side_by_side_headings(const struct payer_or_payee_label_blocks 
 
 /* On a bank slip with one column of values per party, returns the x position of the second party's
  * value in the row of `label`, or -1 if there is none. */
-static float find_x_of_value_in_second_column(const struct page_ocr_text *t, size_t label,
-                                              const size_t heading_lines[2])
+static float find_x_of_second_partys_value(const struct page_ocr_text *t, size_t label,
+                                           const size_t heading_lines[2])
 {
     const struct deskewed_line_position *row = &t->places[label],
                                         *second = &t->places[heading_lines[1]];
@@ -256,7 +257,7 @@ static enum gz_err insert_labels_before_second_value_column(
         DEFER(buf_fini) struct buf    text = {0};
         const size_t                  line = b->lines[i];
         struct deskewed_line_position place = d->places[line];
-        const float left = find_x_of_value_in_second_column(d, line, heading_lines);
+        const float                   left = find_x_of_second_partys_value(d, line, heading_lines);
         if (left < 0) continue;
         TRY(buf_add(
             &text,
@@ -276,7 +277,7 @@ enum gz_err prefix_labels_with_payer_or_payee(struct page_ocr_text             *
     size_t                             heads[2];
     if (kind->party_headings == NULL) return GZ_OK;
     for (size_t i = 0; i < draft->n; i++) add_label_to_blocks(&all, draft, i, kind);
-    if (find_side_by_side_headings(&all, draft, kind, heads)) {
+    if (find_payer_and_payee_column_headings(&all, draft, kind, heads)) {
         all.list[0].party =
             find_payer_or_payee_by_heading(kind, page_text_of_line(draft, heads[0]));
         TRY(prefix_label_column_with_payer_or_payee(all.list, draft, kind));

@@ -52,7 +52,7 @@ enum gz_err separate_out_diagonal_text_boxes(struct text_boxes *boxes, struct te
     return GZ_OK;
 }
 
-static float offset_across_box(const struct slanted_box *b, float x, float y)
+static float signed_distance_from_text_centre_line(const struct slanted_box *b, float x, float y)
 {
     return (y - b->y) * b->ux - (x - b->x) * b->uy;
 }
@@ -60,8 +60,8 @@ static float offset_across_box(const struct slanted_box *b, float x, float y)
 bool diagonal_text_crosses_box(const struct slanted_box *diagonal_text, const struct slanted_box *b)
 {
     const float dx = b->ux * b->width / 2, dy = b->uy * b->width / 2;
-    const float first = offset_across_box(diagonal_text, b->x - dx, b->y - dy);
-    const float last = offset_across_box(diagonal_text, b->x + dx, b->y + dy);
+    const float first = signed_distance_from_text_centre_line(diagonal_text, b->x - dx, b->y - dy);
+    const float last = signed_distance_from_text_centre_line(diagonal_text, b->x + dx, b->y + dy);
     const float tolerance = 0.3f * (diagonal_text->height + b->height);
     const float far = hypotf(b->x - diagonal_text->x, b->y - diagonal_text->y);
     return fminf(first, last) < tolerance && fmaxf(first, last) > -tolerance &&
@@ -132,7 +132,7 @@ static bool is_in_diagonal_text_band(const struct text_boxes *diagonal_texts, fl
 {
     for (const struct slanted_box *b = diagonal_texts->list;
          b < diagonal_texts->list + diagonal_texts->n; b++)
-        if (fabsf(offset_across_box(b, x, y)) < 0.6f * b->height) return true;
+        if (fabsf(signed_distance_from_text_centre_line(b, x, y)) < 0.6f * b->height) return true;
     return false;
 }
 
@@ -142,7 +142,8 @@ static bool is_repeating_watermark(const struct text_boxes *diagonal_texts)
 {
     const struct slanted_box *first = diagonal_texts->list;
     for (const struct slanted_box *b = first; b < first + diagonal_texts->n; b++)
-        if (fabsf(offset_across_box(first, b->x, b->y)) > 1.5f * fmaxf(first->height, b->height))
+        if (fabsf(signed_distance_from_text_centre_line(first, b->x, b->y)) >
+            1.5f * fmaxf(first->height, b->height))
             return true;
     return false;
 }
@@ -163,8 +164,9 @@ static int median_diagonal_text_brightness(const struct picture    *p,
 
 /* Erases diagonal text by stretching the contrast until that text is as bright as the background.
  * Darker print stays darker, and so remains legible. */
-static void fade_diagonal_text_bands(struct picture *p, const struct text_boxes *diagonal_texts,
-                                     int print_tone, int diagonal_tone, int background_tone)
+static void erase_diagonal_text_by_contrast(struct picture          *p,
+                                            const struct text_boxes *diagonal_texts, int print_tone,
+                                            int diagonal_tone, int background_tone)
 {
     const bool is_all = is_repeating_watermark(diagonal_texts);
     uint32_t  *pixel = pixGetData(p->pix);
@@ -202,7 +204,7 @@ enum gz_err diagonal_texts_fade(struct picture *p, const struct text_boxes *line
     const int paper = brightness_percentile(written.background, written.n, 50);
     if (printed.n == 0 || paper <= print || 3 * (overprint_tone - print) < paper - print)
         return GZ_OK;
-    fade_diagonal_text_bands(
+    erase_diagonal_text_by_contrast(
         &even, &(struct text_boxes){diagonal_texts->list, L_MIN(diagonal_texts->n, BANDS_MAX)},
         print, overprint_tone, paper);
     *is_faded = true;

@@ -1,5 +1,5 @@
-/* Handles overprints: text written diagonally across a photocopy, such as 仅用于… ("only for…"). An
- * overprint merges with the lines that it crosses, and the models can then read neither. */
+/* Finds and erases text written diagonally across a photocopy, such as 仅用于… ("only for…"). Such
+ * text merges with the lines that it crosses, and OCR can then read neither. */
 #pragma once
 #include "document/recognition/text_detection.h"
 

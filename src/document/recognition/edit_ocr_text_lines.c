@@ -176,7 +176,7 @@ void mark_value_lines_for_accurate_ocr(const struct page_ocr_text *d)
         if (d->lines[i].is_used && d->lines[i].origin != NULL) d->lines[i].origin->is_used = true;
 }
 
-void line_cap_confidence_as_doubtful(struct ocr_text_line *l)
+void line_mark_as_low_confidence(struct ocr_text_line *l)
 {
     for (size_t i = 0; i < l->sure.n; i++)
         if (l->sure.p[i] > DOUBT_PERCENT) l->sure.p[i] = DOUBT_PERCENT;

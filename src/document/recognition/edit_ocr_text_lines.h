@@ -32,7 +32,7 @@ static inline struct bytes page_text_of_line(const struct page_ocr_text *t, size
 /* Returns the horizontal position of byte offset `at` as a fraction of the line's width. */
 float line_relative_x_at_offset(const struct ocr_text_line *l, size_t at);
 /* Caps the confidence of all characters of the line at DOUBT_PERCENT. */
-void  line_cap_confidence_as_doubtful(struct ocr_text_line *l);
+void  line_mark_as_low_confidence(struct ocr_text_line *l);
 
 static inline float line_position_middle_y(const struct deskewed_line_position *p)
 {

@@ -77,8 +77,8 @@ static size_t clause_number_length(struct bytes line)
 
 /* --- Finding a field's value in a document --- */
 
-/* Finds the choice that occurs first in `text`. If two start at the same offset, the longer
- * wins. */
+/* Finds which of a field's allowed values (`choices`) occurs first in `text`. If two start at the
+ * same offset, the longer wins. */
 static enum gz_err find_first_allowed_value(const struct yaml_node *choices, struct bytes text,
                                             struct value_found_in_text *v)
 {
@@ -383,8 +383,9 @@ static json_t *field_name_with_page(const struct scanned_document *p, struct byt
     return json_sprintf("%.*s（第%u页第%u份）", (int)name.n, text, page, p->number_on_sheet);
 }
 
-/* Renames a field of a secondary document to include its position, so that it is not mistaken for a
- * field of the main document. The document's first field is also flagged, to alert the user. */
+/* Adds the page number to the name of a field that comes from a further document in the scanned
+ * file, so that it is not mistaken for a field of the first document. If `is_first`, the field is
+ * also flagged for review. */
 static void add_page_number_to_field_name(const struct scanned_document *p,
                                           const struct recognised_field *v, bool is_first,
                                           json_t *field)
@@ -543,7 +544,7 @@ static enum gz_err add_document_fields(struct scanned_document *p, struct date t
     }
     TRY(collect_document_text(p));
     TRY(extract_all_field_values(p, &all));
-    TRY(recognised_fields_check(all.list, all.n, today));
+    TRY(recognised_fields_flag_invalid_or_doubtful(all.list, all.n, today));
     TRY(flag_suspicious_values(all.list, all.n, &p->rules));
     TRY(flag_values_maybe_from_other_document(p, &all));
     for (size_t i = 0; i < all.n; i++) {
@@ -576,8 +577,8 @@ static bool is_id_card_side(enum ocr_document_type kind)
 
 /* Records the type of the file's next document. Returns false if that document is not part of the
  * file's first (main) document. */
-static bool track_if_part_of_first_document(struct first_document_type_tracker *main_type,
-                                            enum ocr_document_type              kind)
+static bool record_type_and_test_if_main_document(struct first_document_type_tracker *main_type,
+                                                  enum ocr_document_type              kind)
 {
     if (kind == RECOGNITION_UNKNOWN) return true;
     const bool is_first = main_type->kind == RECOGNITION_UNKNOWN;
@@ -613,8 +614,8 @@ static json_t *document_type_and_position_to_json(const struct page_ocr_text *fi
                      s.box[0], s.box[1], s.box[2], s.box[3]);
 }
 
-static unsigned count_id_card_fronts_up_to_sheet(const struct documents_found_in_scan *d,
-                                                 unsigned                              sheet)
+static unsigned count_id_card_fronts_scanned_so_far(const struct documents_found_in_scan *d,
+                                                    unsigned                              sheet)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < d->paper.pages_n; i++)
@@ -662,9 +663,9 @@ enum gz_err extract_scanned_fields(struct scanned_document *p, const struct ocr_
         scanned_document.to = to, scanned_document.number = (unsigned)json_array_size(papers);
         scanned_document.number_on_sheet = d.classifications[from].number_on_sheet;
         scanned_document.rules = ocr_rules_for_type(rules, own);
-        scanned_document.is_secondary = !track_if_part_of_first_document(&file, own);
+        scanned_document.is_secondary = !record_type_and_test_if_main_document(&file, own);
         scanned_document.is_owner_ambiguous =
-            own == RECOGNITION_ID_BACK && count_id_card_fronts_up_to_sheet(&d, first->sheet) > 1;
+            own == RECOGNITION_ID_BACK && count_id_card_fronts_scanned_so_far(&d, first->sheet) > 1;
         scanned_document.file_has_card_or_licence = has_id_card_or_licence(&d, rules);
         TRY(page_find_second_document(rules, first, own, today, &scanned_document.second_document));
         TRY(add_document_fields(&scanned_document, today, fields));

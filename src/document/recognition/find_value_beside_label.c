@@ -109,7 +109,8 @@ static enum gz_err page_label_positions_init(struct page_label_positions *l,
  * the OCR rules do not list it. */
 static bool looks_like_label(struct bytes text)
 {
-    enum { LABEL_MIN = 6, LABEL_MAX = 21 }; /* A label's length, in bytes. */
+    /* The shortest and longest label, in bytes: 2 and 7 Chinese characters. */
+    enum { LABEL_MIN = 6, LABEL_MAX = 21 };
     size_t at = 0;
     while (at < text.n && at < LABEL_MAX && text.p[at] >= 0xe4 && text.p[at] <= 0xe9) at += 3;
     return at >= LABEL_MIN && at < text.n && offset_after_label_colon(text, at) > 0;
@@ -138,10 +139,11 @@ enum gz_err find_label_positions_on_page(const struct scanned_document *p, unsig
 }
 
 /* If the line has one of the field's labels, returns the offset of the value, else 0. */
-static size_t offset_of_value_after_field_label(const struct page_label_positions *l,
-                                                const struct page_ocr_text *t, size_t line,
-                                                const struct ocr_field_rule *field,
-                                                bool has_no_colons, enum label_matching_mode match)
+static size_t value_offset_after_possibly_wrapped_label(const struct page_label_positions *l,
+                                                        const struct page_ocr_text *t, size_t line,
+                                                        const struct ocr_field_rule *field,
+                                                        bool                         has_no_colons,
+                                                        enum label_matching_mode     match)
 {
     const struct bytes text = buf_bytes(&t->lines[line].text);
     if (l->second_lines[line] == line)
@@ -177,7 +179,7 @@ static bool is_between_table_borders(const struct page_ocr_text *t, size_t label
     return t->lines[label].rules.above > 0 && t->lines[label].rules.below > 0;
 }
 
-static bool is_outside_label_borders(const struct page_ocr_text *t, size_t label, size_t line)
+static bool is_outside_table_row_of_label(const struct page_ocr_text *t, size_t label, size_t line)
 {
     const struct ruled_lines_around_text *r = &t->lines[label].rules;
     const float                           lower =
@@ -185,15 +187,15 @@ static bool is_outside_label_borders(const struct page_ocr_text *t, size_t label
     return is_between_table_borders(t, label) && (lower < -r->above || lower > r->below);
 }
 
-/* Returns true if `line` belongs to a label other than `label`. Unknown text in the same column as
- * `label` also counts as a label. */
+/* Returns true if the OCR line `line` is part of another form field than the one labelled `label`.
+ * Unrecognised text in the column of labels is assumed to be another field's label. */
 static bool belongs_to_other_label(const struct page_ocr_text        *t,
                                    const struct page_label_positions *l, size_t label, size_t line)
 {
     const struct deskewed_line_position *label_place = &l->places[label],
                                         *line_place = &l->places[line];
     const float h = line_position_height(label_place);
-    if (l->label_ends[line] > 0 || is_outside_label_borders(t, label, line)) return true;
+    if (l->label_ends[line] > 0 || is_outside_table_row_of_label(t, label, line)) return true;
     for (size_t i = 0; i < t->n; i++) {
         const struct deskewed_line_position *p = &l->places[i];
         if (i == label || i == line || i == l->second_lines[label] ||
@@ -211,11 +213,12 @@ static bool belongs_to_other_label(const struct page_ocr_text        *t,
     return false;
 }
 
-/* Returns true if `line` is the continuation of a value in the table column to the right of
- * `label`. If OCR missed the label's own value, such a line would otherwise be taken for that
+/* Returns true if the OCR line `line` continues the value of another field, further to the right in
+ * the table. Such a line must not be taken for the value of `label`, even if OCR missed that
  * value. */
-static bool is_in_next_column(const struct page_ocr_text *t, const struct page_label_positions *l,
-                              size_t label, size_t line)
+static bool continues_value_of_field_to_the_right(const struct page_ocr_text        *t,
+                                                  const struct page_label_positions *l,
+                                                  size_t label, size_t line)
 {
     const struct deskewed_line_position *label_place = &l->places[label],
                                         *line_place = &l->places[line];
@@ -247,7 +250,7 @@ static size_t find_value_line_of_label(const struct page_ocr_text        *t,
             off > 1.15f * h)
             continue;
         if (belongs_to_other_label(t, l, label, i) ||
-            (l->is_form && is_in_next_column(t, l, label, i)))
+            (l->is_form && continues_value_of_field_to_the_right(t, l, label, i)))
             continue;
         const float worth = p->left - label_place->right + (off < 0.5f * h ? 0 : 4 * h);
         if (worth < best_worth) best_worth = worth, best = i;
@@ -260,8 +263,8 @@ struct table_cell_lines {
     size_t lines[CELL_LINES_MAX], n; /* The indexes of the cell's lines, from top to bottom. */
 };
 
-/* Returns true if `line` belongs to the next label down. A label that is centred beside a
- * multi-line value lies slightly below the value's first line. */
+/* Returns true if the OCR line `line` is part of the next form field's value. That value can start
+ * slightly above its own label, if the label is centred beside several lines. */
 static bool belongs_to_next_label(const struct page_ocr_text        *t,
                                   const struct page_label_positions *l, size_t label, size_t line,
                                   float tolerance)
@@ -349,7 +352,8 @@ static bool is_alone_in_bordered_cell(const struct page_ocr_text        *t,
 {
     const struct deskewed_line_position *label_place = &l->places[label];
     for (size_t i = 0; i < t->n; i++)
-        if (i != label && i != l->second_lines[label] && !is_outside_label_borders(t, label, i) &&
+        if (i != label && i != l->second_lines[label] &&
+            !is_outside_table_row_of_label(t, label, i) &&
             l->places[i].left < label_place->right - line_position_height(label_place) &&
             l->places[i].right > label_place->left)
             return false;
@@ -376,13 +380,13 @@ static void collect_lines_between_borders(const struct page_ocr_text        *t,
     }
 }
 
-static enum incomplete_cell_value_warning find_sign_of_incomplete_cell_value(
+static enum incomplete_value_hint find_hint_that_value_is_incomplete(
     const struct page_ocr_text *t, const struct page_label_positions *l, size_t label,
     const struct table_cell_lines *c)
 {
     const struct deskewed_line_position *last = &l->places[c->lines[c->n - 1]];
     const float                          h = line_position_height(last);
-    enum incomplete_cell_value_warning   end = CELL_ROW_FULL;
+    enum incomplete_value_hint           end = CELL_ROW_FULL;
     float                                lowest = 1e9f, highest = 0;
     for (size_t i = 0; i < t->n; i++) {
         const struct deskewed_line_position *p = &l->places[i];
@@ -447,9 +451,9 @@ static enum gz_err append_rest_of_row(const struct page_ocr_text        *t,
 }
 
 /* Returns true if the row of `line` holds only labels or, when `of_labels` is false, no labels. */
-static bool row_is_all_labels_or_all_values(const struct page_ocr_text        *t,
-                                            const struct page_label_positions *l, size_t line,
-                                            bool of_labels)
+static bool row_has_only_labels_or_only_values(const struct page_ocr_text        *t,
+                                               const struct page_label_positions *l, size_t line,
+                                               bool of_labels)
 {
     for (size_t i = 0; i < t->n; i++)
         if (line_positions_share_row(&l->places[i], &l->places[line]) &&
@@ -467,7 +471,7 @@ static enum gz_err append_value_below_header(const struct page_ocr_text        *
     const struct deskewed_line_position *head = &l->places[label];
     size_t                               last = label, in_row = 0;
     for (size_t i = 0; i < t->n; i++) in_row += line_positions_share_row(&l->places[i], head);
-    if (in_row < 2 || !row_is_all_labels_or_all_values(t, l, label, true)) return GZ_OK;
+    if (in_row < 2 || !row_has_only_labels_or_only_values(t, l, label, true)) return GZ_OK;
     for (size_t i = label + 1; i < t->n; i++) {
         const struct deskewed_line_position *p = &l->places[i];
         const float max_gap = (last == label ? 1.5f : 0.3f) * line_position_height(head);
@@ -475,8 +479,8 @@ static enum gz_err append_value_below_header(const struct page_ocr_text        *
             line_positions_share_row(p, &l->places[last]))
             continue;
         if (p->top - l->places[last].bottom > max_gap ||
-            !row_is_all_labels_or_all_values(t, l, i, false) ||
-            (last != label && is_outside_label_borders(t, last, i)))
+            !row_has_only_labels_or_only_values(t, l, i, false) ||
+            (last != label && is_outside_table_row_of_label(t, last, i)))
             break;
         TRY(append_rest_of_row(t, l, i, 0, out));
         last = i;
@@ -517,14 +521,14 @@ static enum gz_err append_value_of_label(const struct page_ocr_text        *t,
     else if (goes_on) add_adjacent_lines_to_cell(t, l, label, l->places[first].left, &c);
     if (form == VALUE_NUMBER && l->is_form) drop_non_ascii_continuation_lines(t, &c, first);
     if (goes_on && form != VALUE_NUMBER && form != VALUE_CHOICE && form != VALUE_CAPITALS)
-        out->layout_warning = find_sign_of_incomplete_cell_value(t, l, label, &c);
+        out->layout_warning = find_hint_that_value_is_incomplete(t, l, label, &c);
     for (size_t i = 0; i < c.n; i++) TRY(append_rest_of_row(t, l, c.lines[i], 0, out));
     return GZ_OK;
 }
 
 /* Finds a field's label in the middle of a line and appends its value. OCR reads fields that are
  * close together as one line, such as 性别男民族汉 (sex: male, ethnicity: Han). */
-static enum gz_err append_value_of_label_inside_line(const struct page_ocr_text *t, unsigned page,
+static enum gz_err append_value_after_mid_line_label(const struct page_ocr_text *t, unsigned page,
                                                      const struct ocr_field_rule *field,
                                                      struct ocr_excerpt          *out)
 {
@@ -576,12 +580,12 @@ enum gz_err find_field_text_beside_label(const struct page_label_positions *l,
             if (match == LABEL_FUZZY &&
                 starts_with_other_field_label(buf_bytes(&t->lines[i].text), kind, field))
                 continue;
-            const size_t begins =
-                offset_of_value_after_field_label(l, t, i, field, kind->has_no_colons, match);
+            const size_t begins = value_offset_after_possibly_wrapped_label(
+                l, t, i, field, kind->has_no_colons, match);
             if (begins > 0) TRY(append_value_of_label(t, l, i, begins, field->form, out));
         }
     }
     if (out->text.n == 0 && kind->has_no_colons)
-        return append_value_of_label_inside_line(t, l->page, field, out);
+        return append_value_after_mid_line_label(t, l->page, field, out);
     return GZ_OK;
 }

@@ -49,8 +49,8 @@ static struct character_class_counts count_character_classes(struct bytes text)
 }
 
 /* Returns true if OCR seems to have merged a printed label into the value. A short label counts
- * only at the start of a name, because real names and addresses contain such words, as the street
- * 民族路 contains 民族 (ethnicity). */
+ * only at the start of a name, because such words also occur in real values. For example, the
+ * street name 民族路 contains the label 民族 (ethnicity). */
 static bool contains_printed_label(struct bytes text, const struct document_type_rules *kind,
                                    bool is_name)
 {
@@ -65,8 +65,8 @@ static bool contains_printed_label(struct bytes text, const struct document_type
 static const char *review_reason_for_name(const struct recognised_field    *v,
                                           const struct document_type_rules *kind)
 {
-    /* A person's name has at most PERSON_MAX characters, and no name has NUMBER_MIN digits in a
-     * row. */
+    /* A name is suspicious if it has NUMBER_MIN digits in a row. A person's name is also suspicious
+     * if it has more than PERSON_MAX characters. */
     enum { PERSON_MAX = 4, NUMBER_MIN = 6 };
     const struct bytes                  text = buf_bytes(&v->text);
     const struct character_class_counts c = count_character_classes(text);
@@ -140,9 +140,9 @@ static const char *review_reason_for_value(const struct recognised_field    *v,
     return NULL;
 }
 
-/* Returns true if another field has the same number or long text, as when the payer equals the
- * payee. A person's name may repeat, since a sole trader without a trade name uses it as the firm's
- * name. */
+/* Returns true if another field has the same number or long text, as when a bank slip's payer
+ * equals its payee. People's names are not compared, because a sole trader's firm may bear the
+ * owner's name. */
 static bool is_repeated_in_other_field(const struct recognised_field *values, size_t n,
                                        const struct recognised_field *v)
 {
@@ -173,9 +173,9 @@ static bool has_empty_account_number_field(const struct extracted_fields_with_ru
     return false;
 }
 
-static bool is_number_unclaimed_by_any_field(const struct extracted_fields_with_rules *extracted,
-                                             enum value_format form, struct bytes number,
-                                             struct date today)
+static bool is_id_or_account_no_not_in_any_field(
+    const struct extracted_fields_with_rules *extracted, enum value_format form,
+    struct bytes number, struct date today)
 {
     enum { ACCOUNT_MIN = 12 }; /* This many digits in a row look like an account number. */
     for (const struct recognised_field *v = extracted->list; v < extracted->list + extracted->n;
@@ -200,7 +200,7 @@ enum gz_err find_number_not_in_any_field(const struct extracted_fields_with_rule
         const enum gz_err e = find_value_of_format(forms[i], line, out);
         if (e == GZ_MISSING) continue;
         TRY(e);
-        if (is_number_unclaimed_by_any_field(extracted, forms[i], buf_bytes(&out->text), today))
+        if (is_id_or_account_no_not_in_any_field(extracted, forms[i], buf_bytes(&out->text), today))
             return GZ_OK;
     }
     return GZ_MISSING;

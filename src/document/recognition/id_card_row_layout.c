@@ -30,9 +30,8 @@ static const uint8_t *find_substring(struct bytes text, const void *word, size_t
     return text.n == 0 ? NULL : memmem(text.p, text.n, word, n);
 }
 
-/* Returns the nearest line above (`direction` -1) or below (`direction` 1) position `y` that
- * overlaps an identity card's value column and is at most one card row away. Returns t->n if there
- * is none. */
+/* Returns the OCR line that holds the identity card's next value above (`direction` -1) or below
+ * (`direction` 1) position `y`. Returns t->n if there is none within one row's distance. */
 static size_t find_adjacent_id_card_row(const struct page_ocr_text  *t,
                                         const struct id_card_layout *c, float y, float direction)
 {
@@ -57,9 +56,9 @@ static bool is_sex_row(struct bytes text)
            (find_substring(text, "男", WIDE) != NULL || find_substring(text, "女", WIDE) != NULL);
 }
 
-/* Tests whether an OCR line of an identity card shows the birth date that the identity number
- * encodes, and if so locates the card's other rows. Distances are measured in widths of the printed
- * number, with tolerance for skew and for other editions of the card. */
+/* Locates the rows of an identity card, provided that `birth_date_line` shows the birth year found
+ * in the identity number. Distances on the card are measured relative to the printed number's
+ * width, with tolerance for skew and other card editions. */
 static bool locate_rows_from_birth_date(const struct page_ocr_text *t, size_t id_number_line,
                                         const struct value_found_in_text *number,
                                         size_t birth_date_line, struct id_card_layout *c)
@@ -89,7 +88,7 @@ static bool locate_rows_from_birth_date(const struct page_ocr_text *t, size_t id
 /* Returns true if the identity number's row has a label that identity cards do not use, such as
  * 证件 ("ID document"). Application forms have the same rows as a card, but label the number
  * differently. */
-static bool has_label_unused_on_id_cards(const struct page_ocr_text *t, size_t line)
+static bool id_number_has_non_id_card_label(const struct page_ocr_text *t, size_t line)
 {
     static const char *const other_labels[] = {"证号", "证件", "身份证"};
     for (size_t i = 0; i < t->n; i++)
@@ -106,7 +105,7 @@ static bool locate_identity_card_rows(const struct page_ocr_text *t, struct id_c
     for (size_t line = 0; line < t->n; line++) {
         DEFER(value_found_in_text_fini) struct value_found_in_text number = {0};
         if (find_value_of_format(VALUE_ID_NUMBER, page_text_of_line(t, line), &number) != GZ_OK ||
-            has_label_unused_on_id_cards(t, line))
+            id_number_has_non_id_card_label(t, line))
             continue;
         for (size_t birth = 0; birth < line; birth++)
             if (locate_rows_from_birth_date(t, line, &number, birth, c)) return true;
@@ -114,7 +113,7 @@ static bool locate_identity_card_rows(const struct page_ocr_text *t, struct id_c
     return false;
 }
 
-bool id_card_rows_match_layout(const struct page_ocr_text *t)
+bool id_card_rows_have_front_side_layout(const struct page_ocr_text *t)
 {
     struct id_card_layout c;
     return locate_identity_card_rows(t, &c);
@@ -140,7 +139,8 @@ static size_t length_of_label_at_line_start(const struct page_ocr_text *t, size_
     return end;
 }
 
-/* Empties the label fragments in the same row to the left of `line`. */
+/* Erases what OCR read of an identity card's printed label, that is, the text in the row of `line`
+ * that lies left of the values. */
 static void clear_label_fragments_on_left(struct page_ocr_text *d, size_t line,
                                           const struct id_card_layout *c)
 {
@@ -167,7 +167,7 @@ static enum gz_err restore_id_card_row_label(struct page_ocr_text        *d,
     TRY(editable_page_split_line(d, line, end));
     /* If it had to be guessed where the label ends and the value starts, lower the value's OCR
      * confidence. */
-    if (!is_known) line_cap_confidence_as_doubtful(&d->lines[line + 1]);
+    if (!is_known) line_mark_as_low_confidence(&d->lines[line + 1]);
     d->places[line].left = c->value_column_x - 0.17f * c->id_number_width;
     return editable_page_set_line_text(d, line, label);
 }

@@ -100,9 +100,9 @@ static uint32_t read_tiff_u32(const struct tiff_file *t, size_t at)
     return t->is_big_endian ? read_be32(t->file.p + at) : read_le32(t->file.p + at);
 }
 
-/* Reads one page's directory: the page size and the offset of the next directory. Also checks the
- * tile size. A repeated size tag is rejected, because the decoder would use the other value, and no
- * normal writer produces one. */
+/* Reads a TIFF page's size and the offset of the next page's directory, and checks the tile size. A
+ * size tag that occurs twice is rejected, because the image decoder could then use a size that was
+ * not checked here. */
 static enum gz_err read_tiff_page_directory(const struct tiff_file *t, size_t at, uint32_t *width,
                                             uint32_t *height, size_t *next_directory)
 {

@@ -9,8 +9,8 @@ enum {
      * out of 255. A pale watermark changes less. */
     INK_MIN = 85,
     INK_ROWS_MIN = 2,
-    /* Pixel rows of a line image. Characters lie between TOP_ROW and BOTTOM_ROW, and their middle
-     * band between ABOVE_MIDDLE and BELOW_MIDDLE. */
+    /* The y positions, in a text line's image, of the characters' top and bottom and of the band
+     * through their middle. */
     TOP_ROW = 9,
     BOTTOM_ROW = 39,
     ABOVE_MIDDLE = 20,
@@ -37,7 +37,7 @@ static bool pixel_rows_have_seal_ink(const struct ocr_text_line *l, int top, int
 
 static float pixel_column_to_width_fraction(const struct ocr_text_line *l, int column)
 {
-    return line_image_column_to_distance(&l->strip, &l->place, (float)column) / l->place.width;
+    return line_image_x_to_offset_in_page_box(&l->strip, &l->place, (float)column) / l->place.width;
 }
 
 void line_mark_part_under_seal(struct ocr_text_line *l)
@@ -87,9 +87,9 @@ void line_mark_where_readings_differ(struct ocr_text_line *l, struct bytes secon
     other_at = second_reading.n;
     do rune = previous_non_punctuation_rune(text, &back);
     while (rune == previous_non_punctuation_rune(second_reading, &other_at) && rune != 0);
-    /* The two OCR readings were compared from the start (`front`) and from the end (`back`). Each
-     * comparison went one character past the first difference, so step both back. If `text` only
-     * lacks characters, `back` then lies before `front`. */
+    /* The two OCR readings were compared from both ends. `front` and `back` each stopped one
+     * character past the first difference, so undo that step. They then enclose the differing part,
+     * or have crossed if `text` merely lacks characters. */
     (void)previous_non_punctuation_rune(text, &front);
     (void)next_non_punctuation_rune(text, &back);
     size_t from = front, to = back;

@@ -102,7 +102,7 @@ struct parallel_ocr_job {
     atomic_size_t              read_n; /* The number of lines reread. */
 };
 
-static enum gz_err read_one_page(struct parallel_ocr_job *w, unsigned page)
+static enum gz_err read_text_of_scanned_page(struct parallel_ocr_job *w, unsigned page)
 {
     DEFER(picture_fini) struct picture p = {0};
     bool                               is_good = false;
@@ -193,7 +193,7 @@ enum gz_err scanned_pages_run_ocr(const struct ocr_models *r, struct bytes file,
     if (p.pages == NULL) return GZ_MEMORY;
     p.pages_n = n, p.unread_pages_n = h.pages - n;
     struct parallel_ocr_job w = {
-        .read = read_one_page, .reader = r, .file = file, .header = &h, .paper = &p};
+        .read = read_text_of_scanned_page, .reader = r, .file = file, .header = &h, .paper = &p};
     enum gz_err e = read_pages_in_parallel(&w, threads);
     if (h.format == IMAGE_PDF) e = explain_pdf_error(e, why);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "文件已损坏，无法读取其中的图像");

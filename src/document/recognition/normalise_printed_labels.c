@@ -53,9 +53,9 @@ static struct multiline_label_match match_label_starting_at_line(const struct pa
 /* Returns true if the matched text is really a label, judging by the text `following_text` after
  * it. Sentences and values can also start with a label's text: the address 民族路26号 starts with
  * the label 民族 (ethnicity). */
-static bool does_following_text_confirm_label(const struct document_type_rules   *kind,
-                                              const struct multiline_label_match *match,
-                                              struct bytes                        following_text)
+static bool is_really_label_given_following_text(const struct document_type_rules   *kind,
+                                                 const struct multiline_label_match *match,
+                                                 struct bytes                        following_text)
 {
     if (following_text.n == 0 || offset_after_label_colon(following_text, 0) > 0) return true;
     if (match->label->choices != NULL)
@@ -77,7 +77,7 @@ static struct multiline_label_match find_longest_label_match(const struct page_o
         if (run.label == NULL || (best.label != NULL && best.label->text.n >= run.label->text.n))
             continue;
         const struct bytes last = page_text_of_line(t, run.lines[run.n - 1]);
-        if (does_following_text_confirm_label(kind, &run, bytes_slice(last, run.end, last.n)))
+        if (is_really_label_given_following_text(kind, &run, bytes_slice(last, run.end, last.n)))
             best = run;
     }
     return best;
@@ -190,10 +190,11 @@ static size_t find_nearest_label_in_column(const struct page_ocr_text *t, size_t
     return best;
 }
 
-/* Collects the row's text from `line` up to `right`, the right edge of the label column. */
-static enum gz_err collect_label_column_text(const struct page_ocr_text *t, size_t line,
-                                             float right, struct multiline_label_match *match,
-                                             struct buf *out_text)
+/* Collects the pieces of a printed label: the text of the row from the OCR line `line` up to the x
+ * position `right`, where the form's labels end. */
+static enum gz_err collect_printed_label_pieces(const struct page_ocr_text *t, size_t line,
+                                                float right, struct multiline_label_match *match,
+                                                struct buf *out_text)
 {
     for (; line < t->n && match->n < COUNT_OF(match->lines);
          line = find_next_line_in_row(t, line)) {
@@ -240,10 +241,10 @@ static bool page_has_label_for_same_field(const struct page_ocr_text       *t,
     return false;
 }
 
-/* Guesses which printed label OCR garbled. At least half of the label's characters must match. On
- * an identity card or licence, only labels not yet found are candidates; on a bank slip, only the
- * payer's and payee's labels. Returns NULL if nothing matches, or if labels of two fields match
- * equally well. */
+/* Guesses which printed label a garbled OCR text stands for. Returns NULL if no label matches in at
+ * least half of its characters, or if labels of two fields match equally well.
+ * On an identity card or licence, the candidates are the labels not yet found. On a bank slip, they
+ * are the payer's and payee's labels. */
 static const struct printed_label *guess_label_from_garbled_text(
     const struct page_ocr_text *t, const struct document_type_rules *kind,
     struct bytes garbled_text)
@@ -257,9 +258,9 @@ static const struct printed_label *guess_label_from_garbled_text(
             100 * WIDE * count_label_characters_in_text(label->text, garbled_text) / label->text.n;
         if (percent < 50 || percent < most || garbled_text.n > label->text.n) continue;
         if (label->text.n >= 4 * WIDE && percent == 50 && garbled_text.n == label->text.n)
-            /* Reject a text that is as long as a long label but matches only half of it. It is a
-             * different word, such as 经营期限 (business term) instead of 经营场所 (business
-             * premises). */
+            /* Reject a label of four or more characters if the text has the same length but only
+             * half of it matches. The text is then a different word, such as 经营期限 (business
+             * term) instead of 经营场所 (business premises). */
             continue;
         if (kind->has_no_colons ? page_has_label_for_same_field(t, kind, label)
                                 : !label->is_under_heading)
@@ -282,7 +283,7 @@ static enum gz_err restore_garbled_label(struct page_ocr_text *d, size_t line,
         !find_label_equal_to_line(kind, page_text_of_line(d, column))->is_under_heading)
         return GZ_OK;
     const struct deskewed_line_position model = d->places[column];
-    TRY(collect_label_column_text(d, line, model.right, &run, &seen));
+    TRY(collect_printed_label_pieces(d, line, model.right, &run, &seen));
     run.label = guess_label_from_garbled_text(d, kind, buf_bytes(&seen));
     if (run.label == NULL) return GZ_OK;
     d->places[line].left = model.left;

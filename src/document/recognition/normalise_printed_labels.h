@@ -5,7 +5,7 @@
 #include "document/recognition/edit_ocr_text_lines.h"
 #include "document/recognition/ocr_rules.h"
 
-/* Gives each printed label in the page's OCR lines a line of its own, in its standard spelling. In
- * documents with running text, only spaced-out labels are joined. */
+/* Splits and joins the page's OCR lines so that each printed label, such as 姓名 (name), is one
+ * line in its standard spelling. In contracts, it only joins labels that OCR split into pieces. */
 enum gz_err put_each_label_on_own_line(struct page_ocr_text             *draft,
                                        const struct document_type_rules *kind);

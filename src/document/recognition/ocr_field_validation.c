@@ -39,8 +39,8 @@ enum gz_err recognised_field_flag_for_review(struct recognised_field *v, const c
     return v->review_reason.n > 0 ? GZ_OK : buf_add_str(&v->review_reason, why);
 }
 
-/* Raises the confidence of a field that another field confirms. The exception is embedded PDF text
- * that differs from the page image, since both fields may then be wrong. */
+/* Raises the OCR confidence of a field whose value agrees with another field. It is not raised for
+ * embedded PDF text that differs from the page image, since both fields may then be wrong. */
 static void raise_confidence_of_confirmed_field(struct recognised_field *v)
 {
     v->region.is_stamped = false;
@@ -254,8 +254,8 @@ static enum gz_err flag_invalid_date(struct recognised_field *v)
     return recognised_field_flag_for_review(v, "该日期不存在，请对照图片");
 }
 
-static enum gz_err check_value_by_format(const struct recognised_fields *p,
-                                         struct recognised_field        *v)
+static enum gz_err validate_field_by_its_type(const struct recognised_fields *p,
+                                              struct recognised_field        *v)
 {
     switch (v->format) {
     case VALUE_ID_NUMBER: return check_id_number(p, v);
@@ -321,13 +321,14 @@ enum gz_err recognised_fields_flag_invalid(struct recognised_field *values, size
 {
     const struct recognised_fields p = {values, n, today};
     for (size_t i = 0; i < n; i++)
-        if (values[i].text.n > 0) TRY(check_value_by_format(&p, &values[i]));
+        if (values[i].text.n > 0) TRY(validate_field_by_its_type(&p, &values[i]));
     TRY(check_date_order(&p, "有效期起", "有效期止"));
     TRY(check_date_order(&p, "起始日", "到期日"));
     return check_id_card_validity_period(&p);
 }
 
-enum gz_err recognised_fields_check(struct recognised_field *values, size_t n, struct date today)
+enum gz_err recognised_fields_flag_invalid_or_doubtful(struct recognised_field *values, size_t n,
+                                                       struct date today)
 {
     const struct recognised_fields p = {values, n, today};
     TRY(fill_birth_date_and_sex_from_id_number(&p));

@@ -7,14 +7,14 @@
 #include "document/recognition/typed_value_parser.h"
 
 struct recognised_field {
-    struct bytes                       name; /* The field's name in the OCR rules. */
-    enum value_format                  format;
-    bool                               is_required;
-    struct buf                         text; /* Empty if the field was not found. */
-    struct ocr_text_region             region;
-    enum incomplete_cell_value_warning layout_warning;
+    struct bytes               name; /* The field's name in the OCR rules. */
+    enum value_format          format;
+    bool                       is_required;
+    struct buf                 text; /* Empty if the field was not found. */
+    struct ocr_text_region     region;
+    enum incomplete_value_hint layout_warning;
     /* True if the text beside the label does not parse as the field's type, and is kept as read. */
-    bool                               is_unparsed;
+    bool                       is_unparsed;
     struct buf review_reason; /* Why the field needs review, as a sentence; empty if it does not. */
     /* True if the review flag can be cleared once another source confirms the name in this field,
      * as for a name with a rare character. */
@@ -28,4 +28,5 @@ enum gz_err recognised_field_flag_for_review(struct recognised_field *v, const c
 enum gz_err recognised_fields_flag_invalid(struct recognised_field *values, size_t n,
                                            struct date today);
 /* Runs all checks: flags impossible values, and any other value that a person should review. */
-enum gz_err recognised_fields_check(struct recognised_field *values, size_t n, struct date today);
+enum gz_err recognised_fields_flag_invalid_or_doubtful(struct recognised_field *values, size_t n,
+                                                       struct date today);

@@ -1,4 +1,5 @@
-/* The character list of a text recognition model, in the order of the model's outputs. */
+/* Loads the list of characters that an OCR model can recognise, in the order of the model's
+ * outputs. */
 #pragma once
 #include "document/recognition/onnx_runtime.h"
 

@@ -141,8 +141,7 @@ static enum gz_err check_map_of_string_lists(const struct yaml_node *map, struct
 
 static enum gz_err check_document_type_rules(const struct yaml_node *node, struct buf *why)
 {
-    /* In a document type's rules, the first LISTS_N of the allowed keys must have lists as
-     * values. */
+    /* The first LISTS_N keys in `names` below must have YAML lists as their values. */
     enum { LISTS_N = 6 };
     static const char *const names[] = {"凭据",     "题名", "必印", "不印", "栏内标签",
                                         "其他标签", "字段", "条款", "分栏", "紧连"};

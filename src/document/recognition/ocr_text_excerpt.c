@@ -34,11 +34,11 @@ size_t ocr_excerpt_piece_offset(const struct ocr_excerpt *e, size_t piece)
     return piece < ocr_excerpt_piece_count(e) ? pieces[piece].excerpt_offset : e->text.n;
 }
 
-struct bounding_edges {
+struct bounding_rectangle {
     float left, top, right, bottom;
 };
 
-static void extend_bounds_to_box(struct bounding_edges *c, const struct slanted_box *b)
+static void extend_bounds_to_box(struct bounding_rectangle *c, const struct slanted_box *b)
 {
     for (int i = 0; i < 4; i++) {
         const float u = (i & 1 ? 0.5f : -0.5f) * b->width;
@@ -55,7 +55,7 @@ static int round_and_clamp_pixel(float v, int max)
 }
 
 static struct ocr_text_region page_region_from_bounds(const struct page_ocr_text *t,
-                                                      struct bounding_edges c, unsigned percent)
+                                                      struct bounding_rectangle c, unsigned percent)
 {
     const int x = round_and_clamp_pixel(c.left, t->width),
               y = round_and_clamp_pixel(c.top, t->height);
@@ -80,7 +80,7 @@ static unsigned lowest_confidence_percent(const struct ocr_excerpt *e, size_t fr
 }
 
 /* Whether two parts of the same line overlap by more than a pixel. */
-static bool boxes_in_line_overlap(const struct slanted_box *a, const struct slanted_box *b)
+static bool do_parts_of_text_line_overlap(const struct slanted_box *a, const struct slanted_box *b)
 {
     const float apart = fabsf((a->x - b->x) * a->ux + (a->y - b->y) * a->uy);
     return b->width > 0 && apart + 1 < (a->width + b->width) / 2;
@@ -91,9 +91,9 @@ struct ocr_text_region ocr_excerpt_locate_on_page(const struct ocr_excerpt *e, s
 {
     const struct ocr_excerpt_piece *pieces =
         (const struct ocr_excerpt_piece *)(const void *)e->pieces.p;
-    const size_t           n = e->pieces.n / sizeof *pieces;
-    struct bounding_edges  c = {1e9f, 1e9f, -1e9f, -1e9f};
-    struct ocr_text_region s = {.confidence = lowest_confidence_percent(e, from, to)};
+    const size_t              n = e->pieces.n / sizeof *pieces;
+    struct bounding_rectangle c = {1e9f, 1e9f, -1e9f, -1e9f};
+    struct ocr_text_region    s = {.confidence = lowest_confidence_percent(e, from, to)};
     for (size_t i = 0; i < n; i++) {
         const struct ocr_excerpt_piece *p = &pieces[i];
         const size_t                    end = i + 1 < n ? pieces[i + 1].excerpt_offset : e->text.n;
@@ -107,8 +107,8 @@ struct ocr_text_region ocr_excerpt_locate_on_page(const struct ocr_excerpt *e, s
             line_box_between_fractions(l, line_relative_x_at_offset(l, p->line_offset + a),
                                        line_relative_x_at_offset(l, p->line_offset + b));
         extend_bounds_to_box(&c, &part);
-        s.is_stamped |= boxes_in_line_overlap(&part, &l->stamped);
-        s.is_disputed |= boxes_in_line_overlap(&part, &l->disputed);
+        s.is_stamped |= do_parts_of_text_line_overlap(&part, &l->stamped);
+        s.is_disputed |= do_parts_of_text_line_overlap(&part, &l->disputed);
     }
     if (s.page == 0) return (struct ocr_text_region){0};
     struct ocr_text_region placed =
@@ -120,7 +120,7 @@ struct ocr_text_region ocr_excerpt_locate_on_page(const struct ocr_excerpt *e, s
 struct ocr_text_region bounding_region_of_lines(const struct page_ocr_text *t, size_t from,
                                                 size_t to)
 {
-    struct bounding_edges c = {1e9f, 1e9f, -1e9f, -1e9f};
+    struct bounding_rectangle c = {1e9f, 1e9f, -1e9f, -1e9f};
     for (size_t i = from; i < to; i++) extend_bounds_to_box(&c, &t->lines[i].place);
     return from == to ? (struct ocr_text_region){.page = t->sheet + 1}
                       : page_region_from_bounds(t, c, 0);

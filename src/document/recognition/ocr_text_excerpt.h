@@ -9,7 +9,7 @@ struct ocr_excerpt_piece {
     size_t   excerpt_offset;    /* The byte offset in the excerpt's text. */
 };
 /* Layout clues that a labelled value may be incomplete or wrong. */
-enum incomplete_cell_value_warning {
+enum incomplete_value_hint {
     CELL_NO_WARNING,
     /* The value's last row fills the table cell's width, so OCR may have missed a further row. */
     CELL_ROW_FULL,
@@ -24,7 +24,7 @@ struct ocr_excerpt {
     struct scanned_document *paper;
     struct buf text, confidences; /* The text, and the OCR confidence of its characters. */
     struct buf pieces;            /* Array of struct ocr_excerpt_piece. */
-    enum incomplete_cell_value_warning layout_warning;
+    enum incomplete_value_hint layout_warning;
 };
 void ocr_excerpt_fini(struct ocr_excerpt *e); /* Frees the excerpt's buffers. Use with DEFER. */
 /* Appends bytes [from, to) of a line to the excerpt. */

@@ -73,8 +73,9 @@ static enum page_title_match_result match_lines_against_titles(const struct page
     return match;
 }
 
-/* Returns true if the page's title is one of `titles`. Only the first row or line that ends like a
- * title counts, because a guarantee contract mentions the loan contract's title further down. */
+/* Returns true if the page's title is one of `titles`. Only the topmost text that looks like a
+ * title is examined, because a guarantee contract mentions the loan contract's title further
+ * down. */
 static bool page_has_one_of_titles(const struct page_ocr_text *t, const struct yaml_node *titles)
 {
     for (size_t i = 0, end = 0; i < t->n; i++) {
@@ -98,9 +99,9 @@ static bool has_keyword_that_excludes_type(const struct page_ocr_text *t,
     return false;
 }
 
-/* Returns the percentage of a document type's keywords that are on the page. Returns 0 if the page
- * fails the type's other rules, such as required or forbidden words, which tell apart types with
- * the same keywords. A cover page has little besides its title, so it scores at least 50. */
+/* Returns the percentage of a document type's keywords that are on the page, or 0 if the page lacks
+ * a required word or title, or has a forbidden word. A cover page has few words besides its title,
+ * so it scores at least 50. */
 static unsigned keyword_match_percent(const struct page_ocr_text *t, struct bytes text,
                                       const struct document_type_rules *k)
 {
@@ -127,9 +128,9 @@ static enum gz_err concatenate_page_lines(const struct page_ocr_text *t, struct 
 
 /* Appends to `text` the standard heading, such as 付款人 (payer), of each bank slip party found on
  * the page. A heading in another spelling or printed vertically then still counts as a keyword. */
-static enum gz_err append_found_payer_payee_headings(const struct page_ocr_text       *t,
-                                                     const struct document_type_rules *k,
-                                                     struct buf *text, bool *has_all_headings)
+static enum gz_err append_standard_payer_payee_headings(const struct page_ocr_text       *t,
+                                                        const struct document_type_rules *k,
+                                                        struct buf *text, bool *has_all_headings)
 {
     *has_all_headings = true;
     for (const struct yaml_node *p = k->party_headings == NULL ? NULL : k->party_headings->first;
@@ -165,21 +166,22 @@ enum gz_err page_detect_document_type(const struct ocr_rules *rules, const struc
         struct document_type_rules    its = ocr_rules_for_type(rules, k);
         struct detected_document_type found = {.kind = k};
         text.n = printed;
-        TRY(append_found_payer_payee_headings(t, &its, &text, &found.has_all_headings));
+        TRY(append_standard_payer_payee_headings(t, &its, &text, &found.has_all_headings));
         if (k == RECOGNITION_ID_BACK && looks_like_id_card_back(t, buf_bytes(&text)))
             its.required_words = NULL;
         found.keyword_percent = keyword_match_percent(t, buf_bytes(&text), &its);
         if (k == RECOGNITION_ID_FRONT && its.fields != NULL &&
             found.keyword_percent < ROWS_PERCENT &&
-            !has_keyword_that_excludes_type(t, its.excluding_words) && id_card_rows_match_layout(t))
+            !has_keyword_that_excludes_type(t, its.excluding_words) &&
+            id_card_rows_have_front_side_layout(t))
             found.keyword_percent = ROWS_PERCENT;
         if (found.keyword_percent > out->keyword_percent) *out = found;
     }
     return GZ_OK;
 }
 
-/* Counts the lines that hold a number of `form` with a valid check digit. Such numbers survive
- * photocopying better than labels and titles. */
+/* Counts the OCR lines that hold an identity number or credit code (as `form` selects) with a valid
+ * check digit. Such numbers survive photocopying better than labels and titles. */
 static enum gz_err count_valid_checksum_numbers(const struct page_ocr_text *t,
                                                 enum value_format form, struct date today,
                                                 unsigned *n)

@@ -16,7 +16,8 @@ enum {
     /* The most diagonal texts per page to run OCR on. A page with more has a watermark, which only
      * repeats the same words. */
     OVERPRINTS_READ_MAX = 4,
-    /* This many diagonal texts indicate a watermark; a handwritten note has one or two lines. */
+    /* A page with this many diagonal lines of text is taken to have a watermark. A handwritten note
+     * has only one or two. */
     OVERPRINTS_MANY = 3,
     UPRIGHT_PERCENT = 95, /* The model's usual confidence for text that is the right way up. */
 };
@@ -72,7 +73,8 @@ enum gz_err line_read_with_fast_model(const struct ocr_models *r, const struct p
 {
     TRY(line_image_cut_from_page(p, &l->place, &l->strip));
     l->is_read = r->fast_reader == NULL;
-    /* Without a fast model, the line is read only once, so the whole line counts as unconfirmed. */
+    /* Without a fast OCR model there is no second reading to compare with, so the whole line is
+     * marked as unconfirmed. */
     if (l->is_read) l->disputed = l->place;
     return text_line_run_ocr(l->is_read ? r->accurate_reader : r->fast_reader, l);
 }
@@ -92,8 +94,8 @@ static bool must_match_in_both_ocr_readings(uint32_t rune, bool is_embedded_pdf_
     return rune >= 0x2e80 && !rune_is_punctuation_or_space(rune);
 }
 
-static enum gz_err append_characters_compared_on_reread(struct bytes text, bool is_embedded,
-                                                        struct buf *out)
+static enum gz_err append_characters_that_must_match(struct bytes text, bool is_embedded,
+                                                     struct buf *out)
 {
     for (size_t at = 0, next = 0; at < text.n; at = next)
         if (must_match_in_both_ocr_readings(text_next_rune(text, &next), is_embedded))
@@ -117,16 +119,15 @@ static void lower_character_confidence(struct ocr_text_line *l, size_t from, siz
     }
 }
 
-/* Lowers the confidence of the characters in which the line differs from its second reading,
- * `second_reading`. Where the line lacks characters, the confidence of those beside the gap is
- * lowered. */
+/* Lowers the OCR confidence of the characters that differ from `second_reading`, another OCR result
+ * for the same line. If characters are missing, it lowers those next to the gap. */
 static enum gz_err lower_confidence_where_readings_differ(struct ocr_text_line *l,
                                                           struct bytes          second_reading)
 {
     DEFER(buf_fini) struct buf a = {0}, b = {0};
     size_t                     same = 0, same_behind = 0;
-    TRY(append_characters_compared_on_reread(second_reading, l->is_brought, &a));
-    TRY(append_characters_compared_on_reread(buf_bytes(&l->text), l->is_brought, &b));
+    TRY(append_characters_that_must_match(second_reading, l->is_brought, &a));
+    TRY(append_characters_that_must_match(buf_bytes(&l->text), l->is_brought, &b));
     if (bytes_eq(buf_bytes(&a), buf_bytes(&b))) return GZ_OK;
     const size_t shorter = a.n < b.n ? a.n : b.n;
     while (same < shorter && a.p[same] == b.p[same]) same++;
@@ -137,9 +138,9 @@ static enum gz_err lower_confidence_where_readings_differ(struct ocr_text_line *
     return GZ_OK;
 }
 
-/* Rereads a doubtful line from the image before its seal was faded, because fading thick ink also
- * erases strokes under it. If the text is the same, each character gets the higher of its two
- * confidences. */
+/* Rereads a low-confidence line from the original image, with the red seal still on it, because
+ * removing a seal can also erase strokes. If the text is the same, each character gets the higher
+ * of its two confidences. */
 static enum gz_err reread_line_with_seal_intact(const struct text_line_ocr_model *r,
                                                 struct ocr_text_line             *l)
 {
@@ -245,8 +246,8 @@ static void clear_page_lines(struct page_ocr_text *t)
     while (t->n > 0) text_line_fini(&t->lines[--t->n]);
 }
 
-/* Rotates the page by 180° if its longest lines read better that way. *read_n receives the number
- * of boxes that are already read into `t`. */
+/* Rotates the page by 180° if OCR reads its longest lines better that way. *read_n receives the
+ * number of text boxes whose OCR result is already in `t`, so that the caller can skip them. */
 static enum gz_err rotate_page_if_upside_down(const struct ocr_models *r, struct picture *p,
                                               struct text_boxes *boxes, struct page_ocr_text *t,
                                               size_t *read_n)
@@ -265,14 +266,15 @@ static enum gz_err rotate_page_if_upside_down(const struct ocr_models *r, struct
     return GZ_OK;
 }
 
-/* Texts written diagonally across the page, such as watermarks. Their images must be cropped before
- * they are erased from the page. The page may still be upside down then, so each is cropped both
- * ways up. */
+/* Texts written diagonally across the page, such as watermarks. An image of each is saved before it
+ * is erased from the page. It is saved both ways up, because the page's orientation is not yet
+ * known. */
 struct diagonal_texts {
     struct text_boxes boxes;
     struct line_image strips[2][OVERPRINTS_READ_MAX];
     bool              is_faded;
-    size_t            remaining_n; /* Diagonal texts that are still visible after fading. */
+    /* The number of diagonal texts still visible after the attempt to erase them. */
+    size_t            remaining_n;
 };
 static void diagonal_texts_fini(struct diagonal_texts *o)
 {
@@ -331,10 +333,10 @@ static enum gz_err add_diagonal_text_lines_to_page(const struct ocr_models *r,
     return GZ_OK;
 }
 
-/* Sets `is_crossed` on lines that overlap a tall, wide text box that OCR could not read. Such a box
- * is several rows merged together, so the overlapping lines are probably incomplete. Seals and QR
- * codes are unreadable too, but are ignored because they are square. */
-static void flag_lines_in_unreadable_boxes(struct page_ocr_text *t)
+/* Marks lines as probably incomplete (`is_crossed`) if they overlap a large text box that OCR could
+ * not read. Such a box is several rows that were detected as one. Square boxes are ignored, because
+ * they are seals or QR codes. */
+static void flag_lines_overlapping_unreadable_text(struct page_ocr_text *t)
 {
     enum { READ_PERCENT = 70 };
     for (struct ocr_text_line *blot = t->lines; blot < t->lines + t->n; blot++) {
@@ -349,8 +351,8 @@ static void flag_lines_in_unreadable_boxes(struct page_ocr_text *t)
     }
 }
 
-/* Updates text boxes that were taken out before the page was rotated by 180°: rotates their
- * positions and reverses their directions. */
+/* Adjusts the positions and directions of text boxes that were detected before the page was rotated
+ * by 180°. */
 static void rotate_and_reverse_boxes_180(struct text_boxes *b, const struct picture *p)
 {
     rotate_boxes_180(b, p);
@@ -358,8 +360,8 @@ static void rotate_and_reverse_boxes_180(struct text_boxes *b, const struct pict
         b->list[i].ux = -b->list[i].ux, b->list[i].uy = -b->list[i].uy;
 }
 
-static enum gz_err store_line_images_with_seals_intact(struct picture       *unfaded,
-                                                       struct page_ocr_text *t)
+static enum gz_err save_line_images_from_before_seal_fading(struct picture       *unfaded,
+                                                            struct page_ocr_text *t)
 {
     if (unfaded->pix == NULL) return GZ_OK;
     TRY(picture_rotate(unfaded, t->rotation / 90));
@@ -385,7 +387,7 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
     TRY(extract_sideways_text_boxes(r, p, &boxes, &sideways));
     split_vertical_text_boxes(p, &boxes);
     split_boxes_at_ruled_lines(p, &boxes);
-    widen_boxes_over_missed_end_strokes(p, &boxes);
+    widen_boxes_to_include_numeral_one(p, &boxes);
     t.lines = calloc(boxes.n + OVERPRINTS_READ_MAX, sizeof *t.lines);
     if (t.lines == NULL) return GZ_MEMORY;
     TRY(rotate_page_if_upside_down(r, p, &boxes, &t, &read_n));
@@ -394,14 +396,14 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
     TRY(extract_upside_down_boxes(r, p, &t, &down));
     for (size_t i = 0; i < t.n; i++)
         t.lines[i].rules = find_ruled_lines_around_text(p, &t.lines[i].place);
-    flag_lines_in_unreadable_boxes(&t);
+    flag_lines_overlapping_unreadable_text(&t);
     TRY(add_diagonal_text_lines_to_page(r, p, &over, &t));
     page_drop_empty_lines(&t);
     t.width = p->width, t.height = p->height;
     TRY(page_text_sort_lines(&t));
     TRY(read_rotated_text_boxes(r, p, &sideways, &t));
     TRY(read_rotated_text_boxes(r, p, &down, &t));
-    TRY(store_line_images_with_seals_intact(&unfaded, &t));
+    TRY(save_line_images_from_before_seal_fading(&unfaded, &t));
     *out = t;
     t = (struct page_ocr_text){0};
     return GZ_OK;

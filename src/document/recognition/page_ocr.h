@@ -7,7 +7,7 @@
  * the same row have the same `row`. */
 struct deskewed_line_position {
     float    left, top, right, bottom;
-    unsigned row; /* The row's index, from 0. */
+    unsigned row; /* The index of the page's text row that the line is in, from 0. */
 };
 struct page_ocr_text {
     /* The page's size in pixels, after it was rotated upright. */

@@ -60,14 +60,14 @@ unsigned picture_exif_quarter_turns(struct bytes file, const struct image_header
     return jpeg_header_quarter_turns(&head);
 }
 
-/* Returns true if decoding failed for lack of memory. Leptonica returns NULL for any error, and
- * errno can be ENOMEM even after a successful malloc, so the allocation is tested again. Mistaking
- * a damaged file for a memory shortage would halt all OCR. */
+/* Returns true if decoding an image failed for lack of memory, and not because the file is damaged.
+ * Leptonica returns NULL in both cases, and errno can be a stale ENOMEM, so a test allocation
+ * decides. Mistaking a damaged file for a memory shortage would halt all OCR. */
 static bool decode_ran_out_of_memory(const struct image_header *h)
 {
     if (errno != ENOMEM) return false;
-    /* The test allocation below needs the page's size, which is known only for the first page. For
-     * a multi-page file, trust errno. */
+    /* A memory shortage is normally confirmed by trying to allocate an image of the page's size.
+     * Only the first page's size is known, so for a multi-page file errno alone decides. */
     if (h->pages > 1) return true;
     const size_t size = (size_t)2 * SAMPLES_MAX * h->width * h->height;
     void *room = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -145,8 +145,8 @@ static float pixel_channel_value(uint32_t pixel, int c)
 
 /* --- Scaling a page image to the text detection model's input --------------------------------- */
 
-/* Resampling weights for one axis. The filter is a triangle two output pixels wide, and at least
- * two source pixels wide. */
+/* The weights for resizing an image along one axis. They follow a triangle filter whose width is
+ * two pixels of the output or of the source, whichever is wider. */
 struct resampling_filter {
     int    taps; /* Source pixels per output pixel; some may have weight 0. */
     int   *from;
@@ -216,7 +216,8 @@ enum gz_err picture_to_model_input(const struct picture *p, int width, int heigh
     TRY(buf_reserve(&row, (size_t)width * CHANNELS * sizeof(float)));
     float *shrunk = (float *)(void *)row.p;
     for (size_t i = 0; i < CHANNELS * plane; i++) planes[i] = 0;
-    int first = 0; /* The first row of the scaled image that is not finished yet. */
+    /* The first row of the scaled image to which further source rows still contribute. */
+    int first = 0;
     for (int y = 0; y < p->height; y++) {
         shrink_row(p->pixels + (size_t)y * (size_t)p->width, &across, width, shrunk);
         while (first < height && down.from[first] + down.taps <= y) first++;
@@ -259,7 +260,8 @@ static void add_interpolated_colour(const struct picture *p, float x, float y, f
     }
 }
 
-/* Returns the samples to take along one side of an output pixel that spans `step` source pixels. */
+/* Returns how many source samples to average along one side of an output pixel when an image is
+ * resized. `step` is the number of source pixels that the side spans. */
 static int samples_per_output_pixel(float step)
 {
     const int n = (int)ceilf(step);

@@ -38,7 +38,8 @@ struct skew_estimator {
      * ends. */
     float                       bin;
     size_t                      bins_n;
-    float *bins, *values; /* `values` is scratch space with one entry per line. */
+    /* `bins` is the histogram. `values` is scratch space with one entry per text line. */
+    float                      *bins, *values;
 };
 
 static void skew_estimator_fini(struct skew_estimator *s)
@@ -83,8 +84,8 @@ static float score_skew_candidate(const struct skew_estimator *s, struct page_sk
     return worth;
 }
 
-/* Estimates the slant from long lines, then searches around that estimate. The slants of short
- * lines are too noisy to use. */
+/* Estimates how much the scanned page is skewed. It starts from the median slant of the long text
+ * lines (short ones are too noisy), and then tries nearby angles. */
 static enum gz_err estimate_page_skew(const struct page_ocr_text *t, struct page_skew *out)
 {
     enum { STEPS = 10 };

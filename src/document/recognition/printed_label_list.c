@@ -12,8 +12,8 @@ static const struct yaml_node *first_item_of_yaml_list(const struct yaml_node *m
     return list == NULL ? NULL : list->first;
 }
 
-/* Adds a label to the list. If the same text is already listed, no entry is added; the existing
- * entry just takes the new label's field if it has none. */
+/* Adds a printed label to the list, unless its text is already listed. In that case, a listed label
+ * that belongs to no field yet is assigned to the new label's field. */
 static enum gz_err printed_labels_add(struct printed_labels *l, struct printed_label label)
 {
     struct printed_label *list = (struct printed_label *)(void *)l->list.p;
@@ -75,7 +75,8 @@ enum gz_err printed_labels_from_rules(const struct yaml_node *kind, struct print
 
 size_t offset_after_label_colon(struct bytes text, size_t at)
 {
-    enum { REMARK_MAX = 36 }; /* The longest bracketed remark, in bytes. */
+    /* The longest bracketed remark between a label and its colon, in bytes. */
+    enum { REMARK_MAX = 36 };
     const struct bytes rest = bytes_slice(text, at, text.n);
     if (bytes_starts(rest, bytes_str("（")) || bytes_starts(rest, BYTES_LIT("("))) {
         for (size_t i = at; i < text.n && i < at + REMARK_MAX; i++) {

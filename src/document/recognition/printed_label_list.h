@@ -18,8 +18,10 @@ struct printed_label {
     /* The label without the payer or payee prefix: 户名 (account name) for 付款人户名 (payer's
      * account name). Empty if the label never has such a prefix. */
     struct bytes            bare_label;
-    bool                    is_heading; /* A party's heading, such as 付款人 (payer). */
-    /* A label printed under a party's heading, such as 户名 (account name). */
+    /* True for a bank slip's heading 付款人 (payer) or 收款人 (payee), in any spelling. */
+    bool                    is_heading;
+    /* True for a label, such as 户名 (account name), that a bank slip prints under "payer" or
+     * "payee". */
     bool                    is_under_heading;
     bool is_combined; /* A heading and a label combined, such as 付款人户名 (payer's account name).
                        */

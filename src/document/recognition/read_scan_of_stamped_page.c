@@ -58,7 +58,7 @@ static bool is_red_pixel(uint32_t pixel)
 }
 
 struct red_pixel_grid {
-    int side; /* A cell's side, in pixels. */
+    int side; /* The width and height of one grid cell, in pixels. */
     int red[CELLS_LONG][CELLS_LONG];
 };
 

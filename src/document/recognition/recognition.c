@@ -144,9 +144,9 @@ static enum gz_err run_ocr_on_file(struct recognition_engine *r, struct bytes fi
     return refuse(why, GZ_LIMIT, RECOGNITION_TOO_LARGE);
 }
 
-static enum gz_err extract_fields_until_ocr_is_stable(struct recognition_engine *r,
-                                                      struct scanned_document   *p,
-                                                      enum ocr_document_type kind, json_t **out)
+static enum gz_err extract_fields_rereading_their_lines(struct recognition_engine *r,
+                                                        struct scanned_document   *p,
+                                                        enum ocr_document_type kind, json_t **out)
 {
     DEFER(json_unref) json_t *found = NULL;
     for (size_t n = 1; n > 0;) {
@@ -168,18 +168,18 @@ enum gz_err recognition_extract_file_fields(struct recognition_engine *r, struct
 {
     DEFER(scanned_pages_fini) struct scanned_document p = {0};
     TRY(run_ocr_on_file(r, file, &p, why));
-    return extract_fields_until_ocr_is_stable(r, &p, kind, out);
+    return extract_fields_rereading_their_lines(r, &p, kind, out);
 }
 
-enum gz_err extract_fields_as_detected_and_as_contract(struct recognition_engine *r,
-                                                       struct bytes file, json_t **as_detected_type,
-                                                       json_t **as_contract, struct buf *why)
+enum gz_err extract_fields_by_own_and_contract_rules(struct recognition_engine *r,
+                                                     struct bytes file, json_t **as_detected_type,
+                                                     json_t **as_contract, struct buf *why)
 {
     DEFER(scanned_pages_fini) struct scanned_document p = {0};
     DEFER(json_unref) json_t                         *first = NULL;
     TRY(run_ocr_on_file(r, file, &p, why));
-    TRY(extract_fields_until_ocr_is_stable(r, &p, RECOGNITION_UNKNOWN, &first));
-    TRY(extract_fields_until_ocr_is_stable(r, &p, RECOGNITION_CONTRACT, as_contract));
+    TRY(extract_fields_rereading_their_lines(r, &p, RECOGNITION_UNKNOWN, &first));
+    TRY(extract_fields_rereading_their_lines(r, &p, RECOGNITION_CONTRACT, as_contract));
     *as_detected_type = json_incref(first);
     return GZ_OK;
 }

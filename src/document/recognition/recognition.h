@@ -30,7 +30,7 @@ const char            *ocr_document_type_chinese_name(enum ocr_document_type kin
 /* Looks up a document type by identifier or label. Returns RECOGNITION_KINDS_N if unknown. */
 enum ocr_document_type ocr_document_type_from_name(struct bytes name);
 
-/* Limits of OCR. The limits on the number and size of pages are in image_header.h. */
+/* The largest file that OCR accepts, and the confidence that a value needs to pass unreviewed. */
 enum {
     RECOGNITION_FILE_MAX = 64 * 1024 * 1024, /* The size limit of a file, in bytes. */
     RECOGNITION_SURE_PERCENT = 90,           /* A field with lower confidence needs human review. */
@@ -86,11 +86,12 @@ bool        recognition_field_is_confident(const json_t *field);
 unsigned    recognition_field_confidence(const json_t *field);
 /* Clears a field's review flag once a person or a bank record has confirmed the value. */
 void        recognition_field_mark_confirmed(json_t *field);
-/* Runs OCR on the file once and extracts its fields twice: for the detected document type, and as a
- * loan contract. The second result also finds the clauses of a guarantee contract. */
-enum gz_err extract_fields_as_detected_and_as_contract(struct recognition_engine *r,
-                                                       struct bytes file, json_t **as_detected_type,
-                                                       json_t **as_contract, struct buf *why);
+/* Runs OCR on the file once and extracts its fields twice: by the rules of the detected document
+ * type, and by those for loan contracts. The loan contract rules also work for a guarantee
+ * contract's clauses. */
+enum gz_err extract_fields_by_own_and_contract_rules(struct recognition_engine *r,
+                                                     struct bytes file, json_t **as_detected_type,
+                                                     json_t **as_contract, struct buf *why);
 /* Returns the engine's OCR models, for callers that need a page's text lines instead of extracted
  * fields. */
 const struct ocr_models *recognition_get_ocr_models(const struct recognition_engine *r);

@@ -77,8 +77,8 @@ static enum gz_err lines_by_orientation_init(struct lines_by_orientation *w, siz
     return w->upright.list == NULL || w->turned.list == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static bool is_nearer_to_rotated_lines(const struct lines_by_orientation *w,
-                                       const struct slanted_box          *b)
+static bool is_box_nearer_rotated_than_upright_text(const struct lines_by_orientation *w,
+                                                    const struct slanted_box          *b)
 {
     return distance_to_lines(b, &w->turned) < distance_to_lines(b, &w->upright);
 }
@@ -117,7 +117,7 @@ enum gz_err extract_sideways_text_boxes(const struct ocr_models *r, const struct
     if ((out->list = calloc(TEXT_BOXES_MAX, sizeof *out->list)) == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < boxes->n; i++) {
         const struct slanted_box b = boxes->list[i], down = box_with_downward_direction(b);
-        if (is_nearer_to_rotated_lines(&w, &b))
+        if (is_box_nearer_rotated_than_upright_text(&w, &b))
             out->list[out->n++] = direction > 0 ? down : box_rotated_180_degrees(down);
         else boxes->list[kept++] = b;
     }
@@ -150,7 +150,7 @@ enum gz_err extract_upside_down_boxes(const struct ocr_models *r, const struct p
     if ((out->list = calloc(TEXT_BOXES_MAX, sizeof *out->list)) == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < t->n; i++) {
         struct ocr_text_line l = t->lines[i];
-        if (!is_nearer_to_rotated_lines(&w, &l.place)) {
+        if (!is_box_nearer_rotated_than_upright_text(&w, &l.place)) {
             t->lines[kept++] = l;
             continue;
         }

@@ -74,14 +74,14 @@ static void drop_licence_footnote(struct page_ocr_text *side)
             editable_page_remove_line(side, i);
 }
 
-/* Scores how well cutting the scanned sheet along the blank strip `b` separates two documents. Each
- * part scores the percentage of a document type's keywords that it contains. *score is the sum, or
- * 0 if the parts are not two documents. A part counts as a bank slip only if it is complete,
- * because even half a slip has most of the keywords. */
-static enum gz_err score_splitting_sheet_at_blank_strip(struct page_ocr_text           *t,
-                                                        struct blank_strip_across_sheet b,
-                                                        const struct ocr_rules         *rules,
-                                                        unsigned                       *score)
+/* Scores how likely the blank strip `b` is to separate two documents on a scanned sheet. *score is
+ * the sum of both sides' percentages of document keywords found, or 0 if the sides are not two
+ * documents. A bank slip must be complete to count, because even half a slip has most of the
+ * keywords. */
+static enum gz_err score_blank_strip_as_document_boundary(struct page_ocr_text           *t,
+                                                          struct blank_strip_across_sheet b,
+                                                          const struct ocr_rules         *rules,
+                                                          unsigned                       *score)
 {
     enum { WHOLE_PERCENT = 80 };
     DEFER(page_ocr_text_fini) struct page_ocr_text first = {0}, second = {0};
@@ -113,7 +113,7 @@ static enum gz_err find_best_gap_between_documents(struct page_ocr_text         
         const struct blank_strip_across_sheet b = blank_strip_after_line(t, i / 2, i % 2 == 1);
         unsigned                              worth;
         if (b.width < 0.8f * height) continue;
-        TRY(score_splitting_sheet_at_blank_strip(t, b, rules, &worth));
+        TRY(score_blank_strip_as_document_boundary(t, b, rules, &worth));
         tried++;
         if (worth > most || (worth == most && b.width > best->width)) most = worth, *best = b;
     }

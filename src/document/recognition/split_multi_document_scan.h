@@ -17,9 +17,9 @@ void        documents_on_scanned_sheet_fini(struct documents_on_scanned_sheet *s
  * left to right. Without such a strip, the whole sheet is one document. */
 enum gz_err split_sheet_at_blank_strips(struct page_ocr_text *draft, const struct ocr_rules *rules,
                                         struct documents_on_scanned_sheet *out);
-/* Finds a document of unknown type on the same scanned sheet as an identity card or licence. It
- * must be set apart by a wide blank strip, have enough lines, and supply no field's value. *out
- * must be zeroed, and stays empty if there is none. */
+/* Finds an unrecognised document scanned on the same sheet as an identity card or licence: a block
+ * of text behind a wide blank strip, from which no field's value was taken. *out must be zeroed,
+ * and stays empty if there is none. */
 enum gz_err find_unknown_document_on_scanned_sheet(struct page_ocr_text             *draft,
                                                    const struct document_type_rules *kind,
                                                    struct page_ocr_text             *out);

@@ -67,7 +67,7 @@ static enum gz_err copy_lines_except_photocopy_notes(struct page_ocr_text *sheet
             continue;
         }
         TRY(editable_page_append_line(out, sheet, i));
-        if (l->is_crossed) line_cap_confidence_as_doubtful(&out->lines[out->n - 1]);
+        if (l->is_crossed) line_mark_as_low_confidence(&out->lines[out->n - 1]);
     }
     return GZ_OK;
 }
@@ -108,7 +108,7 @@ static enum gz_err drop_leading_ocr_noise(struct page_ocr_text *d)
 
 /* Classifies the documents of one sheet and appends them to `d`. A document of the `wanted` kind is
  * moved to the front, because it is the likely subject of the scan. */
-static enum gz_err classify_and_add_documents_of_sheet(struct documents_found_in_scan    *d,
+static enum gz_err add_classified_documents_from_sheet(struct documents_found_in_scan    *d,
                                                        struct documents_on_scanned_sheet *s,
                                                        const struct ocr_rules            *rules,
                                                        enum ocr_document_type             wanted)
@@ -149,7 +149,7 @@ static enum gz_err split_scanned_sheet_into_documents(struct documents_found_in_
     if (is_cut && (document_type_is_form(&its) || its.fields == NULL))
         TRY(drop_leading_ocr_noise(&draft));
     if (is_cut) TRY(split_sheet_at_blank_strips(&draft, rules, &papers));
-    return classify_and_add_documents_of_sheet(
+    return add_classified_documents_from_sheet(
         d, &papers, rules, kind == RECOGNITION_UNKNOWN ? RECOGNITION_LICENCE : kind);
 }
 

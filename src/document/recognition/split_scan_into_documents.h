@@ -14,8 +14,8 @@ struct page_classification {
     unsigned               number_on_sheet;
 };
 struct documents_found_in_scan {
-    /* Editable copies of the OCR lines. A scanned sheet with several documents becomes several
-     * pages here, and each page's `sheet` is the index of that scanned sheet. */
+    /* Editable copies of the OCR lines, with one page per document: a sheet with two cards becomes
+     * two pages. Each page's `sheet` says which scanned sheet it came from. */
     struct scanned_document    paper;
     struct page_classification classifications[SPLIT_DOCUMENTS_MAX];
     /* A JSON array of the notes written on the photocopies, such as "only for a loan

@@ -21,8 +21,9 @@ int box_brightness_at(const struct picture *p, const struct slanted_box *b, floa
     return (int)((pixel >> 24) + 2 * (pixel >> 16 & 0xff) + (pixel >> 8 & 0xff)) / 4;
 }
 
-/* Returns true if a thin dark line with background on both sides runs along the box, from span[0]
- * to span[1], at offset `across` across it. `text_height` is the height of the nearby text. */
+/* Returns true if a table's ruled line (thin, dark, and lighter on both sides) runs parallel to the
+ * text box `b`. The line is sought from span[0] to span[1] along the text, at distance `across`
+ * from the box's centre. `text_height` is the height of the nearby text. */
 static bool has_ruled_line_along_box(const struct picture *p, const struct slanted_box *b,
                                      float across, const float span[2], float text_height)
 {
@@ -110,8 +111,8 @@ static bool is_point_in_any_text_box(const struct text_boxes *boxes, const struc
     return false;
 }
 
-/* Returns true if a horizontal stroke one character long lies at half height just before
- * (`direction` -1) or after (`direction` 1) the box. */
+/* Returns true if the character 一 ("one"), a short horizontal stroke, lies just before
+ * (`direction` -1) or after (`direction` 1) the text box. */
 static bool has_horizontal_stroke_beside_box(const struct picture *p, const struct slanted_box *b,
                                              float direction)
 {
@@ -123,7 +124,7 @@ static bool has_horizontal_stroke_beside_box(const struct picture *p, const stru
     return false;
 }
 
-void widen_boxes_over_missed_end_strokes(const struct picture *p, struct text_boxes *boxes)
+void widen_boxes_to_include_numeral_one(const struct picture *p, struct text_boxes *boxes)
 {
     for (size_t i = 0; i < 2 * boxes->n; i++) {
         struct slanted_box *b = &boxes->list[i / 2];

@@ -17,7 +17,7 @@ struct ruled_lines_around_text find_ruled_lines_around_text(const struct picture
 void split_boxes_at_ruled_lines(const struct picture *p, struct text_boxes *boxes);
 /* Widens each text box to include the character 一 ("one") at either end of its line. The text
  * detection model mistakes that character for a table's ruled line and leaves it out. */
-void widen_boxes_over_missed_end_strokes(const struct picture *p, struct text_boxes *boxes);
+void widen_boxes_to_include_numeral_one(const struct picture *p, struct text_boxes *boxes);
 
 /* Returns the brightness (0 to 255) of one point near the text box `b`. The point's offsets from
  * the box's centre are `along`, in the direction of the text, and `across`, at right angles to

@@ -17,7 +17,8 @@ static const float likely_min = 0.2f; /* The probability above which a pixel cou
 static const float likely_mean = 0.4f;
 /* The factor for enlarging text boxes, since the model marks only the core of a text line. */
 static const float grow = 1.6f;
-/* The smallest side of a detected text region, in pixels of the model's output. */
+/* The minimum width and height of a detected text region, in pixels of the text detection model's
+ * output. */
 static const float core_min = 3;
 
 void text_boxes_fini(struct text_boxes *b)
@@ -123,7 +124,7 @@ static struct connected_text_region flood_fill_text_region(struct flood_fill_sta
 
 /* --- The smallest rectangle around a text region ---------------------------------------------- */
 
-static float cross_product_of_turn(struct point a, struct point b, struct point c)
+static float signed_area_spanned_by_three_points(struct point a, struct point b, struct point c)
 {
     return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
@@ -143,7 +144,7 @@ static size_t text_region_convex_hull(struct flood_fill_state            *s,
         for (size_t i = 0; i < points; i++) {
             const struct point next = s->edge[side == 0 ? i : points - 1 - i];
             while (n >= base + 2 &&
-                   cross_product_of_turn(s->hull[n - 2], s->hull[n - 1], next) <= 0)
+                   signed_area_spanned_by_three_points(s->hull[n - 2], s->hull[n - 1], next) <= 0)
                 n--;
             s->hull[n++] = next;
         }
@@ -218,9 +219,9 @@ static enum gz_err boxes_from_probability_map(const float *probabilities, int wi
 
 /* --- Merging boxes that are pieces of one text line ------------------------------------------- */
 
-/* Returns true if two boxes are overlapping pieces of one line. A noisy background can split a line
- * inside a character, which would then be read twice. A short piece may have any slant, but long
- * pieces must be parallel, which excludes diagonal watermarks. */
+/* Returns true if two boxes are overlapping pieces of one text line, whose shared character OCR
+ * would read twice. Long pieces must be parallel, so that a diagonal watermark is not taken for
+ * part of the line. */
 static bool are_pieces_of_one_line(const struct slanted_box *a, const struct slanted_box *b)
 {
     const float dx = b->x - a->x, dy = b->y - a->y;

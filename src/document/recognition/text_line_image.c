@@ -33,8 +33,8 @@ enum gz_err line_image_cut_from_page(const struct picture *p, const struct slant
     return GZ_OK;
 }
 
-float line_image_column_to_distance(const struct line_image *s, const struct slanted_box *place,
-                                    float column)
+float line_image_x_to_offset_in_page_box(const struct line_image  *s,
+                                         const struct slanted_box *place, float column)
 {
     return (column / (float)s->width - 0.5f) * widen_box_ends(*place).width + place->width / 2;
 }

@@ -16,8 +16,8 @@ enum gz_err line_image_cut_from_page(const struct picture *p, const struct slant
                                      struct line_image *out);
 /* Converts a pixel column of the line image `s` to its distance in page pixels from the left end of
  * `place`, the line's box on the page. */
-float line_image_column_to_distance(const struct line_image *s, const struct slanted_box *place,
-                                    float column);
+float       line_image_x_to_offset_in_page_box(const struct line_image  *s,
+                                               const struct slanted_box *place, float column);
 
 /* Resamples the pixel columns [from, to) of the line image `s` to `columns_n` columns, and writes
  * them to `planes`, the OCR model's input. */

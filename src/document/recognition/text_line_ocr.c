@@ -42,9 +42,9 @@ bool rune_is_punctuation_or_space(uint32_t rune)
            (rune < 0x80 && strchr(" ()[]<>,:;'\"-_/", (int)rune) != NULL);
 }
 
-/* Builds the table of the model's outputs: the CTC blank, then the character list, then the
- * space. */
-static enum gz_err build_character_table(struct text_line_ocr_model *r)
+/* Builds the table that maps each output index of the OCR model to its character. Index 0 is "no
+ * character" (the CTC blank), and the last index is the space. */
+static enum gz_err build_output_index_to_character_table(struct text_line_ocr_model *r)
 {
     size_t       lines = 0;
     struct bytes line;
@@ -81,7 +81,7 @@ enum gz_err text_line_ocr_model_open(struct onnx_runtime *o, const char *path,
     if (r == NULL) return GZ_MEMORY;
     TRY(onnx_model_open(o, path, &r->model, why));
     TRY(read_character_list_of_ocr_model(r->model, path, &r->character_list, why));
-    TRY(build_character_table(r));
+    TRY(build_output_index_to_character_table(r));
     TRY(check_model_output_size(r, path, why));
     *out = r;
     r = NULL;
@@ -170,10 +170,10 @@ static size_t index_of_highest_probability(const float *column, size_t n)
     return top;
 }
 
-/* Decodes the OCR model's output to text by greedy CTC. `probabilities` has `steps` columns, each
- * with probabilities for the `n` `characters`. Takes the best character of each column, merges
- * repeats and drops the blank (index 0). Appends the text to *l, with the characters' centres
- * (l->middles) measured in columns. */
+/* Turns the OCR model's output into text (greedy CTC decoding). `probabilities` has `steps`
+ * columns, each with one probability for each of the `n` `characters`. The likeliest character of
+ * each column is taken, repeats are merged, and "no character" (index 0) is dropped. The text and
+ * each character's column position are appended to *l. */
 static enum gz_err decode_ctc_output(const float *probabilities, size_t steps, size_t n,
                                      const struct bytes *characters, struct ocr_text_line *l)
 {
@@ -195,7 +195,8 @@ static enum gz_err decode_ctc_output(const float *probabilities, size_t steps, s
     return text_line_normalise(l);
 }
 
-/* The model's output: `n` columns of probabilities, each `width` pixels of the line image wide. */
+/* The OCR model's output for one text line: `n` vertical slices, each `width` pixels wide, with a
+ * probability for every possible character. */
 struct ocr_probability_columns {
     struct tensor probabilities;
     size_t        n;
@@ -240,11 +241,12 @@ static bool is_digit_or_separator(uint8_t c)
     return (c >= '0' && c <= '9') || c == ',' || c == '.';
 }
 
-/* Finds the range of the model's output columns that covers all numbers with EQUAL_MIN equal digits
- * in a row. Sets *to to 0 if there is no such number. */
-static void find_output_range_of_repeated_digits(const struct text_line_ocr_model     *r,
-                                                 const struct ocr_probability_columns *c,
-                                                 size_t *from, size_t *to)
+/* Finds the horizontal range of a text line, in the OCR model's output columns, that covers all
+ * numbers with a run of EQUAL_MIN equal digits, such as 1000. Sets *to to 0 if there is no such
+ * number. */
+static void locate_numbers_with_repeated_digits(const struct text_line_ocr_model     *r,
+                                                const struct ocr_probability_columns *c,
+                                                size_t *from, size_t *to)
 {
     size_t before = 0, last = 0, begin = 0, times = 0;
     bool   is_within = false, is_long = false;
@@ -282,9 +284,9 @@ static size_t next_number_with_repeated_digit(struct bytes text, size_t *at)
     return 0;
 }
 
-/* `second_reading` is a second OCR reading of line `l`, made from a stretched image. Each number in
- * `l` that has EQUAL_MIN equal digits in a row is replaced by its second reading, if that has more
- * digits. */
+/* Restores digits that OCR dropped from a run of equal digits, such as 0000. A number in line `l`
+ * with such a run is replaced by the same number in `second_reading` (OCR of a stretched image), if
+ * that one is longer. */
 static enum gz_err replace_numbers_that_lost_digits(struct ocr_text_line       *l,
                                                     const struct ocr_text_line *second_reading)
 {
@@ -326,9 +328,9 @@ enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct ocr_te
     TRY(run_model_on_line_part(r, &l->strip, 0, end, 1, &whole));
     TRY(decode_ctc_output(whole.probabilities.values, whole.n, r->n, r->characters, l));
     for (size_t i = 0; i < l->middles.n; i++)
-        l->middles.list[i] =
-            line_image_column_to_distance(&l->strip, &l->place, l->middles.list[i] * whole.width);
-    find_output_range_of_repeated_digits(r, &whole, &from, &to);
+        l->middles.list[i] = line_image_x_to_offset_in_page_box(&l->strip, &l->place,
+                                                                l->middles.list[i] * whole.width);
+    locate_numbers_with_repeated_digits(r, &whole, &from, &to);
     if (to == 0) return GZ_OK;
     TRY(run_model_on_line_part(r, &l->strip, fmaxf((float)from * whole.width - STRIP_HEIGHT, 0),
                                fminf((float)to * whole.width + STRIP_HEIGHT, end), wider, &wide));

@@ -30,8 +30,8 @@ struct ocr_text_line {
     struct slanted_box             disputed;
     struct ruled_lines_around_text rules;
     struct character_centres       middles;
-    /* If this line is an editable copy (edit_ocr_text_lines.h), the line that it was copied from;
-     * else NULL. */
+    /* In an editable copy of a page's lines, the original line that this one was copied from; else
+     * NULL. */
     struct ocr_text_line          *origin;
     struct buf                     text; /* The recognised text, in UTF-8. */
     /* The OCR confidence in percent for each byte of the line's text. */

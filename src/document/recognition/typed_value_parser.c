@@ -184,8 +184,9 @@ static bool is_space_or_dot(uint8_t c)
     return c == ' ' || c == '.';
 }
 
-/* Finds a run of exactly 18 characters that pass `is_allowed` after mapping by `correct`. Spaces
- * and dots inside the run are skipped. */
+/* Finds an 18-character identity number or credit code. `correct` fixes a misread character, and
+ * `is_allowed` then says whether the code may contain it. Spaces and dots inside the code are
+ * skipped. */
 static enum gz_err find_18_char_code(struct bytes text, uint8_t (*correct)(uint8_t),
                                      bool (*is_allowed)(uint8_t), struct value_found_in_text *v)
 {

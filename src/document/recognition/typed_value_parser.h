@@ -31,7 +31,7 @@ enum value_format {
         VALUE_FORMS_N
 };
 enum value_format value_format_from_name(
-    struct bytes word); /* Returns VALUE_FORMS_N for an unknown name. */
+    struct bytes word); /* value_format_from_name returns VALUE_FORMS_N for an unknown name. */
 const char *value_format_name(enum value_format form);
 bool        value_format_may_span_lines(enum value_format form);
 

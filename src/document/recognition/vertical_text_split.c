@@ -5,8 +5,8 @@
 #include "document/recognition/table_ruled_lines.h"
 
 enum {
-    /* The number of brightness samples across a text box's width. Rows of samples are spaced
-     * equally. */
+    /* The number of points at which brightness is sampled across a text box's width. The same
+     * spacing is used down its height. */
     ACROSS = 24,
     /* The most characters stacked vertically. A taller box is a line of a sideways document. */
     CHARACTERS_MAX = 7,
@@ -63,8 +63,8 @@ static struct dark_samples_per_row count_dark_samples_per_row(const struct pictu
     return r;
 }
 
-/* Returns the end of the character that starts at row `from`: the row with the least ink about one
- * character height further on. */
+/* In vertically stacked text, returns the sample row where the character that starts at row `from`
+ * ends. That is the row with the least ink, about one character height further down. */
 static int find_character_end(const struct dark_samples_per_row *r, int from)
 {
     int end = from + 4 * r->character_height / 5;

@@ -14,9 +14,8 @@ struct pdf_afterwards {
  * only with GZ_MEMORY. */
 enum gz_err pdf_afterwards_find(struct pdf_file *f, const struct pdf_signature_list *all,
                                 unsigned which, struct pdf_afterwards *out);
-/* Flags a forbidden change (`is_forbidden`) on each certification signature that permits no changes
- * and is followed by another signature. Call it after pdf_afterwards_find, with all signatures in
- * file order. */
+/* Sets `is_forbidden` on each signature that allows no later changes to the PDF but is followed by
+ * another signature. Call it after pdf_afterwards_find, with all signatures in file order. */
 void        pdf_afterwards_forbid(struct pdf_afterwards *list, unsigned n);
 /* Returns true if the file no longer shows what was signed, or has a change that the signer
  * forbade. */

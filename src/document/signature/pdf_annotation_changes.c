@@ -129,9 +129,9 @@ static enum gz_err find_signature_of_field(const struct page_revision_comparison
     return pdf_signature_list_find(c->revisions->all_signatures, r, &value, out);
 }
 
-/* Sets *out if the widget is a harmless signature field: it either holds a later signature, or
- * shows nothing and showed no text before. A widget that reuses an earlier signature is not
- * harmless, because it could be placed over anything. */
+/* Sets *out if the widget is a harmless signature field. It is harmless if it holds a later
+ * signature, or if it shows nothing and showed no text before. Reusing an earlier signature is not
+ * harmless, because its image could cover anything. */
 static enum gz_err is_harmless_signature_field(const struct page_revision_comparison *c,
                                                struct bytes                           widget,
                                                enum pdf_annotation_tampering_risk     old_severity,
@@ -164,9 +164,9 @@ static enum gz_err record_widget_change_unless_harmless(
     return GZ_OK;
 }
 
-/* Compares a signature field's appearance and value. The value is compared by its position in the
- * file, because a signature refers back to the whole document and its own bytes are already
- * signed. */
+/* Compares a signature field's appearance and signature in two revisions. The signature counts as
+ * unchanged if it is at the same position in the file, since those bytes are already signed. A deep
+ * comparison would follow its reference back to the whole document. */
 static enum gz_err compare_signature_fields(const struct page_revision_comparison *c,
                                             struct bytes old, struct bytes now)
 {
@@ -297,10 +297,10 @@ static enum gz_err compare_form_field_revisions(const struct page_revision_compa
     return GZ_OK;
 }
 
-/* Records the change of a signature field that was empty in the signed revision. Such a field may
- * still have displayed text. */
-static enum gz_err record_change_to_unsigned_signature_field(
-    const struct page_revision_comparison *c, struct bytes old, struct bytes now)
+/* Records a change to a signature field that was still unsigned when the PDF was signed, unless the
+ * change is harmless. Removing text that the field displayed is not harmless. */
+static enum gz_err record_change_to_empty_signature_field(const struct page_revision_comparison *c,
+                                                          struct bytes old, struct bytes now)
 {
     enum pdf_annotation_tampering_risk before;
     TRY(pdf_annotation_rate_tampering_risk(c->same->old, old, &before));
@@ -335,7 +335,7 @@ static enum gz_err compare_widget_revisions(const struct page_revision_compariso
     if (!pdf_name_is(&type, "Sig")) return compare_form_field_revisions(c, old, now);
     const enum gz_err e = compare_signature_fields(c, old, now);
     if (e != GZ_MISMATCH) return e;
-    if (value.type == PDF_NOTHING) return record_change_to_unsigned_signature_field(c, old, now);
+    if (value.type == PDF_NOTHING) return record_change_to_empty_signature_field(c, old, now);
     pdf_changes_add(c->out, PDF_CHANGE_SEAL, c->page);
     return record_if_signature_was_replaced(c, old, now);
 }

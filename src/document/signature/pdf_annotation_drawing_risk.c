@@ -34,8 +34,8 @@ static void raise_tampering_risk_to_at_least(struct annotation_drawing_interpret
 
 /* Finds the resource of type `kind` that the current operand names. Returns GZ_MALFORMED if the
  * name occurs twice, because viewers differ in which one they use. */
-static enum gz_err find_resource(struct annotation_drawing_interpreter *p, const char *kind,
-                                 struct pdf_object *out)
+static enum gz_err find_resource_named_by_operand(struct annotation_drawing_interpreter *p,
+                                                  const char *kind, struct pdf_object *out)
 {
     struct pdf_object list;
     struct pdf_value  key, value;
@@ -68,7 +68,7 @@ static enum gz_err set_opacity(struct annotation_drawing_interpreter *p, struct 
 static enum gz_err apply_ext_graphics_state(struct annotation_drawing_interpreter *p)
 {
     struct pdf_object state, mode;
-    TRY(find_resource(p, "ExtGState", &state));
+    TRY(find_resource_named_by_operand(p, "ExtGState", &state));
     if (state.value.type != PDF_DICTIONARY) return GZ_OK;
     TRY(set_opacity(p, state.value.text));
     TRY(pdf_revision_dict_get(p->r, state.value.text, "BM", &mode));
@@ -83,7 +83,7 @@ static enum gz_err rate_tampering_risk_of_form_xobject(struct annotation_drawing
 static enum gz_err rate_tampering_risk_of_xobject(struct annotation_drawing_interpreter *p)
 {
     struct pdf_object o, subtype;
-    TRY(find_resource(p, "XObject", &o));
+    TRY(find_resource_named_by_operand(p, "XObject", &o));
     if (!o.is_stream) return GZ_OK;
     TRY(pdf_revision_dict_get(p->r, o.value.text, "Subtype", &subtype));
     if (pdf_name_is(&subtype.value, "Form") && p->depth < FORM_DEPTH_MAX)

@@ -1,12 +1,13 @@
-/* Classifies how an annotation's appearance (ISO 32000-1, 12.5.5) affects the page under it. The
- * content streams are parsed, not rendered. Anything not understood gets the most severe class,
- * that of text and images. */
+/* Rates how much a PDF annotation's appearance (ISO 32000-1, 12.5.5) can alter the page under it.
+ * Its drawing commands are parsed, not rendered. A command that is not understood gets the most
+ * severe rating. */
 #pragma once
 #include "document/signature/pdf_revision_reader.h"
 
 enum { PDF_APPEARANCE_MAX = 1024 * 1024 }; /* The size limit of one content stream, in bytes. */
 
-/* What an annotation draws over the page, from harmless to severe. The highest value applies. */
+/* How much an annotation can alter what the page shows, from harmless to severe. An annotation is
+ * rated by the most severe thing that it draws. */
 enum pdf_annotation_tampering_risk {
     PDF_INK_NONE,
     PDF_INK_TINT,    /* A highlight, which leaves the text under it legible. */

@@ -185,9 +185,9 @@ static enum gz_err read_need_appearances_flag(struct pdf_revision *r, struct byt
     return GZ_OK;
 }
 
-static enum gz_err detect_form_redraw_flag_turned_on(struct pdf_revision_comparison *c,
-                                                     struct bytes                    old_catalog,
-                                                     struct bytes                    new_catalog)
+static enum gz_err check_if_viewers_now_redraw_fields(struct pdf_revision_comparison *c,
+                                                      struct bytes                    old_catalog,
+                                                      struct bytes                    new_catalog)
 {
     bool before, after;
     TRY(read_need_appearances_flag(c->same.old, old_catalog, &before));
@@ -219,7 +219,7 @@ static enum gz_err compare_revisions(struct pdf_revision_comparison *c)
     c->out->docmdp_level = c->permission.docmdp_level;
     TRY(pdf_page_list_read(c->same.old, a, &old));
     TRY(pdf_page_list_read(c->same.now, b, &now));
-    TRY(detect_form_redraw_flag_turned_on(c, a, b));
+    TRY(check_if_viewers_now_redraw_fields(c, a, b));
     TRY(compare_pages(c, &old, &now));
     return compare_catalogs(c, a, b);
 }

@@ -12,8 +12,8 @@ enum pdf_change_severity {
     PDF_LEVEL_NOTES,   /* Annotations were added or changed. */
     PDF_LEVEL_CHANGED, /* The document's content was modified. */
 };
-/* X(name, level, Chinese message). "%s" stands for the pages, such as 第 1、3 页. A message without
- * it describes a change to the whole file. */
+/* The types of change to a signed PDF, as X(name, severity, Chinese message). "%s" in a message
+ * stands for the page numbers; a message without it concerns the whole file. */
 #define PDF_CHANGE_TABLE(X)                                                                        \
     X(CONTENT, CHANGED, "%s的内容被改动")                                                          \
     X(RESOURCES, CHANGED, "%s所用的字体、图像或图层被替换")                                        \

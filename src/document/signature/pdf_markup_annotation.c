@@ -62,8 +62,8 @@ static enum gz_err read_annotation_line_width(struct pdf_revision *r, struct byt
     return GZ_OK;
 }
 
-/* Sets *out if an annotation without an appearance stream could hide text. Viewers draw it in its
- * own colour: a highlight in Multiply mode, and other types as lines, which hide text if they are
+/* Sets *out if an annotation that has no appearance stream could hide text when a viewer draws it.
+ * That is the case for a highlight whose colour does not leave text legible, and for lines that are
  * wide or white. */
 static enum gz_err default_appearance_may_hide_text(struct pdf_revision *r, struct bytes annotation,
                                                     bool is_highlight, bool *out)

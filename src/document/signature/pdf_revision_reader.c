@@ -4,9 +4,11 @@
 
 #include "document/signature/pdf_stream_decode.h"
 
-/* LENGTH_* says where a stream's /Length value may be stored. An object stream's length must not be
- * inside an object stream (LENGTH_IN_FILE). A cross-reference stream's length must be in its own
- * dictionary (LENGTH_DIRECT), because no object can be located yet. */
+/* Where a PDF stream's /Length value may be stored:
+ * - LENGTH_ANYWHERE: no restriction;
+ * - LENGTH_IN_FILE: not in an object stream (the rule for object streams themselves);
+ * - LENGTH_DIRECT: only in the stream's own dictionary (the rule for cross-reference streams, which
+ * are read before any object can be located). */
 enum { LENGTH_ANYWHERE, LENGTH_IN_FILE, LENGTH_DIRECT, WIDTH_MAX = 8 };
 
 /* One object in an object stream: its number and its offset in the decompressed content. */
@@ -315,8 +317,8 @@ static bool is_free_list_head_entry(struct bytes in, size_t at)
            generation == UINT16_MAX && consume_keyword(in, &at, "f");
 }
 
-/* Reads a cross-reference table and moves *at past it. Records only the entries of one
- * `entry_kind`: PDF_PLACE_FILE or PDF_PLACE_FREE. */
+/* Reads a cross-reference table and moves *at past it. `entry_kind` selects which entries to
+ * record: objects in use (PDF_PLACE_FILE) or free ones (PDF_PLACE_FREE). */
 static enum gz_err read_xref_table(struct pdf_revision *r, size_t *at, int entry_kind)
 {
     uint32_t     first, count, offset, generation;

@@ -83,8 +83,8 @@ static enum gz_err check_unchanged_since_sent_to_signer(struct pdf_file *f, size
     return pdf_changes_highest_severity(&changes) == PDF_LEVEL_NONE ? GZ_OK : GZ_MISMATCH;
 }
 
-/* Counts a visible annotation in *seals. Returns GZ_MISMATCH if it has the wrong size for a seal,
- * is hidden, or has no appearance. */
+/* Increments *seals if the annotation covers any area of the page. Returns GZ_MISMATCH if such an
+ * annotation has the wrong size for a seal, is flagged as hidden, or has no appearance. */
 static enum gz_err count_annotation_if_seal(struct pdf_revision *r, struct bytes annotation,
                                             unsigned *seals)
 {

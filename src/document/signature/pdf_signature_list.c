@@ -71,7 +71,7 @@ enum gz_err pdf_signature_list_find(const struct pdf_signature_list *l, struct p
     return GZ_OK;
 }
 
-static void count_signatures_small_enough_to_verify(struct pdf_signature_list *l)
+static void count_signatures_within_hashing_limit(struct pdf_signature_list *l)
 {
     uint64_t covered = 0;
     for (l->checked = 0; l->checked < l->n; l->checked++) {
@@ -98,6 +98,6 @@ enum gz_err pdf_signature_list_read(struct pdf_file *f, struct pdf_signature_lis
         if (place.end > out->covered) out->covered = place.end;
     }
     out->is_cut = e != GZ_MISSING;
-    count_signatures_small_enough_to_verify(out);
+    count_signatures_within_hashing_limit(out);
     return GZ_OK;
 }

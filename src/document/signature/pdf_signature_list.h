@@ -21,9 +21,9 @@ struct pdf_signature_list {
 };
 void pdf_signature_list_fini(struct pdf_signature_list *l); /* Frees the list. Use with DEFER. */
 
-/* Finds the listed signature that `value` is or refers to, or sets *out to NULL. Matches by file
- * offset instead of parsing, because many widgets may refer to one large signature. May return
- * GZ_MALFORMED or GZ_LIMIT. */
+/* Finds the signature in `l` that the PDF value `value` contains or refers to, or sets *out to
+ * NULL. It compares file offsets, so that a large signature is not parsed again for each reference
+ * to it. May return GZ_MALFORMED or GZ_LIMIT. */
 enum gz_err pdf_signature_list_find(const struct pdf_signature_list *l, struct pdf_revision *r,
                                     const struct pdf_value            *value,
                                     const struct pdf_signature_place **out);

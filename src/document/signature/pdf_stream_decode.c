@@ -7,7 +7,7 @@
 
 enum { STEP = 64 * 1024, PNG_FIRST = 10, ROW_MAX = 1024 };
 
-static enum gz_err inflate_all(z_stream *z, size_t max, struct buf *out)
+static enum gz_err decompress_zlib_stream(z_stream *z, size_t max, struct buf *out)
 {
     int          status = Z_OK;
     const size_t before = out->n;
@@ -68,7 +68,7 @@ static enum gz_err get_entry_unwrapping_array(struct bytes dictionary, const cha
 }
 
 /* Reads the row width of the PNG predictor, or 0 if there is no predictor. */
-static enum gz_err read_predictor_columns(struct bytes dictionary, uint32_t *out)
+static enum gz_err read_png_predictor_row_width(struct bytes dictionary, uint32_t *out)
 {
     struct pdf_value parameters, predictor, columns;
     uint32_t         kind = 0;
@@ -94,9 +94,9 @@ enum gz_err pdf_stream_decode(struct bytes dictionary, struct bytes packed, size
     TRY(get_entry_unwrapping_array(dictionary, "Filter", &filter));
     if (filter.type == PDF_NOTHING) return packed.n > max ? GZ_LIMIT : buf_add(out, packed);
     if (!pdf_name_is(&filter, "FlateDecode")) return GZ_MALFORMED;
-    TRY(read_predictor_columns(dictionary, &columns));
+    TRY(read_png_predictor_row_width(dictionary, &columns));
     if (inflateInit(&z) != Z_OK) return GZ_MEMORY;
-    const enum gz_err e = inflate_all(&z, max, out);
+    const enum gz_err e = decompress_zlib_stream(&z, max, out);
     inflateEnd(&z);
     return e == GZ_OK && columns > 0 ? undo_png_predictor(out, from, columns) : e;
 }

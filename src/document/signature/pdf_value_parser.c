@@ -59,7 +59,7 @@ static enum gz_err skip_hex_string(struct bytes in, size_t *at)
 
 /* --- Splitting PDF source text into values ---------------------------------------------------- */
 
-static bool is_byte_doubled_at(struct bytes in, size_t at, uint8_t c)
+static bool has_two_of_byte_at(struct bytes in, size_t at, uint8_t c)
 {
     return in.n - at >= 2 && in.p[at] == c && in.p[at + 1] == c;
 }
@@ -85,7 +85,7 @@ static enum gz_err skip_array_or_dictionary(struct bytes in, size_t *at)
         if (*at == in.n) return GZ_MALFORMED;
         const uint8_t c = in.p[*at];
         const bool    is_array = c == '[' || c == ']';
-        if (!is_array && !is_byte_doubled_at(in, *at, '<') && !is_byte_doubled_at(in, *at, '>')) {
+        if (!is_array && !has_two_of_byte_at(in, *at, '<') && !has_two_of_byte_at(in, *at, '>')) {
             TRY(skip_scalar_value(in, at));
             continue;
         }
@@ -150,7 +150,7 @@ enum gz_err pdf_parse_next_value(struct bytes in, size_t *at, struct pdf_value *
     if (*at == in.n) return GZ_MISSING;
     const size_t  from = *at;
     const uint8_t c = in.p[from];
-    const bool    is_dictionary = is_byte_doubled_at(in, from, '<');
+    const bool    is_dictionary = has_two_of_byte_at(in, from, '<');
     if (classes[c] == 0) return read_number_or_keyword(in, at, out);
     if (c == '[' || is_dictionary) {
         const size_t bracket = is_dictionary ? 2 : 1;
@@ -295,7 +295,7 @@ bool pdf_name_is(const struct pdf_value *v, const char *name)
     return at == v->text.n;
 }
 
-/* The test ignores zero bytes and a leading byte order mark, because the string may be UTF-16. */
+/* Zero bytes and a leading byte order mark count as blank, because the string may be UTF-16. */
 bool pdf_string_is_blank(const struct pdf_value *v)
 {
     size_t at = 1;

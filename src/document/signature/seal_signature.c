@@ -251,8 +251,9 @@ static bool set_seal_verdict(struct cms_answer *out, enum cms_state state, const
     return false;
 }
 
-/* Verifies an electronic seal: its holder's signature, the document's digest, its maker's
- * signature, and that the holder is authorised to use it. */
+/* Verifies an electronic seal signature. It checks the signature of the person who applied the seal
+ * (holder), the document's digest, the signature of the seal's issuer (maker), and the holder's
+ * right to use the seal. */
 static bool verify_seal_signatures(const struct cms_question          *q,
                                    const struct parsed_seal_signature *seal, X509 *holder,
                                    X509 *maker, struct cms_answer *out)

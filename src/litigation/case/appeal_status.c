@@ -77,8 +77,8 @@ static struct appeals_against_decision find_newest_appealed_decision(
     return round;
 }
 
-static bool is_docket_entry_about_these_appeals(const struct appeals_against_decision *appeals,
-                                                const struct docket_entry             *e)
+static bool entry_concerns_appeals(const struct appeals_against_decision *appeals,
+                                   const struct docket_entry             *e)
 {
     if (e->is_interlocutory != appeals->is_interlocutory) return false;
     if (appeals->preceding_entry == NULL) return true;
@@ -87,12 +87,12 @@ static bool is_docket_entry_about_these_appeals(const struct appeals_against_dec
                : day_of_docket_entry(e) >= day_of_docket_entry(appeals->preceding_entry);
 }
 
-static bool is_court_decision_on_these_appeals(const struct appeals_against_decision *appeals,
-                                               const struct docket_entry             *e)
+static bool is_decision_on_appeals(const struct appeals_against_decision *appeals,
+                                   const struct docket_entry             *e)
 {
     if (!appeals->is_interlocutory)
         return docket_entry_has_code(e, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED)) &&
-               is_docket_entry_about_these_appeals(appeals, e);
+               entry_concerns_appeals(appeals, e);
     const bool is_after_appeal =
         appeals->preceding_entry == NULL || docket_entry_precedes(appeals->preceding_entry, e);
     return is_after_appeal && jurisdiction_ruling_is_final(e);
@@ -122,8 +122,7 @@ static struct date date_of_latest_appeal_step_by_party(
     struct date day = {0};
     DOCKET_EACH(e, &appeals->progress->docket)
         if (docket_entry_has_code(e, codes) && e->party == party_number &&
-            is_docket_entry_about_these_appeals(appeals, e) &&
-            day_of_docket_entry(e) >= first_day &&
+            entry_concerns_appeals(appeals, e) && day_of_docket_entry(e) >= first_day &&
             day_of_docket_entry(e) > days_since_1970_or_zero(day))
             day = docket_entry_event_date(e);
     return day;
@@ -136,7 +135,7 @@ static bool is_duplicate_appeal_entry(const struct appeals_against_decision *app
 {
     DOCKET_EACH(e, &appeals->progress->docket)
         if (e < appeal && e->code == DOCKET_APPEAL && e->party == appeal->party &&
-            is_docket_entry_about_these_appeals(appeals, e))
+            entry_concerns_appeals(appeals, e))
             return true;
     return false;
 }
@@ -171,7 +170,7 @@ static struct party_appeal_status party_status_in_appeal(
     struct party_appeal_status        p = {0};
     if (!court_case_has_party(c, party_number)) return p;
     DOCKET_EACH(e, &c->docket) {
-        if (e->code != DOCKET_APPEAL || !is_docket_entry_about_these_appeals(appeals, e) ||
+        if (e->code != DOCKET_APPEAL || !entry_concerns_appeals(appeals, e) ||
             is_duplicate_appeal_entry(appeals, e))
             continue;
         const struct docket_entry *withdrawal = appeal_find_withdrawal(&c->docket, e);
@@ -227,8 +226,8 @@ static struct working_day_date deadline_to_send_file_to_appeal_court(
 static enum appeal_stage appeal_stage_of_entry(const struct appeals_against_decision *appeals,
                                                const struct docket_entry             *e)
 {
-    if (is_court_decision_on_these_appeals(appeals, e)) return APPEAL_STAGE_DECIDED;
-    if (!is_docket_entry_about_these_appeals(appeals, e)) return APPEAL_STAGE_NONE;
+    if (is_decision_on_appeals(appeals, e)) return APPEAL_STAGE_DECIDED;
+    if (!entry_concerns_appeals(appeals, e)) return APPEAL_STAGE_NONE;
     if (e->code == DOCKET_APPEAL_ACCEPTED) return APPEAL_STAGE_ACCEPTED;
     if (e->code == DOCKET_SENT_UP) return APPEAL_STAGE_SENT_UP;
     return e->code == DOCKET_APPEAL ? APPEAL_STAGE_LODGED : APPEAL_STAGE_NONE;

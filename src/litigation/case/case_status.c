@@ -134,7 +134,7 @@ enum gz_err case_status_compute_for_day(const struct case_status_input *f, struc
     assert(f->court_record != NULL || (f->bank_view != NULL && f->defendant == NULL));
     if (f->court_record != NULL) s.finality = court_case_decision_finality(f->court_record);
     if (f->defendant != NULL)
-        TRY(defendant_case_status_on(f->court_record, *f->defendant, day, &s.party));
+        TRY(defendant_case_status_on_day(f->court_record, *f->defendant, day, &s.party));
     const struct case_milestones steps =
         f->bank_view != NULL ? f->bank_view->milestones
                              : case_milestones_from_docket(f->court_record, s.finality, day);

@@ -19,13 +19,13 @@
     X(HEARD, "heard", "待判决", "info")                                                            \
     X(JUDGED, "judged", "已判决", "info")                                                          \
     X(APPEAL, "appeal", "二审中", "info")                                                          \
-    X(IN_FORCE, "in_force", "已生效", "info") /* used only in the court's view */                  \
+    X(IN_FORCE, "in_force", "已生效", "info") /* only the court sees this stage */                 \
     X(PAYING, "paying", "履行期内", "info")                                                        \
     X(SETTLEMENT, "settlement", "调解履行中", "info")                                              \
     X(ENFORCEABLE, "enforceable", "待申请执行", "warn")                                            \
     X(ENFORCING, "enforcing", "执行中", "info")                                                    \
     X(SUSPENDED, "suspended", "终本", "warn")                                                      \
-    X(ENFORCED, "paid", "执行完毕", "info") /* used only in the court's view */                    \
+    X(ENFORCED, "paid", "执行完毕", "info") /* only the court sees this stage */                   \
     X(PAID, "paid", "已结清", "ok")                                                                \
     X(DROPPED, "dropped", "已放弃", "wait")                                                        \
     X(WITHDRAWN, "withdrawn", "已撤诉", "wait")                                                    \

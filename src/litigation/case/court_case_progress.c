@@ -319,8 +319,8 @@ struct decision_finality court_case_decision_finality(const struct court_case_pr
     if (f.stage < FINALITY_COMPUTED) return f;
     const struct date counted = court_case_payment_deadline(c, f.effective_on);
     if (effective != NULL) f.pay_by = docket_stated_payment_deadline(&c->docket, effective);
-    /* Older court platforms gave the effective day as the payment deadline if they knew no payment
-     * period, so such a deadline is replaced by the computed one. */
+    /* Older versions of the court platform report the judgment's effective day as its payment
+     * deadline when they know no payment period. Replace such a deadline with the computed one. */
     if (f.pay_by.year == 0 || date_to_days(f.pay_by) <= date_to_days(f.effective_on))
         f.pay_by = counted;
     if (part != NULL && part->first_instalment_due.year != 0) {

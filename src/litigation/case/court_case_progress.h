@@ -9,7 +9,7 @@ enum case_party_role { CASE_NO_PARTY, CASE_PLAINTIFF, CASE_DEFENDANT, CASE_THIRD
 /* The court's record of one case: its state, docket and participants. court_progress_decode
  * (app/docket_decoding.h) fills it. */
 struct court_case_progress {
-    /* 0 if the court reports a state that this version does not know */
+    /* The case's state at the court; 0 if this release of the program does not know the state. */
     enum court_filing_state    state;
     struct docket              docket;
     /* The judgment, settlement, dismissal or refusal that ended the first instance, or NULL. */
@@ -61,7 +61,7 @@ enum decision_finality_stage {
 /* Whether and when the decision takes effect (生效). */
 struct decision_finality {
     enum decision_finality_stage stage;
-    /* At FINALITY_UNSERVED, the number of the first party who was not served. */
+    /* If the decision has not reached all parties, the number of the first party not served. */
     int                          unserved_party;
     /* The day on which the decision takes effect. This date and the payment dates are set only at
      * FINALITY_COMPUTED and FINALITY_CONFIRMED. */

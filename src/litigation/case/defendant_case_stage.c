@@ -35,8 +35,8 @@ static bool date_is_before(struct date a, struct date b)
     return date_to_days(a) < date_to_days(b);
 }
 
-/* Returns the domicile of a person who may be several participants in the case. The person counts
- * as domiciled abroad only if all of them do, because the earliest deadline applies. */
+/* Returns the domicile of a person who appears in the case under several participant numbers. The
+ * result is "abroad" only if every number is marked so, because the earliest deadline applies. */
 static enum domicile domicile_of_person(const struct docket *d, uint64_t party_mask)
 {
     for (int party_number = 1; party_number <= PARTY_PLACE_MAX; party_number++)
@@ -77,9 +77,9 @@ static struct working_day_date earliest_defence_deadline(
     return first.date.year != 0 ? first : deadline_of_duty_started_on(LAST_DAY_ANSWER, served_on);
 }
 
-static enum gz_err find_complaint_service(const struct docket                        *d,
-                                          struct participant_numbers_of_one_defendant person,
-                                          struct date today, struct defendant_case_status *out)
+static enum gz_err find_when_complaint_was_served(
+    const struct docket *d, struct participant_numbers_of_one_defendant person, struct date today,
+    struct defendant_case_status *out)
 {
     struct service_date_range own = {0}, nameless = {0}, of_place[PARTY_PLACE_MAX + 1] = {0};
     uint64_t                  named = 0, named_by_court = 0;
@@ -97,8 +97,8 @@ static enum gz_err find_complaint_service(const struct docket                   
      * the earlier of the two service dates counts. */
     for (size_t i = 0; i < COUNT_OF(of_place); i++)
         if (of_place[i].n > 0) extend_service_date_range(&own, of_place[i].last);
-    /* Count the defendants that the court has served. Entries typed in by the bank's staff are left
-     * out, because they may repeat a court's entry that names no recipient. */
+    /* Count the defendants that the court has served. Service entries typed in by bank staff are
+     * skipped, because they may duplicate one of the court's own entries. */
     const size_t all = nameless.n + (size_t)__builtin_popcountll(named_by_court);
     if (own.n == 0 && (nameless.n == 0 || all < person.defendants_n)) return GZ_MISSING;
     const struct date latest = own.n > 0 ? own.first : nameless.last;
@@ -138,7 +138,7 @@ static void move_defendant_to_stage(struct defendant_stage_scan_state *w,
 {
     if (w->status.stage == PARTY_ENFORCED && stage != PARTY_ENFORCEMENT_ENDED) return;
     const bool is_moved = stage == PARTY_HEARING && w->status.stage == PARTY_HEARING &&
-                          docket_hearing_replaces(entry, w->status.entry);
+                          docket_hearing_reschedules_earlier(entry, w->status.entry);
     w->status.replaced_hearing = is_moved ? w->status.entry : NULL;
     w->status.stage = stage;
     w->status.entry = entry;
@@ -293,13 +293,13 @@ static const struct docket_entry *find_suit_withdrawal_entry(const struct court_
     return own != NULL ? own : docket_find_last_entry(&c->docket, UINT64_MAX, 0);
 }
 
-enum gz_err defendant_case_status_on(const struct court_case_progress           *c,
-                                     struct participant_numbers_of_one_defendant person,
-                                     struct date today, struct defendant_case_status *out)
+enum gz_err defendant_case_status_on_day(const struct court_case_progress           *c,
+                                         struct participant_numbers_of_one_defendant person,
+                                         struct date today, struct defendant_case_status *out)
 {
     struct defendant_stage_scan_state w = {
         .status = {.stage = PARTY_SERVED}, .docket = &c->docket, .party_mask = person.party_mask};
-    TRY(find_complaint_service(&c->docket, person, today, &w.status));
+    TRY(find_when_complaint_was_served(&c->docket, person, today, &w.status));
     const bool                                     is_void = settlement_is_void(c);
     const struct remand_and_retrial_docket_entries remand =
         remand_find_newest_in_docket(&c->docket);

@@ -72,9 +72,9 @@ struct defendant_case_status {
 /* Computes the defendant's stage and deadlines. If the docket does not say who was served, the
  * defendant counts as served once it records as many services as there are defendants. GZ_MISSING:
  * the defendant was not served. GZ_MALFORMED: a recorded service has no date. */
-enum gz_err defendant_case_status_on(const struct court_case_progress           *c,
-                                     struct participant_numbers_of_one_defendant person,
-                                     struct date today, struct defendant_case_status *out);
+enum gz_err defendant_case_status_on_day(const struct court_case_progress           *c,
+                                         struct participant_numbers_of_one_defendant person,
+                                         struct date today, struct defendant_case_status *out);
 /* Whether the docket entry names one of the participants in party_mask, in which bit n stands for
  * participant number n. */
 bool        docket_entry_names_party_in_mask(const struct docket_entry *e, uint64_t party_mask);

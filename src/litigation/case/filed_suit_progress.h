@@ -1,5 +1,5 @@
-/* Derives a filed suit's progress from its filings alone, and from that progress the field `stage`
- * of API responses. Pure. */
+/* Derives a filed suit's progress from the status of its court filings alone. Also maps that
+ * progress to the field `stage` of API responses. Pure. */
 #pragma once
 #include <stdbool.h>
 
@@ -9,14 +9,14 @@
 struct filed_suit_stage_input {
     enum filing_state       filing; /* state of the latest filing: the suit or a supplement */
     bool                    is_supplement; /* the latest filing is a supplement */
-    /* the suit's state at the court; 0: not reported yet, or unknown to this version */
+    /* The suit's state at the court; 0: not reported yet, or not known to this program. */
     enum court_filing_state court_state;
     bool                    is_fee_unpaid, is_dismissed;
 };
-/* A suit's progress as far as the status of its court filings shows it. That status has no trial
- * steps: an accepted suit stays at STAGE_SERVICE, and a concluded one at STAGE_UNRECORDED. Until
- * the latest filing reaches the court, the stage is STAGE_READY. For a more exact stage, see
- * determine_suit_stage.h. */
+/* A rough stage of a suit, derived only from the status of its court filings. Until the latest
+ * filing reaches the court, the stage is STAGE_READY. Filings do not show the trial, so an accepted
+ * suit stays at STAGE_SERVICE, and a concluded one at STAGE_UNRECORDED. determine_suit_stage.h
+ * gives the exact stage. */
 struct filed_suit_progress {
     enum filing_state filing_state; /* state of the latest filing; 0: the suit was never filed */
     enum suit_stage   stage;

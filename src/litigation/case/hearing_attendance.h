@@ -1,5 +1,5 @@
-/* Who attended a hearing. The docket has an entry `heard` for each party, dated on the hearing's
- * day, and a later one for the same party and day corrects it. Pure. */
+/* Finds who attended a hearing. The docket has one attendance entry (`heard`) per party and hearing
+ * day. A later entry for the same party and day corrects the earlier one. Pure. */
 #pragma once
 #include "litigation/case/court_case_progress.h"
 

@@ -27,7 +27,7 @@ void judgment_obstacles_fini(struct judgment_obstacles *o)
     pool_fini(&o->pool);
 }
 
-struct obstacles_to_judgment_search_state {
+struct judgment_obstacle_scan_state {
     const struct judgment_obstacle_input *input;
     const struct docket                  *docket;
     const struct docket_entry            *hearing; /* the case's last hearing, or NULL */
@@ -39,7 +39,7 @@ struct obstacles_to_judgment_search_state {
 /* Adds an obstacle to judgment. Its message is the party's role and name, followed by the formatted
  * text. A failed allocation is recorded in the result's pool, to be checked later. */
 [[gnu::format(printf, 4, 5)]] static void add_judgment_obstacle(
-    const struct obstacles_to_judgment_search_state *s, enum judgment_obstacle_kind kind,
+    const struct judgment_obstacle_scan_state *s, enum judgment_obstacle_kind kind,
     int party_number, const char *format, ...)
 {
     static const char *const roles[] = {[CASE_NO_PARTY] = "",
@@ -63,14 +63,13 @@ struct obstacles_to_judgment_search_state {
 
 /* --- finding obstacles to a judgment that concern one party ----------------------------------- */
 
-static bool party_has_role(const struct obstacles_to_judgment_search_state *s, int party_number,
+static bool party_has_role(const struct judgment_obstacle_scan_state *s, int party_number,
                            enum case_party_role role)
 {
     return s->input->progress->roles[party_number - 1] == role;
 }
 
-static bool party_missed_hearing(const struct obstacles_to_judgment_search_state *s,
-                                 int                                              party_number)
+static bool party_missed_hearing(const struct judgment_obstacle_scan_state *s, int party_number)
 {
     const struct docket_entry *e =
         s->has_hearing_begun && s->hearing != NULL
@@ -82,24 +81,24 @@ static bool party_missed_hearing(const struct obstacles_to_judgment_search_state
 /* Returns true, with the defendant's status in *out, if the complaint was served on that defendant.
  * A docket entry about service that names no party counts only if the service date is still
  * certain. */
-static bool find_certain_service_date(const struct obstacles_to_judgment_search_state *s,
-                                      int party_number, struct defendant_case_status *out)
+static bool was_complaint_provably_served(const struct judgment_obstacle_scan_state *s,
+                                          int party_number, struct defendant_case_status *out)
 {
     const struct court_case_progress           *c = s->input->progress;
     struct participant_numbers_of_one_defendant places = {
         party_number <= PARTY_PLACE_MAX ? UINT64_C(1) << party_number : 0, 0};
     for (int i = 0; i < c->participants_n; i++)
         places.defendants_n += c->roles[i] == CASE_DEFENDANT;
-    return defendant_case_status_on(c, places, s->today, out) == GZ_OK &&
+    return defendant_case_status_on_day(c, places, s->today, out) == GZ_OK &&
            out->is_service_date_certain;
 }
 
-static void check_complaint_was_served(const struct obstacles_to_judgment_search_state *s,
-                                       int party_number)
+static void check_complaint_was_served(const struct judgment_obstacle_scan_state *s,
+                                       int                                        party_number)
 {
     struct defendant_case_status status;
     if (party_has_role(s, party_number, CASE_DEFENDANT) &&
-        !find_certain_service_date(s, party_number, &status))
+        !was_complaint_provably_served(s, party_number, &status))
         add_judgment_obstacle(s, OBSTACLE_UNSERVED, party_number,
                               "没有起诉状的送达记录：请送达后登记");
 }
@@ -107,12 +106,12 @@ static void check_complaint_was_served(const struct obstacles_to_judgment_search
 /* Adds an obstacle for a defendant who has not answered and still had time to do so on the day of
  * the hearing. Once the hearing has begun, this applies only if the defendant was absent.
  * LAW 民事诉讼法#128 */
-static void check_answer_period_expired(const struct obstacles_to_judgment_search_state *s,
-                                        int party_number)
+static void check_answer_period_expired(const struct judgment_obstacle_scan_state *s,
+                                        int                                        party_number)
 {
     struct defendant_case_status status;
     if (!party_has_role(s, party_number, CASE_DEFENDANT) ||
-        !find_certain_service_date(s, party_number, &status))
+        !was_complaint_provably_served(s, party_number, &status))
         return;
     if (s->input->parties[party_number - 1].has_answered ||
         docket_find_last_entry(s->docket, DOCKET_BIT(DEFENCE), party_number) != NULL)
@@ -129,8 +128,8 @@ static void check_answer_period_expired(const struct obstacles_to_judgment_searc
                                                : "缺席判决须在答辩期届满后开庭，请据此排期");
 }
 
-static void check_attendance_is_recorded(const struct obstacles_to_judgment_search_state *s,
-                                         int party_number)
+static void check_attendance_is_recorded(const struct judgment_obstacle_scan_state *s,
+                                         int                                        party_number)
 {
     if (s->has_hearing_begun &&
         hearing_find_attendance_entry(s->docket, s->hearing->occurs_on, party_number) == NULL)
@@ -143,7 +142,7 @@ static void check_attendance_is_recorded(const struct obstacles_to_judgment_sear
  * later change does not cure a defect in the summons. Where the court has named no procedure, the
  * ordinary one applies. */
 static enum docket_entry_outcome procedure_type_at_hearing(
-    const struct obstacles_to_judgment_search_state *s)
+    const struct judgment_obstacle_scan_state *s)
 {
     enum docket_entry_outcome procedure = RESULT_ABSENT;
     DOCKET_EACH(e, s->docket)
@@ -158,8 +157,7 @@ static enum docket_entry_outcome procedure_type_at_hearing(
 /* Reports a late or unrecorded summons, or service by publication outside the ordinary procedure.
  * Each prevents a default judgment. LAW 民事诉讼法#147,
  * LAW 最高人民法院关于适用民事诉讼法的解释#140 */
-static void check_summons_was_valid(const struct obstacles_to_judgment_search_state *s,
-                                    int                                              party_number)
+static void check_summons_was_valid(const struct judgment_obstacle_scan_state *s, int party_number)
 {
     if (s->hearing == NULL || (s->has_hearing_begun && !party_missed_hearing(s, party_number)))
         return;
@@ -185,8 +183,7 @@ static void check_summons_was_valid(const struct obstacles_to_judgment_search_st
 
 /* Reports a plaintiff who missed the hearing, because the suit may then be deemed withdrawn.
  * LAW 民事诉讼法#146 */
-static void check_plaintiff_attended(const struct obstacles_to_judgment_search_state *s,
-                                     int                                              party_number)
+static void check_plaintiff_attended(const struct judgment_obstacle_scan_state *s, int party_number)
 {
     if (party_has_role(s, party_number, CASE_PLAINTIFF) && party_missed_hearing(s, party_number))
         add_judgment_obstacle(s, OBSTACLE_PLAINTIFF_ABSENT, party_number,
@@ -194,8 +191,8 @@ static void check_plaintiff_attended(const struct obstacles_to_judgment_search_s
 }
 
 static void run_obstacle_check_for_each_party(
-    const struct obstacles_to_judgment_search_state *s,
-    void (*check)(const struct obstacles_to_judgment_search_state *s, int party_number))
+    const struct judgment_obstacle_scan_state *s,
+    void (*check)(const struct judgment_obstacle_scan_state *s, int party_number))
 {
     for (int place = 1; place <= s->input->progress->participants_n; place++)
         if (court_case_has_party(s->input->progress, place)) check(s, place);
@@ -203,7 +200,7 @@ static void run_obstacle_check_for_each_party(
 
 /* --- finding obstacles to a judgment that concern the whole case ------------------------------ */
 
-static void check_hearing_was_held(const struct obstacles_to_judgment_search_state *s)
+static void check_hearing_was_held(const struct judgment_obstacle_scan_state *s)
 {
     if (s->hearing == NULL)
         add_judgment_obstacle(s, OBSTACLE_NO_HEARING, 0, "尚未排期开庭：请排期后登记");
@@ -212,11 +209,11 @@ static void check_hearing_was_held(const struct obstacles_to_judgment_search_sta
                               date_in_chinese(s->hearing->occurs_on).text);
 }
 
-static void check_jurisdiction_is_settled(const struct obstacles_to_judgment_search_state *s)
+static void check_jurisdiction_is_settled(const struct judgment_obstacle_scan_state *s)
 {
     const struct jurisdiction_dispute_status j =
-        jurisdiction_dispute_status_on(s->input->progress, s->today);
-    if (!jurisdiction_dispute_stays_trial(&j)) return;
+        jurisdiction_dispute_status_on_day(s->input->progress, s->today);
+    if (!jurisdiction_dispute_suspends_trial(&j)) return;
     if (j.stage == JURISDICTION_APPEALED)
         add_judgment_obstacle(s, OBSTACLE_PENDING, 0, "管辖裁定已被上诉：请在二审裁定后登记其结果");
     else if (docket_entry_orders_transfer(j.ruling))
@@ -229,7 +226,7 @@ static void check_jurisdiction_is_settled(const struct obstacles_to_judgment_sea
                               date_in_chinese(j.appeal_deadline).text);
 }
 
-static void report_undecided_requests(const struct obstacles_to_judgment_search_state *s)
+static void report_undecided_requests(const struct judgment_obstacle_scan_state *s)
 {
     POOL_EACH(r, s->input->requests)
         add_judgment_obstacle(s, OBSTACLE_PENDING, r->party_number, "%s%s，尚未决定：请先作出决定",
@@ -251,13 +248,13 @@ static void report_undecided_requests(const struct obstacles_to_judgment_search_
 enum gz_err judgment_obstacles_collect(const struct judgment_obstacle_input *f,
                                        struct judgment_obstacles            *out)
 {
-    const struct docket                            *d = &f->progress->docket;
-    const struct obstacles_to_judgment_search_state s = {f,
-                                                         d,
-                                                         docket_find_last_dated_hearing(d),
-                                                         last_hearing_has_begun(d, f->now),
-                                                         date_in_beijing(f->now),
-                                                         out};
+    const struct docket                      *d = &f->progress->docket;
+    const struct judgment_obstacle_scan_state s = {f,
+                                                   d,
+                                                   docket_find_last_dated_hearing(d),
+                                                   last_hearing_has_begun(d, f->now),
+                                                   date_in_beijing(f->now),
+                                                   out};
     run_obstacle_check_for_each_party(&s, check_complaint_was_served);
     run_obstacle_check_for_each_party(&s, check_answer_period_expired);
     check_hearing_was_held(&s);

@@ -96,7 +96,7 @@ static enum jurisdiction_dispute_stage find_jurisdiction_stage(
                                                    : JURISDICTION_SETTLED;
 }
 
-struct jurisdiction_dispute_status jurisdiction_dispute_status_on(
+struct jurisdiction_dispute_status jurisdiction_dispute_status_on_day(
     const struct court_case_progress *c, struct date today)
 {
     struct jurisdiction_dispute_status s = {.ruling = jurisdiction_find_newest_ruling(&c->docket)};
@@ -107,7 +107,7 @@ struct jurisdiction_dispute_status jurisdiction_dispute_status_on(
 /* Whether the dispute over jurisdiction suspends the trial. If the court has not reported a
  * ruling's full outcome, the trial is suspended only if the ruling orders a transfer. Otherwise the
  * court is assumed to be going on with the case. */
-bool jurisdiction_dispute_stays_trial(const struct jurisdiction_dispute_status *s)
+bool jurisdiction_dispute_suspends_trial(const struct jurisdiction_dispute_status *s)
 {
     return s->stage == JURISDICTION_UNKNOWN ? docket_entry_orders_transfer(s->ruling)
                                             : s->stage != JURISDICTION_SETTLED;

@@ -23,14 +23,14 @@ enum jurisdiction_dispute_stage {
 };
 struct jurisdiction_dispute_status {
     enum jurisdiction_dispute_stage stage;
-    /* The newest ruling on jurisdiction; may be NULL at JURISDICTION_SETTLED. */
+    /* The newest ruling on jurisdiction; may be NULL if jurisdiction is not in dispute. */
     const struct docket_entry      *ruling;
-    /* At JURISDICTION_UNSERVED, the number of the first party who was not served. */
+    /* If the ruling has not reached all parties, the number of the first party not served. */
     int                             unserved_party;
-    /* At JURISDICTION_APPEALABLE, the latest appeal deadline of any party. */
+    /* While the ruling can be appealed, the latest appeal deadline of any party. */
     struct date                     appeal_deadline;
 };
-struct jurisdiction_dispute_status jurisdiction_dispute_status_on(
+struct jurisdiction_dispute_status jurisdiction_dispute_status_on_day(
     const struct court_case_progress *c, struct date today);
 /* Whether the dispute over jurisdiction currently bars the court from going on with the trial. */
-bool jurisdiction_dispute_stays_trial(const struct jurisdiction_dispute_status *s);
+bool jurisdiction_dispute_suspends_trial(const struct jurisdiction_dispute_status *s);

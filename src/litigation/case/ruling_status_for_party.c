@@ -65,9 +65,8 @@ static bool is_last_ruling_before_document_was_served(const struct docket       
     return docket_entry_precedes(ruling, service);
 }
 
-static const struct docket_entry *find_ruling_service(const struct docket              *d,
-                                                      const struct party_ruling_status *r,
-                                                      int party_number)
+static const struct docket_entry *find_entry_for_serving_of_ruling(
+    const struct docket *d, const struct party_ruling_status *r, int party_number)
 {
     const struct docket_entry *found = NULL;
     if (r->kind == RULING_REMAND) return remand_find_service_on_party(d, r->entry, party_number);
@@ -121,7 +120,7 @@ struct party_ruling_status ruling_status_for_party(const struct court_case_progr
     const struct docket       *d = &c->docket;
     struct party_ruling_status r = {.kind = ruling_kind_of(c, e), .entry = e, .pdf_hash = ""};
     if (r.kind == RULING_NONE) return r;
-    const struct docket_entry *service = find_ruling_service(d, &r, party_number);
+    const struct docket_entry *service = find_entry_for_serving_of_ruling(d, &r, party_number);
     const bool                 is_dismissal = r.kind == RULING_DISMISSAL;
     const enum case_party_role role =
         party_number <= c->participants_n ? c->roles[party_number - 1] : CASE_DEFENDANT;

@@ -15,9 +15,9 @@ bool court_no_longer_takes_loan_records(const struct court_case_progress *progre
  * reported only after that day. */
 static int64_t hearing_morning_unix_time(const struct docket *d, const struct docket_entry *hearing)
 {
-    if (!docket_hearing_replaces(hearing, hearing)) return 0;
+    if (!docket_hearing_reschedules_earlier(hearing, hearing)) return 0;
     for (const struct docket_entry *e = hearing + 1; e < d->entries + d->n; e++)
-        if (e->code == DOCKET_HEARING && docket_hearing_replaces(e, hearing)) return 0;
+        if (e->code == DOCKET_HEARING && docket_hearing_reschedules_earlier(e, hearing)) return 0;
     return beijing_midnight(hearing->occurs_on).s + HEARING_DAY_S;
 }
 
@@ -36,14 +36,14 @@ static int64_t time_court_reported_records_missing(const struct docket *d)
 /* Returns the earlier of due_s and earlier_time_s as the time for delivering records to the court.
  * earlier_time_s is ignored unless it is after the last delivery. */
 static int64_t move_record_delivery_earlier(int64_t due_s, int64_t earlier_time_s,
-                                            const struct input_for_scheduling_records_to_court *f)
+                                            const struct record_delivery_timing_input *f)
 {
     return earlier_time_s > f->last_delivered_at_s && earlier_time_s < due_s ? earlier_time_s
                                                                              : due_s;
 }
 
-int64_t next_time_to_send_loan_records_to_court(
-    const struct court_case_progress *c, const struct input_for_scheduling_records_to_court *f)
+int64_t next_time_to_send_loan_records_to_court(const struct court_case_progress          *c,
+                                                const struct record_delivery_timing_input *f)
 {
     if (court_no_longer_takes_loan_records(c)) return DELIVERY_NEVER;
     if (f->last_delivered_at_s == 0 || f->has_new_records) return f->now_s;

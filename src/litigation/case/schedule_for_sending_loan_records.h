@@ -12,7 +12,7 @@ bool court_no_longer_takes_loan_records(const struct court_case_progress *progre
 
 /* The facts that decide when a loan's records are next delivered to the court. Times are Unix
  * seconds. */
-struct input_for_scheduling_records_to_court {
+struct record_delivery_timing_input {
     int64_t now_s;
     /* When the suit was last sent to the court. A suit is sent again if the court has lost it. */
     int64_t suit_filed_at_s;
@@ -25,8 +25,8 @@ struct input_for_scheduling_records_to_court {
 };
 /* Returns when the loan's records are next due at the court, which may be in the past. Returns
  * DELIVERY_NEVER if the suit is decided or has ended. */
-int64_t next_time_to_send_loan_records_to_court(
-    const struct court_case_progress *c, const struct input_for_scheduling_records_to_court *f);
+int64_t next_time_to_send_loan_records_to_court(const struct court_case_progress          *c,
+                                                const struct record_delivery_timing_input *f);
 /* Returns when to retry sending a loan's records to the court. The wait grows with the time since
  * the first failure. */
 int64_t time_to_retry_sending_records_to_court(int64_t failing_since_s, int64_t now_s);

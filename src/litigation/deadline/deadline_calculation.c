@@ -31,8 +31,8 @@ const char *deadline_warning_level_name(enum deadline_warning_level level)
 
 /* Whether the event `e`, which waives a deadline, applies to the deadline `row`. If the period
  * restarts after the waiver, the deadline is listed again. */
-static bool event_waives_deadline(const struct past_event                  *e,
-                                  const struct deadline_start_and_end_days *row)
+static bool event_waives_deadline(const struct past_event           *e,
+                                  const struct unevaluated_deadline *row)
 {
     return e->on >= row->from && event_applies_to_note(e, row->note) &&
            (e->party == 0 || e->party == row->party) && (e->suit == 0 || e->suit == row->suit) &&
@@ -52,7 +52,7 @@ static void drop_waived_deadlines(struct loan_timeline *c)
 
 static int compare_deadlines_by_date(const void *a, const void *b)
 {
-    const struct deadline_start_and_end_days *x = a, *y = b;
+    const struct unevaluated_deadline *x = a, *y = b;
     if (x->safe_end != y->safe_end) return x->safe_end < y->safe_end ? -1 : 1;
     if (x->latest_end != y->latest_end) return x->latest_end < y->latest_end ? -1 : 1;
     if (x->code != y->code)
@@ -65,16 +65,16 @@ static int compare_deadlines_by_date(const void *a, const void *b)
 
 /* --- computing a deadline's state and warning level ------------------------------------------- */
 
-static enum deadline_state deadline_state_on_day(const struct deadline_start_and_end_days *row,
-                                                 int32_t                                   day)
+static enum deadline_state deadline_state_on_day(const struct unevaluated_deadline *row,
+                                                 int32_t                            day)
 {
     if (row->is_suspended_by_suit) return DEADLINE_SUSPENDED_BY_SUIT;
     if (day <= row->safe_end) return DEADLINE_RUNNING;
     return day <= row->latest_end ? DEADLINE_DOUBTFUL : DEADLINE_EXPIRED;
 }
 
-static enum deadline_warning_level warning_level_on_day(
-    const struct deadline_start_and_end_days *row, int32_t day)
+static enum deadline_warning_level warning_level_on_day(const struct unevaluated_deadline *row,
+                                                        int32_t                            day)
 {
     if (row->owner != DEADLINE_OF_BANK || row->safe_end == NO_DAY) return DEADLINE_QUIET;
     if (row->code == LAST_DAY_KEEP || row->code == LAST_DAY_RETRIAL) return DEADLINE_QUIET;
@@ -88,42 +88,42 @@ static enum deadline_warning_level warning_level_on_day(
     return left <= ORANGE_DAYS ? DEADLINE_ORANGE : DEADLINE_YELLOW;
 }
 
-static struct date date_of_optional_day(int32_t day)
+static struct date day_number_to_date_or_zero(int32_t day)
 {
     return day == NO_DAY ? (struct date){0} : date_of_days(day);
 }
 
-static struct deadline_row make_deadline_row(const struct loan_timeline               *c,
-                                             const struct bytes                       *names,
-                                             const struct deadline_start_and_end_days *row)
+static struct deadline_row make_deadline_row(const struct loan_timeline        *c,
+                                             const struct bytes                *names,
+                                             const struct unevaluated_deadline *row)
 {
-    return (struct deadline_row){.code = row->code,
-                                 .owner = row->owner,
-                                 .note = names[row->note],
-                                 .party = names[row->party],
-                                 .suit = names[row->suit],
-                                 .asset = names[row->asset],
-                                 .from = date_of_days(row->from),
-                                 .safe_end = date_of_optional_day(row->safe_end),
-                                 .latest_end = date_of_optional_day(row->latest_end),
-                                 .state = deadline_state_on_day(row, c->day),
-                                 .level = warning_level_on_day(row, c->day),
-                                 .hearing_time = row->hearing_time,
-                                 .is_provisional =
-                                     period_holidays_are_unknown(&c->calendar, row->safe_end) ||
-                                     period_holidays_are_unknown(&c->calendar, row->latest_end)};
+    return (struct deadline_row){
+        .code = row->code,
+        .owner = row->owner,
+        .note = names[row->note],
+        .party = names[row->party],
+        .suit = names[row->suit],
+        .asset = names[row->asset],
+        .from = date_of_days(row->from),
+        .safe_end = day_number_to_date_or_zero(row->safe_end),
+        .latest_end = day_number_to_date_or_zero(row->latest_end),
+        .state = deadline_state_on_day(row, c->day),
+        .level = warning_level_on_day(row, c->day),
+        .hearing_time = row->hearing_time,
+        .is_provisional = calendar_lacks_holidays_for_day(&c->calendar, row->safe_end) ||
+                          calendar_lacks_holidays_for_day(&c->calendar, row->latest_end)};
 }
 
 static enum gz_err make_deadline_rows(const struct loan_timeline *c, const struct bytes *names,
                                       struct deadline_list *out)
 {
-    struct deadline_row *rows = arena_array(c->arena, c->rows_n, sizeof *rows);
+    struct deadline_row               *rows = arena_array(c->arena, c->rows_n, sizeof *rows);
     /* For each suit, the number of rights that would expire if the suit were no longer pending. */
-    size_t              *held = arena_array(c->arena, c->names_n, sizeof *held);
-    const struct deadline_start_and_end_days *earlier = c->rows;
+    size_t                            *held = arena_array(c->arena, c->names_n, sizeof *held);
+    const struct unevaluated_deadline *earlier = c->rows;
     if (rows == NULL || held == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < c->rows_n; i++) {
-        const struct deadline_start_and_end_days *row = &c->rows[i];
+        const struct unevaluated_deadline *row = &c->rows[i];
         for (; earlier->safe_end < row->safe_end; earlier++)
             held[earlier->suit] += earlier->is_suspended_by_suit;
         rows[i] = make_deadline_row(c, names, row);
@@ -157,8 +157,8 @@ static enum gz_err compute_judgment_effective_dates(struct deadline_input *in, s
     if (c.suits.n == 0) return GZ_OK;
     const struct past_event e =
         make_event_for_judgment_taking_effect(&c, timeline_suit_by_id(&c, c.suits.ids[0]));
-    *out = (struct judgment_effective_dates){date_of_optional_day(e.on),
-                                             date_of_optional_day(e.until)};
+    *out = (struct judgment_effective_dates){day_number_to_date_or_zero(e.on),
+                                             day_number_to_date_or_zero(e.until)};
     return GZ_OK;
 }
 

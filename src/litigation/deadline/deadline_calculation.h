@@ -9,8 +9,8 @@ enum {
     DEADLINE_EVENTS_MAX = 10000,
     DEADLINE_NAME_MAX = 64,   /* the longest name of a party, note, suit or asset, in characters */
     DEADLINE_NAMES_MAX = 100, /* the most names in an event's list of parties, notes or assets */
-    /* The limit on (guarantors + assets) × notes in default × events, which bounds time and memory.
-     * Each guarantor and asset has a row per note in default, and each row scans all events. */
+    /* Caps the work of one deadline calculation, measured as (guarantors + assets) × defaulted loan
+     * notes × events. Each guarantor and asset needs a pass over all events per note. */
     DEADLINE_WORK_MAX = 200 * 1000 * 1000,
 };
 
@@ -68,8 +68,8 @@ enum gz_err deadline_list_calculate(const struct deadline_query *q, struct buf *
                                     struct deadline_list *out);
 
 /* The day on which a suit's judgment takes effect, and the payment deadline. Both may be in the
- * future, and have the year 0 while unknown. judgment_effective_dates_of calculates them for
- * q->suit, and returns GZ_MALFORMED if an event is invalid or the loan is too large. */
+ * future, and have the year 0 while unknown. The function below calculates them; it returns
+ * GZ_MALFORMED if an event is invalid or the loan is too large. */
 struct judgment_effective_dates {
     struct date effective_on, pay_by;
 };

@@ -24,8 +24,8 @@ static int32_t day_number_of_date(struct date d)
     return d.year == 0 ? NO_DAY : (int32_t)date_to_days(d);
 }
 
-static enum gz_err collect_identifier_for_numbering(struct identifier_numbering_state *r,
-                                                    struct bytes name, uint32_t *id_out)
+static enum gz_err queue_name_for_numeric_id(struct identifier_numbering_state *r,
+                                             struct bytes name, uint32_t *id_out)
 {
     if (name.n == 0) return GZ_OK;
     struct identifier_occurrence_in_event *m = arena_alloc(r->arena, sizeof *m);
@@ -36,15 +36,15 @@ static enum gz_err collect_identifier_for_numbering(struct identifier_numbering_
     return GZ_OK;
 }
 
-static enum gz_err collect_identifier_list_for_numbering(struct identifier_numbering_state *r,
-                                                         struct identifier_list             names,
-                                                         struct entity_id_set              *out)
+static enum gz_err queue_name_list_for_numeric_ids(struct identifier_numbering_state *r,
+                                                   struct identifier_list             names,
+                                                   struct entity_id_set              *out)
 {
     if (names.all == NULL) return GZ_OK;
     *out = (struct entity_id_set){arena_array(r->arena, names.n, sizeof *out->ids), names.n};
     if (out->ids == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < names.n; i++)
-        TRY(collect_identifier_for_numbering(r, names.all[i], &out->ids[i]));
+        TRY(queue_name_for_numeric_id(r, names.all[i], &out->ids[i]));
     return GZ_OK;
 }
 
@@ -62,13 +62,13 @@ static enum gz_err add_event_to_input(struct identifier_numbering_state *r,
                              .has_max_amount = event->has_max_amount,
                              .index = in->events_n++,
                              .text = event->code.n > 0 ? event->code : event->time};
-    TRY(collect_identifier_for_numbering(r, event->party, &e->party));
-    TRY(collect_identifier_for_numbering(r, event->note, &e->note));
-    TRY(collect_identifier_for_numbering(r, event->suit, &e->suit));
-    TRY(collect_identifier_for_numbering(r, event->asset, &e->asset));
-    TRY(collect_identifier_list_for_numbering(r, event->parties, &e->parties));
-    TRY(collect_identifier_list_for_numbering(r, event->notes, &e->notes));
-    return collect_identifier_list_for_numbering(r, event->assets, &e->assets);
+    TRY(queue_name_for_numeric_id(r, event->party, &e->party));
+    TRY(queue_name_for_numeric_id(r, event->note, &e->note));
+    TRY(queue_name_for_numeric_id(r, event->suit, &e->suit));
+    TRY(queue_name_for_numeric_id(r, event->asset, &e->asset));
+    TRY(queue_name_list_for_numeric_ids(r, event->parties, &e->parties));
+    TRY(queue_name_list_for_numeric_ids(r, event->notes, &e->notes));
+    return queue_name_list_for_numeric_ids(r, event->assets, &e->assets);
 }
 
 static enum gz_err read_events_from_json(struct identifier_numbering_state *r,
@@ -137,8 +137,8 @@ static void sort_entity_id_set(struct entity_id_set set)
     if (set.n > 1) qsort(set.ids, set.n, sizeof *set.ids, compare_entity_ids);
 }
 
-static enum gz_err number_collected_identifiers(const struct identifier_numbering_state *r,
-                                                struct deadline_input                   *in)
+static enum gz_err assign_ids_to_collected_names(const struct identifier_numbering_state *r,
+                                                 struct deadline_input                   *in)
 {
     struct identifier_occurrence_in_event *all =
         arena_array(r->arena, r->name_occurrences_n, sizeof *all);
@@ -188,7 +188,7 @@ enum gz_err deadline_input_read(struct bytes request_json, struct json_input_err
     *out = (struct deadline_input){.day = day_number_of_date(written.day)};
     TRY(read_holiday_years(written.years, refusals, &out->years));
     if (written.events != NULL) TRY(read_events_from_json(&names, written.events, refusals, out));
-    return refusals->n > 0 ? GZ_MALFORMED : number_collected_identifiers(&names, out);
+    return refusals->n > 0 ? GZ_MALFORMED : assign_ids_to_collected_names(&names, out);
 }
 
 enum gz_err deadline_input_make(const struct deadline_query *q, struct arena *arena,
@@ -206,5 +206,5 @@ enum gz_err deadline_input_make(const struct deadline_query *q, struct arena *ar
         if (q->suit != NULL && !bytes_equal_c_string(e->suit, q->suit)) continue;
         TRY(loan_event_is_valid(e) ? add_event_to_input(&names, e, out) : GZ_MALFORMED);
     }
-    return number_collected_identifiers(&names, out);
+    return assign_ids_to_collected_names(&names, out);
 }

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "core/json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 static enum gz_err add_json_text_member(const char *name, struct bytes text, struct buf *out)
 {

@@ -1,4 +1,4 @@
-/* The rights and duties of data/legal/deadlines.tbl, with their display texts. Pure. */
+/* Lists the kinds of legal deadline (data/legal/deadlines.tbl) and their display texts. Pure. */
 #pragma once
 #include "litigation/working_day_calendar.h"
 

@@ -1,7 +1,7 @@
-/* Calculates the deadlines of the bank's rights against guarantors. Each guarantor gets one
- * deadline for each loan note in default. It is the end of the guarantee period or, once the bank
- * has certainly claimed within that period, of the limitation period that follows. A period has a
- * safe end that every court accepts, and a later end that only some courts accept. */
+/* Calculates the deadlines of the bank's rights against guarantors, one per guarantor and defaulted
+ * loan note. At first the deadline is the end of the guarantee period. Once the bank has provably
+ * claimed payment within that period, it is the end of the limitation period. Each deadline has two
+ * dates: one that every court accepts, and a later one that only some courts accept. */
 #include "litigation/deadline/deadline_rule.h"
 #include "litigation/deadline/restartable_legal_period.h"
 
@@ -19,7 +19,7 @@ struct guarantor_history {
 };
 
 /* The guarantee period of one guarantor for one loan note. */
-struct note_guarantee_period {
+struct guarantee_period_for_loan_note {
     const struct loan_timeline     *timeline;
     const struct guarantor_history *guarantor;
     uint32_t                        party, note;
@@ -58,16 +58,16 @@ static void collect_guarantor_history(const struct loan_timeline *c, struct guar
 /* Calculates the guarantee period for one note.
  * LAW 民法典#692: it lasts as agreed, or else six months.
  * LAW 担保解释#30: a maximum-amount guarantee may count from the last note's maturity. */
-static struct note_guarantee_period compute_guarantee_period(const struct loan_timeline      *c,
-                                                             const struct guarantor_history  *g,
-                                                             const struct timeline_loan_note *n)
+static struct guarantee_period_for_loan_note compute_guarantee_period(
+    const struct loan_timeline *c, const struct guarantor_history *g,
+    const struct timeline_loan_note *n)
 {
     const struct past_event *terms = g->guarantee;
 
     const int     months = terms->period_length > 0 ? terms->period_length
                                                     : deadline_rules[LAST_DAY_GUARANTEE].months[0];
     const int32_t due = terms->has_max_amount ? g->last_maturity : g->maturity_by_note[n->id];
-    struct note_guarantee_period s = {
+    struct guarantee_period_for_loan_note s = {
         .timeline = c, .guarantor = g, .party = terms->party, .note = n->id};
     s.start = earlier_day(n->accelerated_on, g->maturity_by_note[n->id]);
     if (terms->is_per_instalment || s.start == NO_DAY)
@@ -80,13 +80,13 @@ static struct note_guarantee_period compute_guarantee_period(const struct loan_t
     return s;
 }
 
-static bool is_timely_suit_on_note(const struct note_guarantee_period *s, uint32_t suit)
+static bool is_timely_suit_on_note(const struct guarantee_period_for_loan_note *s, uint32_t suit)
 {
     const struct timeline_suit *filed = timeline_suit_by_id(s->timeline, suit);
     return timeline_suit_covers_note(filed, s->note) && filed->filed->on <= s->latest_end;
 }
 
-static bool is_suit_against_guarantor(const struct note_guarantee_period *s, uint32_t suit)
+static bool is_suit_against_guarantor(const struct guarantee_period_for_loan_note *s, uint32_t suit)
 {
     if (!is_timely_suit_on_note(s, suit)) return false;
     const int32_t since = s->guarantor->defendant_status_by_suit[suit].since;
@@ -95,7 +95,7 @@ static bool is_suit_against_guarantor(const struct note_guarantee_period *s, uin
 
 /* Summarises the suits on the note. Returns false if there is already a judgment against the
  * guarantor, so that no deadline remains. */
-static bool summarise_suits_on_note(const struct note_guarantee_period              *s,
+static bool summarise_suits_on_note(const struct guarantee_period_for_loan_note     *s,
                                     struct summary_of_suits_within_guarantee_period *out)
 {
     *out = (struct summary_of_suits_within_guarantee_period){0};
@@ -120,8 +120,8 @@ static bool summarise_suits_on_note(const struct note_guarantee_period          
  * would accept.
  * LAW 民法典#693
  * LAW 担保解释#31 */
-static int32_t find_first_demand_day(const struct note_guarantee_period *s,
-                                     bool                               *has_possible_demand)
+static int32_t find_first_demand_day(const struct guarantee_period_for_loan_note *s,
+                                     bool *has_possible_demand)
 {
     const struct loan_timeline *c = s->timeline;
     for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
@@ -157,11 +157,12 @@ static int32_t find_day_general_guarantor_is_liable(const struct loan_timeline *
     return day;
 }
 
-static void add_guarantor_limitation_deadline(struct loan_timeline               *c,
-                                              const struct note_guarantee_period *s, int32_t from)
+static void add_guarantor_limitation_deadline(struct loan_timeline                        *c,
+                                              const struct guarantee_period_for_loan_note *s,
+                                              int32_t                                      from)
 {
     if (from > c->day) return;
-    struct deadline_start_and_end_days row = restartable_period_compute(
+    struct unevaluated_deadline row = restartable_period_compute(
         c, (struct start_of_restartable_legal_period){.code = LAST_DAY_GUARANTOR_LIMITATION,
                                                       .safe_start = from,
                                                       .latest_start = from,
@@ -173,10 +174,11 @@ static void add_guarantor_limitation_deadline(struct loan_timeline              
     timeline_add_deadline(c, row);
 }
 
-/* Adds the deadline of one guarantor's guarantee for one loan note. If it is unknown whether the
- * guarantee is joint or general, nothing that the bank does is certain to preserve its right. A
- * demand or suit that would suffice for either type then counts as possibly preserving it. */
-static void add_guarantee_deadline(struct loan_timeline *c, const struct note_guarantee_period *s)
+/* Adds the deadline for claiming from one guarantor on one loan note. Joint and general guarantees
+ * need different steps to keep the claim alive. If the type is unknown, a demand or suit counts
+ * only as possibly sufficient. */
+static void add_guarantee_deadline(struct loan_timeline                        *c,
+                                   const struct guarantee_period_for_loan_note *s)
 {
     const enum loan_event_multiple_choice_value     mode = s->guarantor->guarantee->choice;
     struct summary_of_suits_within_guarantee_period suits;
@@ -198,7 +200,7 @@ static void add_guarantee_deadline(struct loan_timeline *c, const struct note_gu
     if (mode != GUARANTEE_MODE_JOINT)
         is_perhaps_kept |= suits.judged_suit != NULL || suits.pending_suit != 0;
     timeline_add_deadline(c,
-                          (struct deadline_start_and_end_days){
+                          (struct unevaluated_deadline){
                               .code = LAST_DAY_GUARANTEE,
                               .note = s->note,
                               .party = s->party,
@@ -220,7 +222,7 @@ enum gz_err guarantor_deadlines_add(struct loan_timeline *c)
         g.guarantee = c->entities[c->guarantors.ids[i]].guarantee;
         collect_guarantor_history(c, &g);
         for (size_t k = 0; k < c->defaulted_notes.n; k++) {
-            const struct note_guarantee_period s =
+            const struct guarantee_period_for_loan_note s =
                 compute_guarantee_period(c, &g, &c->entities[c->defaulted_notes.ids[k]].note);
             add_guarantee_deadline(c, &s);
         }

@@ -27,7 +27,7 @@ static bool has_holiday_calendar(const struct period_calendar *c, int year)
     return holidays_are_known_for_year(year) && c->years.is_used[year - INPUT_YEAR_FIRST];
 }
 
-bool period_holidays_are_unknown(const struct period_calendar *c, int32_t day)
+bool calendar_lacks_holidays_for_day(const struct period_calendar *c, int32_t day)
 {
     return day != NO_DAY && !has_holiday_calendar(c, date_of_days(day).year);
 }

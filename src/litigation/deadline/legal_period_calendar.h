@@ -22,7 +22,7 @@ enum gz_err period_calendar_init(struct period_calendar              *c,
                                  const struct holiday_calendar_years *years, size_t events_n,
                                  struct arena *arena);
 
-bool    period_holidays_are_unknown(const struct period_calendar *c, int32_t day);
+bool    calendar_lacks_holidays_for_day(const struct period_calendar *c, int32_t day);
 /* These return `day` if it is a working day, or else the next or the previous working day. */
 int32_t working_day_on_or_after(const struct period_calendar *c, int32_t day);
 int32_t working_day_on_or_before(const struct period_calendar *c, int32_t day);

@@ -33,18 +33,18 @@ static void add_acceleration_deadline(struct loan_timeline *c, const struct time
     if (n->accelerated_on != NO_DAY || n->maturity <= c->day) return;
     if (find_last_suit_on_note(c, SUIT_IS_PENDING, n->id) < c->suits.n) return;
     const int32_t end = period_add_months(n->defaulted_on, deadline_rules[LAST_DAY_CALL].months[0]);
-    timeline_add_deadline(
-        c, (struct deadline_start_and_end_days){.code = LAST_DAY_CALL,
-                                                .note = n->id,
-                                                .from = n->defaulted_on,
-                                                .safe_end = earlier_day(end, n->maturity),
-                                                .latest_end = n->maturity});
+    timeline_add_deadline(c,
+                          (struct unevaluated_deadline){.code = LAST_DAY_CALL,
+                                                        .note = n->id,
+                                                        .from = n->defaulted_on,
+                                                        .safe_end = earlier_day(end, n->maturity),
+                                                        .latest_end = n->maturity});
 }
 
 /* Calculates a loan note's limitation period. If the note's maturity is not recorded, the latest
  * possible end of the period is unknown and is left open. */
-static struct deadline_start_and_end_days compute_limitation_deadline(
-    const struct loan_timeline *c, const struct timeline_loan_note *n)
+static struct unevaluated_deadline compute_limitation_deadline(const struct loan_timeline      *c,
+                                                               const struct timeline_loan_note *n)
 {
     const bool    is_dated = n->maturity != NO_DAY;
     const int32_t due = n->accelerated_on != NO_DAY ? n->accelerated_on
@@ -55,13 +55,13 @@ static struct deadline_start_and_end_days compute_limitation_deadline(
         .safe_start = due,
         .latest_start = is_dated ? working_day_on_or_after(&c->calendar, n->maturity) : due,
         .note = n->id};
-    struct deadline_start_and_end_days row = restartable_period_compute(c, start);
+    struct unevaluated_deadline row = restartable_period_compute(c, start);
     if (!is_dated) row.latest_end = NO_DAY;
     return row;
 }
 
 /* LAW 民法典#419: a mortgage lasts as long as the debt can be claimed. */
-static void add_mortgage_deadlines(struct loan_timeline *c, struct deadline_start_and_end_days debt,
+static void add_mortgage_deadlines(struct loan_timeline *c, struct unevaluated_deadline debt,
                                    uint32_t note, struct entity_id_set claimed)
 {
     debt.code = LAST_DAY_MORTGAGE;
@@ -76,7 +76,7 @@ static void add_mortgage_deadlines(struct loan_timeline *c, struct deadline_star
  * loan's suits, the deadline for applying for enforcement. An entry whose `suit` is 0 means no
  * deadline. */
 static void add_deadlines_of_loan_note(struct loan_timeline *c, const struct timeline_loan_note *n,
-                                       const struct deadline_start_and_end_days *enforce)
+                                       const struct unevaluated_deadline *enforce)
 {
     const size_t judged = find_last_suit_on_note(c, SUIT_IS_JUDGED, n->id);
     if (judged < c->suits.n) {
@@ -86,7 +86,7 @@ static void add_deadlines_of_loan_note(struct loan_timeline *c, const struct tim
             add_mortgage_deadlines(c, enforce[judged], n->id, claimed);
         return;
     }
-    const struct deadline_start_and_end_days limitation = compute_limitation_deadline(c, n);
+    const struct unevaluated_deadline limitation = compute_limitation_deadline(c, n);
     add_acceleration_deadline(c, n);
     timeline_add_deadline(c, limitation);
     add_mortgage_deadlines(c, limitation, n->id, (struct entity_id_set){0});
@@ -102,14 +102,13 @@ static void add_record_retention_deadline(struct loan_timeline *c)
     const int32_t from = c->events[c->events_n - 1].on;
     const int32_t end = period_add_months(from, deadline_rules[LAST_DAY_KEEP].months[0]);
     timeline_add_deadline(
-        c, (struct deadline_start_and_end_days){
+        c, (struct unevaluated_deadline){
                .code = LAST_DAY_KEEP, .from = from, .safe_end = end, .latest_end = end});
 }
 
 enum gz_err lender_right_deadlines_add(struct loan_timeline *c)
 {
-    struct deadline_start_and_end_days *enforce =
-        arena_array(c->arena, c->suits.n, sizeof *enforce);
+    struct unevaluated_deadline *enforce = arena_array(c->arena, c->suits.n, sizeof *enforce);
     if (enforce == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < c->suits.n; i++) {
         const struct timeline_suit *s = timeline_suit_by_id(c, c->suits.ids[i]);

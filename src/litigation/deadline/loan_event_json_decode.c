@@ -141,7 +141,7 @@ static enum gz_err read_event_text_fields(struct json_input_errors          *r,
 
 /* --- decoding a whole event ------------------------------------------------------------------- */
 
-static enum loan_event_multiple_choice_value first_enum_value_of_event_choice_field(
+static enum loan_event_multiple_choice_value first_choice_value_for_event_kind(
     enum loan_event_kind kind)
 {
     return kind == EVENT_GUARANTEE   ? GUARANTEE_MODE_JOINT
@@ -192,6 +192,6 @@ enum gz_err deadline_event_decode(const struct json_node *node, const struct jso
     out->has_number = w.number != NOT_GIVEN;
     if (out->has_number) out->number = w.number;
     if (w.choice != NOT_GIVEN)
-        out->choice = first_enum_value_of_event_choice_field(kind) + (unsigned)w.choice;
+        out->choice = first_choice_value_for_event_kind(kind) + (unsigned)w.choice;
     return read_event_text_fields(refusals, &w, at, out);
 }

@@ -160,7 +160,7 @@ enum gz_err timeline_init(struct loan_timeline *c, struct deadline_input *in, st
     return c->rows == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-void timeline_add_deadline(struct loan_timeline *c, struct deadline_start_and_end_days row)
+void timeline_add_deadline(struct loan_timeline *c, struct unevaluated_deadline row)
 {
     assert(c->rows_n < c->rows_max);
     const int32_t careful = row.safe_end;

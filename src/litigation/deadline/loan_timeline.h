@@ -37,7 +37,7 @@ struct state_of_note_suit_party_or_asset {
 
 /* One calculated deadline of a loan, before it is compared with today's date to find whether it has
  * expired and how urgent it is. */
-struct deadline_start_and_end_days {
+struct unevaluated_deadline {
     enum deadline_code  code;
     enum deadline_owner owner;
     uint32_t            note, party, suit, asset;
@@ -63,13 +63,13 @@ struct loan_timeline {
      * sorted. */
     struct entity_id_set                      suits;
     /* The deadlines found so far, in an array that is allocated for the largest possible number. */
-    struct deadline_start_and_end_days       *rows;
+    struct unevaluated_deadline              *rows;
     size_t                                    rows_n, rows_max;
 };
 /* Builds a loan's history from the input, and sorts the input's events in place. GZ_LIMIT: the loan
  * is too large to calculate (DEADLINE_WORK_MAX). GZ_MEMORY: the arena is full. */
 enum gz_err timeline_init(struct loan_timeline *c, struct deadline_input *in, struct arena *arena);
-void        timeline_add_deadline(struct loan_timeline *c, struct deadline_start_and_end_days row);
+void        timeline_add_deadline(struct loan_timeline *c, struct unevaluated_deadline row);
 
 static inline const struct timeline_suit *timeline_suit_by_id(const struct loan_timeline *c,
                                                               uint32_t                    suit_id)

@@ -67,10 +67,10 @@ int32_t asset_freeze_statutory_end_day(int32_t                               fro
     return period_add_months(frozen_on, months[is_known ? asset_type - FROZEN_DEPOSIT : 0]);
 }
 
-static void compute_procedural_deadline_dates(const struct loan_timeline         *c,
-                                              const struct deadline_rule         *rule,
-                                              const struct past_event            *e,
-                                              struct deadline_start_and_end_days *row)
+static void compute_procedural_deadline_dates(const struct loan_timeline  *c,
+                                              const struct deadline_rule  *rule,
+                                              const struct past_event     *e,
+                                              struct unevaluated_deadline *row)
 {
     const struct period_calendar *calendar = &c->calendar;
     row->safe_end = row->latest_end = e->until;
@@ -113,7 +113,7 @@ void procedural_deadlines_add(struct loan_timeline *c)
             if (!event_starts_procedural_duty(c, rule, e) ||
                 !is_procedural_duty_still_pending(c, rule, e))
                 continue;
-            struct deadline_start_and_end_days row = {
+            struct unevaluated_deadline row = {
                 .code = code,
                 .owner = party_responsible_for_deadline(c, rule->holder, e->party),
                 .party = rule->key & DUTY_BY_PARTY ? e->party : 0,

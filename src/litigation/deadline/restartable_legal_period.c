@@ -98,7 +98,7 @@ static void apply_event_to_enforcement_period(struct restartable_period_state *r
     }
 }
 
-struct deadline_start_and_end_days restartable_period_compute(
+struct unevaluated_deadline restartable_period_compute(
     const struct loan_timeline *c, struct start_of_restartable_legal_period start)
 {
     const int                       months = deadline_rules[start.code].months[0];
@@ -117,13 +117,13 @@ struct deadline_start_and_end_days restartable_period_compute(
         else if (start.code == LAST_DAY_ENFORCE) apply_event_to_enforcement_period(&r, e);
         else apply_event_to_limitation_period(&r, e);
     }
-    return (struct deadline_start_and_end_days){
-        .code = start.code,
-        .note = start.note,
-        .party = start.guarantor,
-        .suit = start.suit != 0 ? start.suit : r.pending_suit,
-        .from = r.restarted_on,
-        .safe_end = r.safe_end,
-        .latest_end = r.pending_suit != 0 ? NO_DAY : r.latest_possible_end,
-        .is_suspended_by_suit = r.pending_suit != 0};
+    return (struct unevaluated_deadline){.code = start.code,
+                                         .note = start.note,
+                                         .party = start.guarantor,
+                                         .suit = start.suit != 0 ? start.suit : r.pending_suit,
+                                         .from = r.restarted_on,
+                                         .safe_end = r.safe_end,
+                                         .latest_end =
+                                             r.pending_suit != 0 ? NO_DAY : r.latest_possible_end,
+                                         .is_suspended_by_suit = r.pending_suit != 0};
 }

@@ -11,10 +11,10 @@ struct start_of_restartable_legal_period {
     /* The loan note and the guarantor that a limitation period concerns. If `guarantor` is 0, the
      * period concerns the claim against the borrowers. */
     uint32_t           note, guarantor;
-    /* The suit whose judgment is to be enforced; only for LAST_DAY_ENFORCE. */
+    /* For an enforcement deadline, the suit whose judgment is to be enforced. */
     uint32_t           suit;
 };
 /* Returns the deadline of a right after all events that renew its period. If a suit or enforcement
  * is still pending after the last event, the deadline is marked as suspended by that suit. */
-struct deadline_start_and_end_days restartable_period_compute(
+struct unevaluated_deadline restartable_period_compute(
     const struct loan_timeline *c, struct start_of_restartable_legal_period start);

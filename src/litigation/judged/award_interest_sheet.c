@@ -98,7 +98,8 @@ static enum gz_err remove_data_source_links_from_sheet(struct arena *arena, stru
 
 /* --- writing the remarks below the interest sheet's table ------------------------------------- */
 
-static enum gz_err add_repayment_lines(const struct recalculated_claim *claim, struct buf *out)
+static enum gz_err add_remarks_on_extra_repayments(const struct recalculated_claim *claim,
+                                                   struct buf                      *out)
 {
     for (size_t i = 0; i < claim->facts.repayments_n; i++) {
         const struct claim_payment paid = claim->facts.repayments[i];
@@ -110,8 +111,8 @@ static enum gz_err add_repayment_lines(const struct recalculated_claim *claim, s
     return GZ_OK;
 }
 
-static enum gz_err add_rate_and_maturity_lines(const struct recalculated_claim *claim,
-                                               struct buf                      *out)
+static enum gz_err add_remarks_on_rate_and_maturity(const struct recalculated_claim *claim,
+                                                    struct buf                      *out)
 {
     const struct judge_findings_of_fact *facts = &claim->facts;
     char                                 rate[RATE_TEXT_SIZE];
@@ -143,8 +144,8 @@ static enum gz_err explain_penalty_awarded_as_interest(const struct recalculated
     return buf_add_str(out, "元，原告按罚息请求；三项合计未超出请求。\n");
 }
 
-static enum gz_err add_continuing_interest_lines(const struct judgment_award *award,
-                                                 struct buf                  *out)
+static enum gz_err add_remarks_on_continuing_interest(const struct judgment_award *award,
+                                                      struct buf                  *out)
 {
     char rate[RATE_TEXT_SIZE];
     for (size_t i = 0; i < award->accruals_n; i++) {
@@ -165,10 +166,10 @@ static enum gz_err write_interest_sheet_footer(const struct recalculated_claim *
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(buf_add_str(&text, "本表依据原告提交并通过核验的记录计算。\n"));
-    TRY(add_repayment_lines(claim, &text));
-    TRY(add_rate_and_maturity_lines(claim, &text));
+    TRY(add_remarks_on_extra_repayments(claim, &text));
+    TRY(add_remarks_on_rate_and_maturity(claim, &text));
     TRY(explain_penalty_awarded_as_interest(claim, &text));
-    TRY(add_continuing_interest_lines(award, &text));
+    TRY(add_remarks_on_continuing_interest(award, &text));
     text.n--;
     return copy_text_to_arena(arena, buf_bytes(&text), out);
 }

@@ -1,4 +1,4 @@
-/* The interest that a decision awards after the period that its sums cover (judgment_orders.h).
+/* Describes the interest that a judgment awards for the time after its fixed sums were calculated.
  * Sums are fen. Texts and lists are borrowed. Pure. */
 #pragma once
 #include "litigation/judged/awarded_sums.h"

@@ -37,8 +37,8 @@ struct instalment_status {
 
 struct instalment_plan_status {
     enum instalment_plan_state state;
-    /* INSTALMENT_PLAN_FULFILLED: the day of the payment that reached the total.
-     * INSTALMENT_PLAN_BREACHED: the day after the first missed instalment. Otherwise 0. */
+    /* The day since which the plan is fulfilled (the final payment's day) or breached (the day
+     * after the first missed instalment). 0 in other states. */
     int32_t                    since;
     int64_t                    total, paid;
     /* The first instalment that is not paid in full: its number from 1, its due day and its unpaid
@@ -48,11 +48,10 @@ struct instalment_plan_status {
     int32_t first_missed_day; /* the due day of the first instalment not paid on time; 0: none */
 };
 
-/* Compares the payments with the instalments that are due. Payments must be sorted by day and
- * exclude reversed ones; they go to the earliest instalment first. An unpaid instalment due before
- * first_unexpired_day is overdue. Pass yesterday as that day while the nightly batch file with
- * yesterday's repayments is not due yet. Unless `each_status` is NULL, it receives one status per
- * instalment. */
+/* Compares the payments with the instalments due, paying the earliest instalment first. Payments
+ * must be sorted by day and exclude reversed ones. An unpaid instalment is overdue if it was due
+ * before first_unexpired_day. That day should be yesterday until the nightly import of yesterday's
+ * repayments is due. `each_status` may be NULL; otherwise it receives one status per instalment. */
 struct instalment_plan_status instalment_plan_status_on_day(const struct judgment_debt_terms *t,
                                                             const struct dated_sum *payments,
                                                             size_t n, int32_t first_unexpired_day,

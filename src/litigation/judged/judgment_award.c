@@ -182,7 +182,7 @@ static bool award_is_less_than_claimed(const struct award_decision_input *c)
 
 /* Decides the awarded amounts and the court fee. The law leaves the division of the fee to the
  * court, so the defendants' proportional share is only a proposal. LAW 诉讼费用交纳办法#16, 29 */
-void award_decide(const struct award_decision_input *c, struct judgment_award *out)
+void award_compute_amounts_and_fee(const struct award_decision_input *c, struct judgment_award *out)
 {
     const struct recalculated_claim *claim = c->claim;
     *out = (struct judgment_award){.parties = c->parties, .parties_n = c->parties_n};

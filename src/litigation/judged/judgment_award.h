@@ -14,8 +14,8 @@ struct award_defendant {
     /* The limit covers principal only, and interest comes on top */
     bool           is_principal_limit;
     bool           has_unread_limit; /* the complaint's cap on the liability could not be parsed */
-    /* Whether the defendant gave collateral. If not, the liability LIABLE_COLLATERAL means that the
-     * defendant is liable only up to the value of an inheritance. */
+    /* Whether the defendant gave collateral. For a defendant without collateral, LIABLE_COLLATERAL
+     * stands for an heir's liability, which is limited to the inheritance. */
     bool           has_collateral;
     bool           is_heir; /* the party is sued as an heir, with or without collateral */
 };
@@ -24,8 +24,8 @@ bool award_party_is_liable_as_heir(const struct award_defendant *p);
 
 struct award_decision_input {
     const struct recalculated_claim *claim; /* NULL: the court cannot recalculate */
-    /* The judge's finding, or the proposed finding, on each of the plaintiff's assertions.
-     * RESULT_ABSENT treats the assertion as true, and makes the award provisional. */
+    /* The judge's finding (or a proposed one) on each of the plaintiff's assertions. An assertion
+     * without a finding (RESULT_ABSENT) is assumed true, and the award is then provisional. */
     struct {
         enum docket_entry_outcome contract, drawdown, term, rate, repayment, sum, security, costs;
     } results;
@@ -57,20 +57,21 @@ struct judgment_award {
      * rate. */
     struct awarded_continuing_interest accruals[2 * CLAIM_NOTES_MAX];
     size_t                             accruals_n;
-    /* True if the contract's rate is floating, as past changes show. Future interest nevertheless
-     * stays at the last rate, because the complaint claims that figure. */
+    /* True if the contract's rate has changed in the past, but the judgment fixes future interest
+     * at the latest rate because the complaint claims that rate. */
     bool                               is_rate_frozen;
 
     enum docket_entry_outcome     procedure; /* ordinary, simplified or small-claims procedure */
     fen                           fee, defendants_fee;
-    /* The defendants, borrowed from the input of award_decide */
+    /* The defendants, borrowed from the input of award_compute_amounts_and_fee */
     const struct award_defendant *parties;
     size_t                        parties_n;
     /* Less is awarded than was claimed, so the judgment dismisses the rest of the claim. */
     bool                          is_less_than_claimed;
 };
 
-void award_decide(const struct award_decision_input *c, struct judgment_award *out);
+void award_compute_amounts_and_fee(const struct award_decision_input *c,
+                                   struct judgment_award             *out);
 
 /* The judge's choices for the judgment's payment period and court fee. {0}: nothing is chosen. */
 struct judge_payment_and_fee_choices {

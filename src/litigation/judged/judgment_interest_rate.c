@@ -23,8 +23,8 @@ static const struct date lpr_known_until = {
 
 /* --- calculating with a rate ------------------------------------------------------------------ */
 
-static int64_t annual_rate_at_prime_rate(const struct judgment_rate           *r,
-                                         const struct prime_rate_announcement *c)
+static int64_t annual_rate_given_lpr_announcement(const struct judgment_rate           *r,
+                                                  const struct prime_rate_announcement *c)
 {
     return r->fixed_rate +
            r->lpr_multiple_ppm * (r->term == LPR_FIVE_YEARS ? c->five_years : c->one_year);
@@ -45,7 +45,7 @@ exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t f
         const int32_t from = i == 0 || changed < first_day ? first_day : changed;
         if (from >= end_day || (i >= built_in && changed <= date_to_days(lpr_known_until)))
             continue;
-        sum += (exact)annual_rate_at_prime_rate(r, q) * (end_day - from);
+        sum += (exact)annual_rate_given_lpr_announcement(r, q) * (end_day - from);
         end_day = from;
     }
     return sum;
@@ -183,7 +183,7 @@ bool judgment_rate_decode(struct bytes text, int day_base, struct judgment_rate 
     struct judgment_rate r;
     if (!decode_floating_rate(text, &r) && !decode_fixed_rate(text, day_base, &r)) return false;
     const int64_t usual = (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM;
-    if (annual_rate_at_prime_rate(&r, &lpr_changes[0]) >
+    if (annual_rate_given_lpr_announcement(&r, &lpr_changes[0]) >
         (r.assumed_period[0] == 0 ? RATE_WHOLE : usual))
         return false;
     *out = r;

@@ -47,7 +47,6 @@ bool  judgment_rate_decode(struct bytes text, int day_base, struct judgment_rate
  * `end_day`. */
 exact judgment_rate_sum_of_daily_values(const struct judgment_rate *r, int32_t first_day,
                                         int32_t end_day);
-/* Whether the rate for this day is an estimate, because the day's loan prime rate (LPR) is not
- * known yet. The LPR is set on the 20th of each month, so the newest announcement holds until the
- * 19th of the next month. */
+/* Whether the rate for this day is only an estimate, because the loan prime rate (LPR) for it is
+ * not announced yet. The LPR is announced on the 20th of each month. */
 bool  judgment_rate_is_estimate(const struct judgment_rate *r, int32_t day);

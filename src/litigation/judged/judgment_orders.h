@@ -72,8 +72,8 @@ struct judgment_orders {
         continuing_interest; /* empty if no interest accrues after the decision */
     enum interest_end_rule interest_end;
     int32_t                interest_until; /* the last day of interest, if the decision names one */
-    /* The principal that bears interest in earlier periods. Each amount applies up to its day, in
-     * place of the awarded principal. */
+    /* The interest-bearing principal over time, where it differs from the awarded principal. Each
+     * entry's amount bears interest up to the entry's day. */
     struct dated_sums      bases;
 
     /* Only a settlement has instalments and a penalty for late payment (struct

@@ -14,8 +14,8 @@ struct pdf_figure_check_state {
     struct judgment_orders_pdf_check *out;
 };
 
-static enum gz_err add_figure_missing_from_pdf(const struct pdf_figure_check_state *c,
-                                               const char *label, struct bytes value)
+static enum gz_err report_figure_missing_from_pdf(const struct pdf_figure_check_state *c,
+                                                  const char *label, struct bytes value)
 {
     DEFER(wiped_buf_fini) struct buf description = {0};
     TRY(buf_add_all(&description, "“", label, "”"));
@@ -36,7 +36,7 @@ static enum gz_err check_amount_is_in_pdf(const struct pdf_figure_check_state *c
         return GZ_OK;
     TRY(money_add_grouped(money_of_fen(amount_fen), &yuan));
     TRY(buf_add_str(&yuan, "元"));
-    return add_figure_missing_from_pdf(c, label, buf_bytes(&yuan));
+    return report_figure_missing_from_pdf(c, label, buf_bytes(&yuan));
 }
 
 static enum gz_err check_date_is_in_pdf(const struct pdf_figure_check_state *c, const char *label,
@@ -44,8 +44,8 @@ static enum gz_err check_date_is_in_pdf(const struct pdf_figure_check_state *c, 
 {
     if (document_figures_contain(c->figures, (struct document_figure){FIGURE_DAY, day}))
         return GZ_OK;
-    return add_figure_missing_from_pdf(c, label,
-                                       bytes_str(date_in_chinese(date_of_days(day)).text));
+    return report_figure_missing_from_pdf(c, label,
+                                          bytes_str(date_in_chinese(date_of_days(day)).text));
 }
 
 /* Reports the rate as missing unless the court document contains it. The rate's text is parsed like
@@ -58,7 +58,7 @@ static enum gz_err check_rate_is_in_pdf(const struct pdf_figure_check_state *c, 
     const struct document_figures own = document_figures_in_text(buf_bytes(&text), c->pool);
     POOL_EACH(figure, own)
         if (!document_figures_contain(c->figures, *figure))
-            return add_figure_missing_from_pdf(c, label, bytes_str(rate_text));
+            return report_figure_missing_from_pdf(c, label, bytes_str(rate_text));
     return GZ_OK;
 }
 

@@ -4,21 +4,23 @@
 #include "core/json.h"
 #include "litigation/claim_input_json.h"
 #include "litigation/fen_amounts_and_rates.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
-static enum gz_err add_prefixed_json_string(const char *prefix, struct bytes text, struct buf *out)
+static enum gz_err append_prefix_and_json_string(const char *prefix, struct bytes text,
+                                                 struct buf *out)
 {
     TRY(buf_add_str(out, prefix));
     return json_add_string(text, out);
 }
 
-static enum gz_err add_prefixed_yuan_string(const char *prefix, int64_t amount, struct buf *out)
+static enum gz_err append_prefix_and_quoted_yuan(const char *prefix, int64_t amount,
+                                                 struct buf *out)
 {
     char text[FEN_TEXT_SIZE];
     return buf_add_all(out, prefix, "\"", fen_format_as_yuan(amount, text), "\"");
 }
 
-static enum gz_err add_screening_json(const struct loan_screening_result *f, struct buf *out)
+static enum gz_err add_screening_result_json(const struct loan_screening_result *f, struct buf *out)
 {
     const struct screening_finding_definition *row = screening_finding_definition_of(f->code);
     TRY(buf_add_all(out, "{\"code\":\"", row->code, "\",\"level\":\"",
@@ -26,7 +28,7 @@ static enum gz_err add_screening_json(const struct loan_screening_result *f, str
     TRY(f->note == NULL ? buf_add_str(out, "null") : json_add_string(f->note->no, out));
     TRY(buf_add_str(out, ",\"records\":["));
     for (size_t i = 0; i < f->records_n; i++)
-        TRY(add_prefixed_json_string(i == 0 ? "" : ",", f->records[i]->record->event_id, out));
+        TRY(append_prefix_and_json_string(i == 0 ? "" : ",", f->records[i]->record->event_id, out));
     return buf_add_str(out, "]}");
 }
 
@@ -37,10 +39,10 @@ static enum gz_err add_sued_notes_json(const struct loan_calc_result *a, struct 
     for (size_t i = 0; i < a->notes_n; i++) {
         const struct loan_note *n = &a->notes[i];
         if (!n->is_sued) continue;
-        TRY(add_prefixed_json_string(begin, n->no, out));
+        TRY(append_prefix_and_json_string(begin, n->no, out));
         TRY(buf_add_all(out, ",\"overdue_since\":\"",
                         date_encode(date_of_days(n->overdue_since), day)));
-        TRY(add_prefixed_json_string("\",\"box\":", n->repayment_method, out));
+        TRY(append_prefix_and_json_string("\",\"box\":", n->repayment_method, out));
         TRY(buf_add_byte(out, '}'));
         begin = ",{\"no\":";
     }
@@ -53,20 +55,20 @@ static enum gz_err add_claim_input_and_totals_json(const struct loan_calc_result
     if (a->claim.notes_n == 0) return buf_add_str(out, "\"claim\":null,\"result\":null");
     TRY(buf_add_str(out, "\"claim\":"));
     TRY(claim_input_encode(&a->claim, out));
-    TRY(add_prefixed_yuan_string(",\"result\":{\"principal\":", a->claimed.principal, out));
-    TRY(add_prefixed_yuan_string(",\"interest\":", a->claimed.interest, out));
-    TRY(add_prefixed_yuan_string(",\"penalty\":", a->claimed.penalty, out));
-    TRY(add_prefixed_yuan_string(",\"compound\":", a->claimed.compound, out));
-    TRY(add_prefixed_yuan_string(",\"total\":", loan_sums_total(a->claimed), out));
+    TRY(append_prefix_and_quoted_yuan(",\"result\":{\"principal\":", a->claimed.principal, out));
+    TRY(append_prefix_and_quoted_yuan(",\"interest\":", a->claimed.interest, out));
+    TRY(append_prefix_and_quoted_yuan(",\"penalty\":", a->claimed.penalty, out));
+    TRY(append_prefix_and_quoted_yuan(",\"compound\":", a->claimed.compound, out));
+    TRY(append_prefix_and_quoted_yuan(",\"total\":", loan_sums_total(a->claimed), out));
     return buf_add_byte(out, '}');
 }
 
 static enum gz_err add_loan_parties_json(const struct loan_calc_result *a, struct buf *out)
 {
     for (size_t i = 0; i < a->parties_n; i++) {
-        TRY(add_prefixed_json_string(i == 0 ? "[" : ",[", a->parties[i].role, out));
-        TRY(add_prefixed_json_string(",", a->parties[i].name, out));
-        TRY(add_prefixed_json_string(",", a->parties[i].number, out));
+        TRY(append_prefix_and_json_string(i == 0 ? "[" : ",[", a->parties[i].role, out));
+        TRY(append_prefix_and_json_string(",", a->parties[i].name, out));
+        TRY(append_prefix_and_json_string(",", a->parties[i].number, out));
         TRY(buf_add_byte(out, ']'));
     }
     return GZ_OK;
@@ -83,7 +85,7 @@ static enum gz_err add_changes_since_suit_draft_json(
         TRY(buf_add_all(out, join, "\"", names[i], "\""));
         join = ",";
     }
-    return add_prefixed_yuan_string("],\"paid\":", since->repaid_since, out);
+    return append_prefix_and_quoted_yuan("],\"paid\":", since->repaid_since, out);
 }
 
 enum gz_err loan_result_encode_json(const struct loan_calc_result              *a,
@@ -95,7 +97,7 @@ enum gz_err loan_result_encode_json(const struct loan_calc_result              *
     TRY(buf_add_str(out, "{\"findings\":["));
     for (size_t i = 0; i < a->findings_n; i++) {
         if (i > 0) TRY(buf_add_byte(out, ','));
-        TRY(add_screening_json(&a->findings[i], out));
+        TRY(add_screening_result_json(&a->findings[i], out));
     }
     TRY(buf_add_str(out, "],\"notes\":["));
     TRY(add_sued_notes_json(a, out));
@@ -122,7 +124,7 @@ static enum gz_err calculate_loan_and_encode_json(const struct loan_calculation_
 {
     struct loan_calc_result              answer;
     struct loan_changes_since_suit_draft since;
-    TRY(loan_calculate(&in->input, memory, &answer, why));
+    TRY(loan_calculate_claim(&in->input, memory, &answer, why));
     if (in->suit != NULL)
         TRY(loan_find_changes_since_suit_was_drafted(&in->input, &answer, in->suit, &since, why));
     return loan_result_encode_json(&answer, in->suit == NULL ? NULL : &since, out);

@@ -6,19 +6,19 @@
 enum { LOAN_DOCUMENT_MAX = 32 * 1024 * 1024 };
 
 struct loan_calculation_request {
-    struct loan_calc_input                          input;
+    struct loan_calc_input                         input;
     /* The loan's calculation result as stored when its suit was drafted, for comparison; may be
      * NULL. */
-    const struct loan_claim_snapshot_in_draft_suit *suit;
+    const struct loan_claim_saved_with_draft_suit *suit;
 };
 /* These two functions parse a loan calculation's input, and the result stored with a draft suit,
  * from JSON. Their output points into `text` and the arena of `refusals`. GZ_MALFORMED: `refusals`
  * lists every validation error. */
 enum gz_err loan_input_decode(struct bytes text, struct json_input_errors *refusals,
                               void *loan_input);
-enum gz_err loan_draft_suit_claim_snapshot_decode(struct bytes              text,
-                                                  struct json_input_errors *refusals,
-                                                  void                     *loan_earlier);
+enum gz_err loan_decode_claim_saved_with_draft(struct bytes              text,
+                                               struct json_input_errors *refusals,
+                                               void                     *loan_earlier);
 
 /* Appends a loan calculation's result as JSON, with the changes since a suit's draft unless `since`
  * is NULL. */

@@ -1,5 +1,5 @@
-/* The working state of a loan's calculation, and its steps in order. All memory comes from the
- * arena, and GZ_MEMORY means that the arena is full. Private to this folder. Pure. */
+/* The working state and the steps of calculating a loan's claim. All memory comes from an arena,
+ * and GZ_MEMORY means that it is full. Private to this folder. Pure. */
 #pragma once
 #include "litigation/fen_amounts_and_rates.h"
 #include "litigation/loan/loan_claim.h"
@@ -43,8 +43,8 @@ struct loan_calculation {
     bool                                is_full;
 };
 
-/* One reported screening problem. Reports with the same code and loan note are merged: the first
- * one's message texts are kept, and all their records are listed. */
+/* One report of a pre-filing problem. Reports of the same problem on the same loan note are merged
+ * into one, with the first one's message and the records of all. */
 struct reported_screening_problem {
     const struct loan_note  *note;
     const struct loan_entry *record;
@@ -69,12 +69,12 @@ enum gz_err  loan_calculate_in_growing_arena(const struct loan_calc_input *q, st
                                              loan_calculation_steps steps, void *out,
                                              const char **why);
 enum gz_err  loan_parse_records_and_index_by_kind(struct loan_calculation *c);
-enum gz_err  loan_read_contract(struct loan_calculation *c);
+enum gz_err  loan_determine_contract_terms(struct loan_calculation *c);
 /* Whether a notice or status record names the borrower or nobody. If another party has the same
  * name, the record must also have the borrower's identity number or credit code. */
 bool         loan_record_is_about_borrower(struct loan_calculation *c, const struct loan_entry *e);
 enum gz_err  loan_create_notes_from_drawdowns(struct loan_calculation *c,
-                                              /* GZ_LIMIT: there are more than notes_max notes */
+                                              /* more loan notes than this give GZ_LIMIT */
                                               size_t                   notes_max);
 void         loan_assign_records_to_notes(struct loan_calculation *c);
 /* Whether the record is valid for the claim, and concerns this loan note or all notes. */
@@ -90,9 +90,9 @@ enum gz_err note_load_repayments(struct loan_calculation *c, struct loan_note *n
 enum gz_err note_load_repayment_plans(struct loan_calculation *c, struct loan_note *n);
 enum gz_err note_compute_interest(struct loan_calculation *c, struct loan_note *n);
 /* Returns the rounded interest on `principal` from `from` to the day before `to`. */
-int64_t     note_accrue_interest(const struct value_timeline *principal,
-                                 const struct value_timeline *rates, int32_t from, int32_t to,
-                                 int year_days);
+int64_t     note_interest_between_days(const struct value_timeline *principal,
+                                       const struct value_timeline *rates, int32_t from, int32_t to,
+                                       int year_days);
 
 /* A note's arrears at the end of a day. */
 struct note_arrears {
@@ -104,7 +104,8 @@ struct note_arrears {
     int64_t interest_repaid;
 };
 void                note_find_default(struct loan_calculation *c, struct loan_note *n);
-struct note_arrears note_arrears_on(const struct loan_note *n, int32_t accelerated_on, int32_t day);
+struct note_arrears note_arrears_on_day(const struct loan_note *n, int32_t accelerated_on,
+                                        int32_t day);
 /* Returns the first day after today on which the note may be in default, or LOAN_NEVER. */
 int32_t note_next_possible_default_day(struct loan_calculation *c, const struct loan_note *n);
 

@@ -16,8 +16,8 @@ static bool is_same_screening_result(const struct loan_screening_result         
     return true;
 }
 
-bool loan_problem_newly_blocks_filing(const struct loan_screening_result             *result,
-                                      const struct loan_claim_snapshot_in_draft_suit *at_drafting)
+bool loan_problem_newly_blocks_filing(const struct loan_screening_result            *result,
+                                      const struct loan_claim_saved_with_draft_suit *at_drafting)
 {
     if (screening_finding_definition_of(result->code)->level != SCREENING_STOP ||
         result->code == SCREENING_LOAN_SETTLED || result->code == SCREENING_LOAN_PAID_TODAY)
@@ -27,8 +27,8 @@ bool loan_problem_newly_blocks_filing(const struct loan_screening_result        
     return true;
 }
 
-static bool has_same_parties(const struct loan_calc_result                  *now,
-                             const struct loan_claim_snapshot_in_draft_suit *suit)
+static bool has_same_parties(const struct loan_calc_result                 *now,
+                             const struct loan_claim_saved_with_draft_suit *suit)
 {
     if (now->parties_n != suit->parties_n) return false;
     for (size_t i = 0; i < now->parties_n; i++) {
@@ -64,7 +64,7 @@ static enum gz_err recalculate_claim_as_of_drafting_day(struct loan_calc_input q
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct loan_calc_result          again;
     q.day = day;
-    TRY(loan_calculate(&q, &memory, &again, why));
+    TRY(loan_calculate_claim(&q, &memory, &again, why));
     out->has_recalculated = again.claim.notes_n > 0;
     out->recalculated = again.claimed;
     return GZ_OK;
@@ -72,7 +72,7 @@ static enum gz_err recalculate_claim_as_of_drafting_day(struct loan_calc_input q
 
 enum gz_err loan_find_changes_since_suit_was_drafted(
     const struct loan_calc_input *q, const struct loan_calc_result *now,
-    const struct loan_claim_snapshot_in_draft_suit *suit, struct loan_changes_since_suit_draft *out,
+    const struct loan_claim_saved_with_draft_suit *suit, struct loan_changes_since_suit_draft *out,
     const char **why)
 {
     struct loan_changes_since_suit_draft s = {

@@ -3,14 +3,14 @@
 #include "litigation/loan/loan_claim.h"
 
 struct screening_result_in_draft_suit {
-    /* `note` is empty if the result concerns no particular loan note. */
+    /* `code` identifies the pre-filing problem. `note` is its loan note's number, or empty. */
     struct bytes        code, note;
     size_t              records_n;
     const struct bytes *records; /* the event IDs of the records concerned */
 };
 /* The parts of a loan's claim calculation that are stored with a drafted suit, to detect later
  * changes. */
-struct loan_claim_snapshot_in_draft_suit {
+struct loan_claim_saved_with_draft_suit {
     struct date                                  day;
     struct hash                                  records_digest;
     struct loan_sums                             claimed; /* all zero if there was no claim */
@@ -41,14 +41,14 @@ struct loan_changes_since_suit_draft {
     struct loan_sums recalculated, at_drafting;
 };
 
-/* Compares a drafted suit with `now`, the current result of loan_calculate for q. GZ_LIMIT: the
- * loan is too large to recalculate, and *why gives the reason. */
+/* Compares a drafted suit with `now`, the current result of loan_calculate_claim for q. GZ_LIMIT:
+ * the loan is too large to recalculate, and *why gives the reason. */
 enum gz_err loan_find_changes_since_suit_was_drafted(
     const struct loan_calc_input *q, const struct loan_calc_result *now,
-    const struct loan_claim_snapshot_in_draft_suit *suit, struct loan_changes_since_suit_draft *out,
+    const struct loan_claim_saved_with_draft_suit *suit, struct loan_changes_since_suit_draft *out,
     const char **why);
 /* Whether this screening result blocks the suit and is new since the suit was drafted. Results
  * about a settled loan or a payment made today never count as new, because those changes are
  * reported separately. */
-bool loan_problem_newly_blocks_filing(const struct loan_screening_result             *result,
-                                      const struct loan_claim_snapshot_in_draft_suit *at_drafting);
+bool loan_problem_newly_blocks_filing(const struct loan_screening_result            *result,
+                                      const struct loan_claim_saved_with_draft_suit *at_drafting);

@@ -69,7 +69,7 @@ static enum gz_err list_distinct_loan_parties(struct loan_calculation *c,
 
 /* --- calculating the claim on each loan note -------------------------------------------------- */
 
-static enum gz_err calculate_loan_note(struct loan_calculation *c, struct loan_note *n)
+static enum gz_err calculate_and_check_note_claim(struct loan_calculation *c, struct loan_note *n)
 {
     TRY(note_load_repayments(c, n));
     TRY(note_load_repayment_plans(c, n));
@@ -118,7 +118,7 @@ static enum gz_err calculate_all_loan_notes(struct loan_calculation *c,
 {
     loan_assign_records_to_notes(c);
     loan_apply_status_records(c);
-    for (size_t i = 0; i < c->notes_n; i++) TRY(calculate_loan_note(c, &c->notes[i]));
+    for (size_t i = 0; i < c->notes_n; i++) TRY(calculate_and_check_note_claim(c, &c->notes[i]));
     TRY(combine_claims_of_notes(c, out));
     out->notes = c->notes;
     out->notes_n = c->notes_n;
@@ -146,7 +146,7 @@ static enum gz_err run_loan_calculation_steps(struct loan_calculation *c, void *
     TRY(loan_hash_records_affecting_claim(c->entries, q->records_n, c->arena,
                                           &out->records_digest));
     TRY(list_distinct_loan_parties(c, out));
-    TRY(loan_read_contract(c));
+    TRY(loan_determine_contract_terms(c));
     TRY(loan_create_notes_from_drawdowns(c, LOAN_NOTES_MAX));
     *contract = c->contract;
     if (contract->record != NULL) out->contract = contract;
@@ -178,8 +178,8 @@ enum gz_err loan_calculate_in_growing_arena(const struct loan_calc_input *q, str
     }
 }
 
-enum gz_err loan_calculate(const struct loan_calc_input *q, struct buf *memory,
-                           struct loan_calc_result *out, const char **why)
+enum gz_err loan_calculate_claim(const struct loan_calc_input *q, struct buf *memory,
+                                 struct loan_calc_result *out, const char **why)
 {
     struct loan_calc_result answer;
     /* Records that the claim ignores, such as consents, do not count towards LOAN_RECORDS_MAX. */

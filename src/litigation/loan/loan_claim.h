@@ -64,8 +64,8 @@ struct loan_calc_result {
 /* Calculates a loan's default and claim from its records. The result uses the first memory->n bytes
  * of `memory`, is valid until that buffer is reused, and points into the input records. GZ_LIMIT:
  * the loan is too large for one claim, and *why gives the reason and the remedy. */
-enum gz_err              loan_calculate(const struct loan_calc_input *q, struct buf *memory,
-                                        struct loan_calc_result *out, const char **why);
+enum gz_err              loan_calculate_claim(const struct loan_calc_input *q, struct buf *memory,
+                                              struct loan_calc_result *out, const char **why);
 /* Returns the latest delivered reminder about any note to sue on, or NULL. */
 const struct loan_entry *loan_latest_payment_reminder(const struct loan_calc_result *a);
 /* Returns the first screening result with this code, or NULL. */

@@ -57,7 +57,7 @@ static void fill_missing_contract_terms_with_defaults(struct loan_calculation *c
 
 /* --- applying later contract records, such as supplementary agreements ------------------------ */
 
-static bool are_equal_when_normalised(struct loan_calculation *c, struct bytes a, struct bytes b)
+static bool document_numbers_match(struct loan_calculation *c, struct bytes a, struct bytes b)
 {
     return bytes_eq(a, b) ||
            bytes_eq(loan_normalise_document_number(c, a), loan_normalise_document_number(c, b));
@@ -67,7 +67,7 @@ static bool contract_field_equals_id_number(struct loan_calculation *c, enum loa
                                             struct bytes id_number)
 {
     return id_number.n > 0 &&
-           are_equal_when_normalised(c, loan_entry_text(&c->contract, field), id_number);
+           document_numbers_match(c, loan_entry_text(&c->contract, field), id_number);
 }
 
 static bool other_party_shares_borrower_name(struct loan_calculation *c)
@@ -80,7 +80,7 @@ static bool other_party_shares_borrower_name(struct loan_calculation *c)
         const struct bytes       code = loan_entry_text(e, LOAN_CREDIT_CODE);
         if (spaced_list_contains_word(BYTES_LIT("共同借款人 保证人 抵押人 出质人"),
                                       loan_entry_text(e, LOAN_ROLE)) &&
-            are_equal_when_normalised(c, loan_entry_text(e, LOAN_NAME), borrower) &&
+            document_numbers_match(c, loan_entry_text(e, LOAN_NAME), borrower) &&
             id.n + code.n > 0 && !contract_field_equals_id_number(c, LOAN_BORROWER_ID_NUMBER, id) &&
             !contract_field_equals_id_number(c, LOAN_BORROWER_CREDIT_CODE, code))
             return true;
@@ -100,7 +100,7 @@ bool loan_record_is_about_borrower(struct loan_calculation *c, const struct loan
     if (name.n == 0)
         return number.n == 0 || has_code ||
                (has_id && !loan_entry_has_field(&c->contract, LOAN_BORROWER_CREDIT_CODE));
-    return borrower.n > 0 && are_equal_when_normalised(c, name, borrower) &&
+    return borrower.n > 0 && document_numbers_match(c, name, borrower) &&
            (has_code || has_id || !other_party_shares_borrower_name(c));
 }
 
@@ -110,7 +110,7 @@ static bool record_names_different_borrower(struct loan_calculation *c, const st
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
         const struct bytes in_contract = loan_entry_text(&c->contract, numbers[i]);
         const struct bytes its = loan_entry_text(e, numbers[i]);
-        if (in_contract.n > 0 && its.n > 0 && !are_equal_when_normalised(c, in_contract, its))
+        if (in_contract.n > 0 && its.n > 0 && !document_numbers_match(c, in_contract, its))
             return true;
     }
     return false;
@@ -177,7 +177,7 @@ static int compare_rate_changes_by_day(const void *a, const void *b)
     return (x->entry > y->entry) - (x->entry < y->entry);
 }
 
-enum gz_err loan_read_contract(struct loan_calculation *c)
+enum gz_err loan_determine_contract_terms(struct loan_calculation *c)
 {
     const struct parsed_loan_record_list *contracts = &c->entries_by_kind[LOAN_KIND_CONTRACT];
     const struct parsed_loan_record_list *rates = &c->entries_by_kind[LOAN_KIND_RATE];

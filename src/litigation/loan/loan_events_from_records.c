@@ -31,7 +31,7 @@ static void add_derived_event(struct loan_event_derivation_state *x,
     add_derived_event(                                                                             \
         (x), (struct derived_loan_event){.kind = EVENT_##constant, .note = (n)->no, __VA_ARGS__})
 
-static void bring_recheck_day_forward(struct loan_event_derivation_state *x, int32_t day)
+static void move_next_check_day_earlier(struct loan_event_derivation_state *x, int32_t day)
 {
     if (day > x->today && day < x->derived.recheck_on) x->derived.recheck_on = day;
 }
@@ -42,8 +42,8 @@ static bool notice_was_delivered(const struct loan_entry *notice)
            loan_entry_text_is(notice, LOAN_DELIVERY, "已签收");
 }
 
-/* Whether the record concerns this loan note. Records cannot be assigned to a note whose drawdown
- * is unreadable, so for an unassigned record the note number is compared directly. */
+/* Whether the record concerns this loan note. If the note's drawdown record is unreadable, no
+ * records were linked to the note beforehand, so the note numbers are compared here. */
 static bool record_concerns_loan_note(struct loan_calculation *c, const struct loan_entry *e,
                                       const struct loan_note *n)
 {
@@ -164,7 +164,7 @@ static void add_default_and_payoff_events(struct loan_event_derivation_state *x,
     const int32_t recorded = find_bank_stated_payoff_day(x->calculation, n);
     const int32_t settled_on = recorded < repaid_on ? recorded : repaid_on;
     if (missed_on < x->today && missed_on <= settled_on) ADD_DERIVED(x, MISSED, n, .on = missed_on);
-    if (missed_on != LOAN_NEVER) bring_recheck_day_forward(x, missed_on + 1);
+    if (missed_on != LOAN_NEVER) move_next_check_day_earlier(x, missed_on + 1);
     if (settled_on != LOAN_NEVER) ADD_DERIVED(x, SETTLED, n, .on = settled_on);
 }
 
@@ -175,9 +175,9 @@ static bool is_paid_after_acceleration(const struct loan_calculation *c, const s
     if (n->acceleration == NULL || n->overdue_since == LOAN_NEVER ||
         n->drawn - value_timeline_value_on_day(&n->repaid, n->overdue_since - 1) > LOAN_LITTLE_FEN)
         return false;
-    const int64_t lacking = note_arrears_on(n, n->accelerated_on, c->day - 1).interest;
-    return lacking - note_accrue_interest(&n->bearing_principal, &n->rates, n->accelerated_on,
-                                          n->maturity, n->day_base) <=
+    const int64_t lacking = note_arrears_on_day(n, n->accelerated_on, c->day - 1).interest;
+    return lacking - note_interest_between_days(&n->bearing_principal, &n->rates, n->accelerated_on,
+                                                n->maturity, n->day_base) <=
            LOAN_LITTLE_FEN;
 }
 
@@ -232,7 +232,7 @@ static enum gz_err add_events_of_loan_note(struct loan_event_derivation_state *x
         if (recorded < missed_on) missed_on = recorded;
     }
     if (missed_on == LOAN_NEVER)
-        bring_recheck_day_forward(x, note_next_possible_default_day(x->calculation, n));
+        move_next_check_day_earlier(x, note_next_possible_default_day(x->calculation, n));
     add_default_and_payoff_events(x, n, missed_on, repaid_on);
     return GZ_OK;
 }
@@ -298,7 +298,7 @@ static void add_payment_demand_event(struct loan_event_derivation_state *x,
 {
     const int32_t day = loan_entry_day(e, LOAN_DELIVERED_AT);
     if (loan_entry_text_is(e, LOAN_DELIVERY, "无人接听")) return;
-    if (loan_entry_is_acceleration(e)) bring_recheck_day_forward(x, day);
+    if (loan_entry_is_acceleration(e)) move_next_check_day_earlier(x, day);
     add_derived_event(x, (struct derived_loan_event){
                              .kind = EVENT_DEMAND,
                              .on = day,
@@ -311,7 +311,7 @@ static void add_payment_demand_event(struct loan_event_derivation_state *x,
  * payment, so it restarts no limitation period. */
 static void add_repayment_event(struct loan_event_derivation_state *x, const struct loan_entry *e)
 {
-    if (e->use == LOAN_USE_AFTER_CALCULATION_DATE) bring_recheck_day_forward(x, e->day);
+    if (e->use == LOAN_USE_AFTER_CALCULATION_DATE) move_next_check_day_earlier(x, e->day);
     if (e->use != LOAN_USE_COUNTS || loan_entry_has_field(e, LOAN_REVERSES) ||
         loan_entry_text_is(e, LOAN_CHANNEL, "减免") ||
         loan_sums_total(loan_sums_of_repayment(e)) == 0)
@@ -346,8 +346,8 @@ static enum gz_err derive_all_loan_events(struct loan_calculation *c, void *deri
                                               .contract_no = x->contract_no,
                                               .derived.recheck_on = LOAN_NEVER};
     TRY(loan_parse_records_and_index_by_kind(c));
-    TRY(loan_read_contract(c));
-    /* If the loan has no contract, give the empty c->contract a record kind without fields, so that
+    TRY(loan_determine_contract_terms(c));
+    /* For a loan without a contract, use the dummy record kind LOAN_KINDS. It has no fields, so
      * every contract term reads as absent. */
     if (c->contract.record == NULL) c->contract.kind = LOAN_KINDS;
     TRY(loan_create_notes_from_drawdowns(c, SIZE_MAX));

@@ -37,9 +37,11 @@ struct loan_repayment_plan {
     int32_t                *interest_start_days;
 };
 
-/* The bank's own balances and our calculated ones, as of the same day. */
+/* A loan note's balances on one day, as the bank states them and as this program calculates
+ * them. */
 struct bank_balance_comparison {
-    /* The repayment record that states the bank's balances; NULL: nothing was compared. */
+    /* The repayment record that states the bank's balances; NULL if there is none to compare
+     * with. */
     const struct loan_entry *repayment;
     int32_t                  as_of;
     int64_t                  principal, our_principal;
@@ -94,7 +96,7 @@ static inline int64_t loan_sums_total(struct loan_sums s)
 {
     return s.principal + s.interest + s.penalty + s.compound;
 }
-/* Whether the note's newest repayment has the bank's own balance, which was compared with ours. */
+/* Whether the note's newest repayment record states the bank's own balance of the note. */
 static inline bool last_repayment_states_balance(const struct loan_note *n)
 {
     return n->bank_balances.repayment != NULL &&

@@ -22,7 +22,7 @@ static int64_t interest_accrued_not_yet_due(const struct loan_note *n, int32_t d
     if (day >= n->moved_maturity || day >= n->accelerated_on) return 0;
     for (size_t i = 0; i < n->rows_n && n->rows[i].due <= day; i++)
         if (n->rows[i].interest > 0) from = n->rows[i].due;
-    return note_accrue_interest(&n->bearing_principal, &n->rates, from, day + 1, n->day_base);
+    return note_interest_between_days(&n->bearing_principal, &n->rates, from, day + 1, n->day_base);
 }
 
 static int64_t penalty_tolerance_for_non_working_days(const struct loan_calculation *c,

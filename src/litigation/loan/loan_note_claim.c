@@ -21,9 +21,8 @@ static int32_t find_first_unpaid_interest_day(const struct loan_note *n)
     return from;
 }
 
-/* Sets the claim's penalty rate. A rate that equals the contract rate plus a whole-percent
- * surcharge follows changes of the contract rate, as the usual clause says. Any other stays
- * fixed. */
+/* Sets the claim's penalty rate. If it equals the contract rate plus a whole-percent surcharge, it
+ * changes with the contract rate, as loan contracts usually provide. Otherwise it stays fixed. */
 static void set_claim_penalty_rate(struct loan_calculation *c, struct loan_note *n)
 {
     const int64_t recorded = loan_entry_numeric_value(&c->contract, LOAN_PENALTY_RATE);
@@ -113,8 +112,8 @@ static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loa
         if (row->adjusted_due < n->overdue_since || row->adjusted_due == row[1].adjusted_due ||
             due <= listed)
             continue;
-        /* After an acceleration, future instalments never fall due, so their dates are not deferred
-         * past weekends and holidays. */
+        /* After an acceleration, future instalments never fall due. So they keep their planned
+         * dates, even on a weekend or holiday. */
         const bool is_overtaken = n->accelerated_on != LOAN_NEVER && row->due > c->day &&
                                   (row == n->rows || row->due > row[-1].adjusted_due);
         list[n->instalments_n++] = (struct claim_instalment){
@@ -126,8 +125,9 @@ static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loa
     return GZ_OK;
 }
 
-/* Computes the interest that was prepaid at the time of default. Interest on principal that was
- * repaid before the default is deducted, because the claim covers only the remaining principal. */
+/* Computes how much interest the borrower had paid in advance when the default began. Interest on
+ * principal that was already repaid is left out, because the claim covers only the remaining
+ * principal. */
 static enum gz_err find_interest_prepaid_at_default(struct loan_calculation *c,
                                                     const struct loan_note *n, int32_t from,
                                                     int64_t *out)
@@ -140,8 +140,8 @@ static enum gz_err find_interest_prepaid_at_default(struct loan_calculation *c,
          i < n->bearing_principal.n && n->bearing_principal.periods[i].first_day <= eve; i++)
         value_timeline_set_from_day(&gone, n->bearing_principal.periods[i].first_day,
                                     n->bearing_principal.periods[i].value - left);
-    *out = note_arrears_on(n, n->accelerated_on, eve).interest_repaid -
-           note_accrue_interest(&gone, &n->rates, from, n->overdue_since, n->day_base);
+    *out = note_arrears_on_day(n, n->accelerated_on, eve).interest_repaid -
+           note_interest_between_days(&gone, &n->rates, from, n->overdue_since, n->day_base);
     return GZ_OK;
 }
 

@@ -11,9 +11,9 @@ static bool is_within_rounding_tolerance(int64_t difference)
     return llabs(difference) <= LOAN_LITTLE_FEN;
 }
 
-static void report_problem_citing_default_date(struct loan_calculation    *c,
-                                               enum screening_finding_code code,
-                                               const struct loan_note     *n)
+static void report_problem_with_default_date(struct loan_calculation    *c,
+                                             enum screening_finding_code code,
+                                             const struct loan_note     *n)
 {
     loan_report_screening_problem(
         c, code,
@@ -46,7 +46,7 @@ static bool repayment_record_seems_missing(const struct loan_note *n)
  * rate cut. */
 static bool default_began_with_small_unpaid_interest(const struct loan_note *n)
 {
-    const struct note_arrears first = note_arrears_on(n, n->accelerated_on, n->overdue_since);
+    const struct note_arrears first = note_arrears_on_day(n, n->accelerated_on, n->overdue_since);
     int64_t                   due = 0;
     for (size_t i = 0; i < n->rows_n; i++)
         if (n->rows[i].adjusted_due == n->overdue_since) due += n->rows[i].interest_due;
@@ -121,7 +121,7 @@ static void report_payments_by_guarantor(struct loan_calculation *c, const struc
         LOAN_REPORT(c, GUARANTOR_PAID, .note = n, .message_args = {loan_format_yuan(c, paid)});
 }
 
-static bool default_or_maturity_differs_from_plan(const struct loan_note *n)
+static bool are_default_or_maturity_dates_shifted(const struct loan_note *n)
 {
     bool is_as_planned = n->overdue_since == n->accelerated_on;
     for (size_t i = 0; i < n->rows_n; i++) is_as_planned |= n->rows[i].due == n->overdue_since;
@@ -131,13 +131,13 @@ static bool default_or_maturity_differs_from_plan(const struct loan_note *n)
 void note_report_data_warnings(struct loan_calculation *c, const struct loan_note *n)
 {
     if (repayment_record_seems_missing(n))
-        report_problem_citing_default_date(c, SCREENING_LOAN_GAP, n);
+        report_problem_with_default_date(c, SCREENING_LOAN_GAP, n);
     if (default_began_with_small_unpaid_interest(n))
-        report_problem_citing_default_date(c, SCREENING_LOAN_INTEREST_SHORT, n);
+        report_problem_with_default_date(c, SCREENING_LOAN_INTEREST_SHORT, n);
     if (is_maturity_postponed(c, n))
         LOAN_REPORT(c, EXTENDED_WITHOUT_PLAN, .note = n, .message_args = {n->no});
     if (!loan_entry_has_field(&c->contract, LOAN_REST_DAYS) &&
-        default_or_maturity_differs_from_plan(n))
+        are_default_or_maturity_dates_shifted(n))
         LOAN_REPORT(c, REST_DAY, .note = n);
     report_missing_prime_rate_reset(c, n);
     report_conflicting_default_day(c, n);

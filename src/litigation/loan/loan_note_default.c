@@ -124,14 +124,15 @@ static void update_arrears_for_day(struct arrears_calculation_state *w, int32_t 
         return;
     }
     a->since = LOAN_NEVER;
-    /* While a loan note is accelerated, penalty interest replaces the repayment plan's interest for
-     * the same days. Once the arrears are paid, the penalty interest that was paid therefore counts
-     * towards the next interest instalment. */
+    /* During an acceleration, penalty interest replaces the plan's interest for the same days. So
+     * when the arrears are cleared, the penalty interest paid is credited to the next interest
+     * instalment. */
     a->interest_repaid = (a->interest < 0 ? -a->interest : 0) + w->penalty_repaid;
     w->interest_due = w->penalty_repaid = 0;
 }
 
-struct note_arrears note_arrears_on(const struct loan_note *n, int32_t accelerated_on, int32_t day)
+struct note_arrears note_arrears_on_day(const struct loan_note *n, int32_t accelerated_on,
+                                        int32_t day)
 {
     struct arrears_calculation_state w = {
         .note = n, .accelerated_on = accelerated_on, .now = {.since = LOAN_NEVER}};
@@ -143,18 +144,18 @@ struct note_arrears note_arrears_on(const struct loan_note *n, int32_t accelerat
 
 bool loan_note_was_overdue(const struct loan_note *n, int32_t day)
 {
-    return note_arrears_on(n, n->accelerated_on, day - 1).since != LOAN_NEVER;
+    return note_arrears_on_day(n, n->accelerated_on, day - 1).since != LOAN_NEVER;
 }
 
 void note_find_default(struct loan_calculation *c, struct loan_note *n)
 {
     add_grace_days_and_skip_holidays(c, n);
     find_acceleration_notice(c, n);
-    n->overdue_since = note_arrears_on(n, n->accelerated_on, c->day - 1).since;
+    n->overdue_since = note_arrears_on_day(n, n->accelerated_on, c->day - 1).since;
     find_reminder_since_default(c, n);
     if (n->acceleration != NULL &&
-        (note_arrears_on(n, LOAN_NEVER, n->accelerated_on).since == LOAN_NEVER ||
-         note_arrears_on(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER))
+        (note_arrears_on_day(n, LOAN_NEVER, n->accelerated_on).since == LOAN_NEVER ||
+         note_arrears_on_day(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER))
         LOAN_REPORT(c, CALLED_WITHOUT_ARREARS, .note = n);
 }
 
@@ -163,7 +164,7 @@ void note_find_default(struct loan_calculation *c, struct loan_note *n)
 int32_t note_next_possible_default_day(struct loan_calculation *c, const struct loan_note *n)
 {
     const struct parsed_loan_record_list *notices = &c->entries_by_kind[LOAN_KIND_NOTICE];
-    int32_t first = note_arrears_on(n, n->accelerated_on, LOAN_NEVER - 1).since;
+    int32_t first = note_arrears_on_day(n, n->accelerated_on, LOAN_NEVER - 1).since;
     for (size_t i = 0; i < notices->n; i++) {
         const struct loan_entry *e = notices->list[i];
         const int32_t            day =

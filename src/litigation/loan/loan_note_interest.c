@@ -16,9 +16,9 @@ static int32_t end_day_of_timeline_period(const struct value_timeline *h, size_t
                : latest_day;
 }
 
-int64_t note_accrue_interest(const struct value_timeline *principal,
-                             const struct value_timeline *rates, int32_t from, int32_t to,
-                             int year_days)
+int64_t note_interest_between_days(const struct value_timeline *principal,
+                                   const struct value_timeline *rates, int32_t from, int32_t to,
+                                   int year_days)
 {
     exact sum = 0;
     for (int32_t day = from, next = to; day < to; day = next) {
@@ -34,7 +34,7 @@ static int64_t interest_for_period(const struct value_timeline *base,
                                    const struct value_timeline *rates, int32_t from, int32_t to,
                                    struct day_count_convention convention)
 {
-    return note_accrue_interest(
+    return note_interest_between_days(
         base, rates, from, to,
         claim_days_per_year(convention.day_base, convention.by_months, to - from));
 }

@@ -107,9 +107,9 @@ static int64_t sum_principal(const struct loan_instalment *rows, size_t n)
     return sum;
 }
 
-/* Drops the old instalments that are due after the new plan's date. Also lists the days on which
- * the new plan's first interest period may start: the last remaining interest date, the plan's own
- * date, and each dropped interest date. */
+/* Drops the old instalments that are due after the new plan's date. Also lists the possible start
+ * days of the new plan's first interest period. These are the new plan's date, and the interest due
+ * dates of the last kept instalment and of the dropped ones. */
 static enum gz_err drop_superseded_instalments(struct loan_calculation *c, struct loan_note *n,
                                                struct loan_repayment_plan *plan)
 {

@@ -46,8 +46,8 @@ static int compare_loan_sums(const struct loan_sums *a, const struct loan_sums *
     return memcmp(a, b, sizeof *a);
 }
 
-static int compare_day_and_sums(const struct repayment_for_duplicate_check *x,
-                                const struct repayment_for_duplicate_check *y)
+static int compare_day_and_amounts(const struct repayment_for_duplicate_check *x,
+                                   const struct repayment_for_duplicate_check *y)
 {
     const int order = compare_int64(x->entry->day, y->entry->day);
     return order != 0 ? order : compare_loan_sums(&x->sums, &y->sums);
@@ -65,7 +65,7 @@ static int compare_by_transaction_number(const void *a, const void *b)
     return break_tie_by_record_order(bytes_cmp(x->transaction_no, y->transaction_no), x, y);
 }
 
-static int compare_by_transaction_and_sums(const void *a, const void *b)
+static int compare_by_transaction_and_amounts(const void *a, const void *b)
 {
     const struct repayment_for_duplicate_check *x = a, *y = b;
     const int order = bytes_cmp(x->transaction_no, y->transaction_no);
@@ -73,17 +73,17 @@ static int compare_by_transaction_and_sums(const void *a, const void *b)
                                      y);
 }
 
-static int compare_by_transaction_day_sums(const void *a, const void *b)
+static int compare_by_transaction_day_and_amounts(const void *a, const void *b)
 {
     const struct repayment_for_duplicate_check *x = a, *y = b;
     const int order = bytes_cmp(x->transaction_no, y->transaction_no);
-    return break_tie_by_record_order(order != 0 ? order : compare_day_and_sums(x, y), x, y);
+    return break_tie_by_record_order(order != 0 ? order : compare_day_and_amounts(x, y), x, y);
 }
 
-static int compare_by_day_sums_balance(const void *a, const void *b)
+static int compare_by_day_amounts_and_balance(const void *a, const void *b)
 {
     const struct repayment_for_duplicate_check *x = a, *y = b;
-    const int                                   order = compare_day_and_sums(x, y);
+    const int                                   order = compare_day_and_amounts(x, y);
     return order != 0 ? order : compare_int64(x->balance, y->balance);
 }
 
@@ -144,15 +144,15 @@ static void report_reused_transaction_numbers(struct loan_calculation           
     }
 }
 
-struct duplicate_repayment_candidate_count {
+struct same_balance_repayment_counts {
     size_t all, without_transaction_no;
 };
 
 /* Counts the repayments at the start of the list that state this remaining balance. */
-static struct duplicate_repayment_candidate_count count_leading_payments_with_same_balance(
+static struct same_balance_repayment_counts count_leading_payments_with_same_balance(
     const struct repayment_for_duplicate_check *list, size_t n, int64_t balance)
 {
-    struct duplicate_repayment_candidate_count count = {0};
+    struct same_balance_repayment_counts count = {0};
     for (; count.all < n && list[count.all].balance == balance; count.all++)
         count.without_transaction_no += list[count.all].transaction_no.n == 0;
     return count;
@@ -165,14 +165,14 @@ static void report_duplicates_among_equal_payments(struct loan_calculation      
                                                    const struct repayment_for_duplicate_check *list,
                                                    size_t                                      n)
 {
-    const struct duplicate_repayment_candidate_count without =
+    const struct same_balance_repayment_counts without =
         count_leading_payments_with_same_balance(list, n, -1);
-    struct duplicate_repayment_candidate_count any = {.all = n};
+    struct same_balance_repayment_counts any = {.all = n};
     for (size_t i = 0; i < n; i++) any.without_transaction_no += list[i].transaction_no.n == 0;
     for (size_t i = 0; i < n;) {
-        const struct duplicate_repayment_candidate_count same =
+        const struct same_balance_repayment_counts same =
             count_leading_payments_with_same_balance(list + i, n - i, list[i].balance);
-        struct duplicate_repayment_candidate_count like = {
+        struct same_balance_repayment_counts like = {
             same.all + without.all, same.without_transaction_no + without.without_transaction_no};
         if (list[i].balance < 0) like = any;
         for (const size_t end = i + same.all; i < end; i++)
@@ -184,9 +184,9 @@ static void report_duplicates_among_equal_payments(struct loan_calculation      
 static void report_possible_duplicate_payments(struct loan_calculation                     *c,
                                                const struct repayments_for_duplicate_check *p)
 {
-    sort_payments(p, compare_by_day_sums_balance);
+    sort_payments(p, compare_by_day_amounts_and_balance);
     for (size_t first = 0, end = 0; first < p->n; first = end) {
-        while (end < p->n && compare_day_and_sums(&p->list[first], &p->list[end]) == 0) end++;
+        while (end < p->n && compare_day_and_amounts(&p->list[first], &p->list[end]) == 0) end++;
         report_duplicates_among_equal_payments(c, p->list + first, end - first);
     }
 }
@@ -219,10 +219,10 @@ static void apply_payment_reversals(struct loan_calculation                     
 {
     size_t first = 0, end = 0;
     if (reversals->n == 0) return;
-    sort_payments(reversals, compare_by_transaction_and_sums);
+    sort_payments(reversals, compare_by_transaction_and_amounts);
     remove_duplicate_payments(c, reversals);
     sort_payments(reversals, compare_by_transaction_number);
-    sort_payments(p, compare_by_transaction_day_sums);
+    sort_payments(p, compare_by_transaction_day_and_amounts);
     for (const struct repayment_for_duplicate_check *r = reversals->list;
          r < reversals->list + reversals->n; r++) {
         while (first < p->n && bytes_cmp(p->list[first].transaction_no, r->transaction_no) < 0)
@@ -261,7 +261,7 @@ static enum gz_err filter_out_duplicate_and_reversed_payments(
             add_payment_to_list(c, e, LOAN_REVERSES, &reversals);
         else add_payment_to_list(c, e, LOAN_TRANSACTION_NO, &p);
     }
-    sort_payments(&p, compare_by_transaction_day_sums);
+    sort_payments(&p, compare_by_transaction_day_and_amounts);
     remove_duplicate_payments(c, &p);
     report_reused_transaction_numbers(c, &p);
     report_possible_duplicate_payments(c, &p);

@@ -93,8 +93,7 @@ struct completeness_check_state {
     struct loan_records_completeness      *out;
 };
 
-static size_t number_record_group_with_main_as_zero(const struct completeness_check_state *c,
-                                                    size_t                                 index)
+static size_t group_index_to_group_number(const struct completeness_check_state *c, size_t index)
 {
     return index == c->main_group_index ? 0 : index + (index < c->main_group_index);
 }
@@ -125,8 +124,8 @@ static void sort_suit_records_by_group(struct completeness_check_state *c)
     for (const struct loan_record_at_court *l = c->input->records; l < end; l++) {
         const size_t position = find_record_group_index(c->groups, l->group_handle);
         if (position < c->groups->n)
-            c->sorted_records[c->n++] = (struct record_with_group_number){
-                number_record_group_with_main_as_zero(c, position), l};
+            c->sorted_records[c->n++] =
+                (struct record_with_group_number){group_index_to_group_number(c, position), l};
     }
     qsort(c->sorted_records, c->n, sizeof *c->sorted_records, compare_records_by_group_seq);
 }
@@ -149,7 +148,7 @@ static size_t first_record_at_or_after(const struct completeness_check_state *c,
 static void find_last_record_received_without_gap(const struct completeness_check_state *c)
 {
     for (size_t m = 0; m < c->groups->n; m++) {
-        const size_t joined = number_record_group_with_main_as_zero(c, m);
+        const size_t joined = group_index_to_group_number(c, m);
         uint64_t    *last = &c->groups->all[m].delivered_until_seq;
         for (size_t i = first_record_at_or_after(c, joined, 0);
              i < c->n && c->sorted_records[i].group_number == joined; i++)
@@ -192,8 +191,8 @@ static void add_affected_record_range_to_result(struct loan_records_completeness
 /* What the bank has declared to be the last record in one group of a loan's records. */
 struct last_record_declared_by_bank {
     uint64_t last_seq; /* the number that the bank has declared for the loan's last record */
-    /* The number of a loan record whose copy at the court has another hash than the bank has
-     * declared for it. */
+    /* The sequence number of a record whose hash at the court differs from the hash that the bank
+     * declared. */
     uint64_t mismatched_seq;
 };
 
@@ -206,7 +205,7 @@ static void collect_last_records_declared_by_bank(
          pop_newest_record_id_and_hash_from_text(&rest, &named) == GZ_OK;) {
         const size_t position = find_record_group_index(c->groups, bytes_str(named.group_id));
         if (position == c->groups->n) continue;
-        const size_t joined = number_record_group_with_main_as_zero(c, position),
+        const size_t joined = group_index_to_group_number(c, position),
                      at = first_record_at_or_after(c, joined, named.seq);
         if (named.seq > last_record_by_group[joined].last_seq)
             last_record_by_group[joined].last_seq = named.seq;
@@ -243,7 +242,7 @@ static void list_missing_record_numbers(const struct completeness_check_state *c
     }
 }
 
-static bool can_read_bank_list_of_newest_record_ids(
+static bool is_newest_records_statement_readable(
     const struct loan_record_at_court *last_records_list)
 {
     struct newest_loan_record_id_and_hash named;
@@ -253,26 +252,24 @@ static bool can_read_bank_list_of_newest_record_ids(
     return e == GZ_MISSING && !last_records_list->hides_listed_groups;
 }
 
-/* Whether the bank has failed to declare where the loan's records end. The records may be split
- * into separately numbered groups, and its newest declaration must name the last record of each.
- * Also true if the maximum number of groups is reached, because further groups may have been left
- * out. */
+/* Whether the bank has failed to state which of the loan's records are the newest. A loan may have
+ * several separately numbered groups of records, and the bank's latest statement must cover each.
+ * Also true at the maximum number of groups, because there may be more that were not counted. */
 static bool bank_did_not_declare_where_records_end(const struct completeness_check_state *c)
 {
     if (c->last_records_list == NULL || c->groups->n == CHAIN_MATTERS_MAX) return true;
     for (size_t i = 0; i < c->groups->n; i++)
         if (!declares_last_record_of_group(c->last_records_list, &c->groups->all[i]))
-            return can_read_bank_list_of_newest_record_ids(c->last_records_list);
+            return is_newest_records_statement_readable(c->last_records_list);
     return false;
 }
 
-/* Whether the bank has withheld a field of this record that the court needs. A record in which the
- * bank declares the IDs of the loan's newest records must be fully readable even if it is outdated,
- * because it may name a record that the bank has since omitted. */
+/* Whether the bank has hidden a field of this record that the court needs. The bank's statements of
+ * which records are the newest must be fully readable, even old ones, because they may reveal an
+ * omitted record. */
 static bool record_hides_required_field(const struct loan_record_at_court *l)
 {
-    if (l->role == COURT_RECORD_LAST_RECORDS_LIST)
-        return !can_read_bank_list_of_newest_record_ids(l);
+    if (l->role == COURT_RECORD_LAST_RECORDS_LIST) return !is_newest_records_statement_readable(l);
     if (l->role != COURT_RECORD_AFFECTS_CLAIM) return false;
     const uint64_t needed = loan_kinds[l->kind].required_fields |
                             (l->must_disclose_new_value ? LOAN_FIELD_BIT(LOAN_VALUE) : 0);
@@ -308,10 +305,9 @@ static void add_period_without_records(struct loan_records_completeness *s, stru
         (struct period_without_records){from, to, (int)(date_to_days(to) - date_to_days(from))};
 }
 
-/* A loan's records may be split over several groups, and the main group must list the other groups.
- * This tracks which groups have a contract or drawdown in evidence, and which of those the main
- * group has listed so far. */
-struct main_record_group_coverage_state {
+/* Tracks whether a loan's main group of records names all the loan's other record groups that have
+ * a contract or drawdown in evidence. */
+struct record_group_listing_tracker {
     enum { GROUP_NOT_SEEN, GROUP_UNLISTED, GROUP_LISTED } group_listing[CHAIN_MATTERS_MAX];
     size_t unlisted_groups_n;
     bool   has_contract_or_drawdown;
@@ -319,14 +315,13 @@ struct main_record_group_coverage_state {
 
 /* Whether this record proves that the bank has omitted no earlier record of the loan. Call this for
  * each record, oldest first.
- * A loan's records may be split into several groups, and only the main group's records give this
- * proof. They do so only once that group contains the contract and drawdowns, or names the groups
- * that do. Otherwise the bank could later declare any group with many records to be the main
- * one. */
-static bool record_proves_none_omitted_earlier(const struct completeness_check_state   *c,
-                                               const struct loan_record_at_court       *l,
-                                               size_t                                   group_index,
-                                               struct main_record_group_coverage_state *t)
+ * A loan's records may form several numbered groups, and only records of the main group count as
+ * proof. The main group must already contain the contract and drawdowns, or name the groups that
+ * do. Otherwise the bank could later pass off any large group as the main one. */
+static bool record_proves_none_omitted_earlier(const struct completeness_check_state *c,
+                                               const struct loan_record_at_court     *l,
+                                               size_t                                 group_index,
+                                               struct record_group_listing_tracker   *t)
 {
     struct newest_loan_record_id_and_hash named;
     const bool                            is_loan =
@@ -353,8 +348,8 @@ static bool record_proves_none_omitted_earlier(const struct completeness_check_s
  * so by date. */
 static void list_periods_without_records(const struct completeness_check_state *c)
 {
-    struct main_record_group_coverage_state ties = {0};
-    struct date                             before = c->out->default_on = c->input->default_on;
+    struct record_group_listing_tracker ties = {0};
+    struct date                         before = c->out->default_on = c->input->default_on;
     for (const struct loan_record_at_court *l = c->input->records;
          l < c->input->records + c->input->records_n; l++) {
         const size_t position = find_record_group_index(c->groups, l->group_handle);

@@ -29,24 +29,24 @@ struct loan_record_at_court {
     bool         is_delivered; /* the bank has delivered the record to the court */
     bool         is_evidence;  /* a party has submitted the record as evidence */
     bool         has_undelivered_correction;
-    /* Set only in a record that declares where the loan's records end. If they are split into
-     * several separately numbered groups, it lists each other group's last record. */
+    /* Set only in a record that states which of the loan's records are the newest. It lists the
+     * last record of each of the loan's other separately numbered groups. */
     struct bytes listed_groups;
-    /* This record declares where the loan's records end, but the bank may have withheld part of
-     * that declaration from the court. */
+    /* This record states which of the loan's records are the newest, but the court may not have
+     * been shown all of that statement. */
     bool         hides_listed_groups;
 };
 
 struct loan_record_group {
     char     handle[ENTRY_MATTER_SIZE + 1];
-    /* This group of the loan's records has one that affects the claim and is in evidence. */
+    /* A party has submitted as evidence a record of this group that affects the claim. */
     bool     is_in_evidence;
     /* The court has these loan records without a gap up to this sequence number */
     uint64_t delivered_until_seq;
 };
-/* A loan's records may be split into separately numbered groups. These are the groups of the sued
- * loan: those with a record in evidence that affects the claim, and those that the bank has
- * declared to belong with them. Empty unless a contract is in evidence. */
+/* The separately numbered groups of records that make up the sued loan. A group is included if a
+ * record of it that affects the claim is in evidence, or if the bank has declared it part of the
+ * loan. Empty unless a contract is in evidence. */
 struct loan_record_groups {
     size_t                   n;
     struct loan_record_group all[CHAIN_MATTERS_MAX];

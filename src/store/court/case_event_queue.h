@@ -26,9 +26,9 @@ enum gz_err case_event_enqueue(struct db *db, const struct new_case_system_event
 /* Reports whether any event is queued for the filing with this receipt ID. If so, later events for
  * that filing must be queued too, to keep their order. */
 enum gz_err case_event_is_queued_for_receipt_id(struct db *db, struct bytes receipt_id, bool *out);
-/* Returns the oldest queued event that can now be applied. That is so if its filing exists and has
- * a case number, or gets one from this event. It is also so if its case has been linked to a suit
- * that was resubmitted after a database restore. GZ_MISSING: there is none. */
+/* Returns the oldest queued event whose case is now known. Either its filing exists and has a case
+ * number (possibly from this event), or its case was linked to a suit resubmitted after a database
+ * restore. GZ_MISSING: there is none. */
 enum gz_err case_event_get_next_ready_to_apply(struct db *db, struct queued_case_system_event *out);
 /* Removes an event from the queue. Requires a transaction. */
 enum gz_err case_event_dequeue(struct db *db, uint64_t seq);

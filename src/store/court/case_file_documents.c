@@ -48,7 +48,8 @@ enum gz_err case_file_list_find_suit_needing_update(struct db *db, int64_t now_m
     return DB_VALUE(filed_id, db, sql, now_ms);
 }
 
-enum gz_err mark_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3)
+enum gz_err mark_document_as_from_case_system(struct db *db, int64_t filed_id,
+                                              const struct hash *sm3)
 {
     return DB_RUN(db,
                   "INSERT INTO fetched_paper (filed_id, sm3) VALUES (?, ?) ON CONFLICT DO NOTHING",
@@ -75,7 +76,8 @@ enum gz_err case_file_item_row_add(struct db *db, const struct case_file_item_ro
                   BLOB(name));
 }
 
-enum gz_err case_file_item_row_set_flags(struct db *db, const struct case_file_item_row *r)
+enum gz_err case_file_item_set_restricted_and_struck(struct db                       *db,
+                                                     const struct case_file_item_row *r)
 {
     static const char sql[] =
         "UPDATE file_item SET is_restricted = ?1, is_struck = ?2, lacks_mark = CASE"
@@ -86,7 +88,7 @@ enum gz_err case_file_item_row_set_flags(struct db *db, const struct case_file_i
     return DB_RUN(db, sql, r->is_restricted, r->is_struck_out, r->filed_id, r->number);
 }
 
-enum gz_err case_file_item_confirm_access_restricted(struct db *db, int64_t filed_id,
+enum gz_err case_file_item_clear_pending_restriction(struct db *db, int64_t filed_id,
                                                      int64_t number)
 {
     static const char sql[] =
@@ -216,8 +218,8 @@ enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
     return GZ_OK;
 }
 
-enum gz_err list_all_suits_awaiting_import(struct db *db, pending_manual_import_visitor visit,
-                                           void *ctx)
+enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
+                                                  pending_manual_import_visitor visit, void *ctx)
 {
     DB_QUERY(q, db, SELECT_IMPORTS_DUE("0") " ORDER BY f.court");
     DB_EACH_ROW(q) {

@@ -44,7 +44,7 @@ struct case_file_list_change_counts {
 enum gz_err case_file_list_create_for_suit(struct db *db, int64_t filed_id);
 /* Marks the suit's file list as out of date, if the suit has one. */
 enum gz_err case_file_list_mark_outdated(struct db *db, int64_t filed_id);
-/* Reads the change counts of a suit's file list. GZ_MISSING: the suit has no file list. */
+/* Reads the counters that show if a suit's list of documents is stale. GZ_MISSING: no list. */
 enum gz_err case_file_list_get_change_counts(struct db *db, int64_t filed_id,
                                              struct case_file_list_change_counts *out);
 enum gz_err case_file_list_mark_up_to_date(struct db *db, int64_t filed_id,
@@ -58,7 +58,8 @@ enum gz_err case_file_list_find_suit_needing_update(struct db *db, int64_t now_m
 
 /* Records that a document came from the courts' case system, so that it is never listed in the case
  * file. */
-enum gz_err mark_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3);
+enum gz_err mark_document_as_from_case_system(struct db *db, int64_t filed_id,
+                                              const struct hash *sm3);
 enum gz_err is_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3,
                                          bool *out);
 
@@ -67,10 +68,11 @@ enum gz_err case_file_item_row_add(struct db *db, const struct case_file_item_ro
 /* Stores whether the document is access-restricted or struck out. If it is newly restricted and the
  * courts' case system may already have a copy (sent, imported, downloaded or being sent),
  * is_restriction_pending is set. */
-enum gz_err case_file_item_row_set_flags(struct db *db, const struct case_file_item_row *r);
+enum gz_err case_file_item_set_restricted_and_struck(struct db                       *db,
+                                                     const struct case_file_item_row *r);
 /* Records that a clerk has restricted access to the document in the case system too. GZ_MISSING: no
  * restriction was pending. */
-enum gz_err case_file_item_confirm_access_restricted(struct db *db, int64_t filed_id,
+enum gz_err case_file_item_clear_pending_restriction(struct db *db, int64_t filed_id,
                                                      int64_t number);
 enum gz_err case_file_has_pending_access_restriction(struct db *db, int64_t filed_id, bool *out);
 
@@ -117,8 +119,8 @@ enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
                                               pending_manual_import_visitor visit, void *ctx);
 /* Visits all suits with documents to import by hand, court by court, leaving document_count at
  * 0. */
-enum gz_err list_all_suits_awaiting_import(struct db *db, pending_manual_import_visitor visit,
-                                           void *ctx);
+enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
+                                                  pending_manual_import_visitor visit, void *ctx);
 /* Returns since when a suit has had documents to import by hand. GZ_MISSING: it has none. */
 enum gz_err case_file_get_time_manual_import_became_due(struct db *db, int64_t filed_id,
                                                         int64_t *since_ms);

@@ -8,9 +8,8 @@ struct case_system_queued_suit {
     bool     is_received; /* The case system has received the suit. */
     uint64_t tries;
     int64_t  next_ms; /* When to send the suit, or to ask for its case number. */
-    /* On approving the suit, the clerk was warned that it may repeat a case that was lost in a
-     * database restore. This is the number of the newest case system event that the warning took
-     * into account. */
+    /* The clerk who approved the suit was warned that it may duplicate a case lost in a database
+     * restore. The warning covered the case system's events up to this number. */
     uint64_t last_warned_event_seq;
 };
 /* Adds a suit to the queue for the case system, or replaces its entry. Requires a transaction. */

@@ -14,7 +14,7 @@ struct unfetched_document {
     /* The document's ID in the case system; "" if that ID is unusable. */
     char    case_system_id[UNFETCHED_NUMBER_MAX + 1];
     char    slot[UNFETCHED_WORD_MAX + 1], name[UNFETCHED_NAME_MAX + sizeof ".pdf"];
-    /* The kind of decision, as in a court.decision record; "" if the document is no decision. */
+    /* Which kind of court decision the document is, or "" if it is not a decision. */
     char    decision_kind[UNFETCHED_WORD_MAX + 1];
     int64_t next_ms;
 };

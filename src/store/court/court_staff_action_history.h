@@ -41,9 +41,8 @@ enum gz_err filing_set_last_handling_clerk(struct db *db, int64_t filed_id, stru
 enum gz_err filing_get_last_handling_clerk(struct db *db, int64_t filed_id, struct bytes court,
                                            struct buf *clerk_name);
 
-/* Appends the name of the court's staff member who acted at at_ms, according to the audit trail.
- * Prefers an action on the filing with this reference. Otherwise it takes any action at that time,
- * such as a ruling on a follow-up filing, which also appears in the docket. GZ_MISSING: nobody
- * acted then. */
+/* Appends the name of the court staff member who acted at at_ms, according to the audit trail. An
+ * action on the filing with this reference is preferred to other actions at that time, such as on
+ * its follow-up filings. GZ_MISSING: nobody acted then. */
 enum gz_err court_action_find_actor_name(struct db *db, struct bytes filing_reference,
                                          int64_t at_ms, struct buf *actor_name);

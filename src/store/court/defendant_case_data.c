@@ -56,8 +56,8 @@ enum gz_err count_changes_to_defendants_of_suit(struct db *db, int64_t filed_id,
     return GZ_OK;
 }
 
-enum gz_err list_change_counts_of_defendants_in_court(struct db *db, struct bytes court,
-                                                      struct buf *out)
+enum gz_err list_defendant_change_counts_for_court(struct db *db, struct bytes court,
+                                                   struct buf *out)
 {
     static const char sql[] =
         "SELECT p.filed_id, p.changes FROM filed f INDEXED BY filed_listed CROSS JOIN party_state p"
@@ -65,8 +65,7 @@ enum gz_err list_change_counts_of_defendants_in_court(struct db *db, struct byte
         " AND p.filed_id = f.id ORDER BY f.id, p.place";
     DB_QUERY(q, db, sql, court, COURT_ACCEPTED, COURT_CONCLUDED);
     DB_EACH_ROW(q) {
-        const struct count_of_changes_to_suit_defendant one = {column_i64(&q, 0),
-                                                               column_i64(&q, 1)};
+        const struct defendant_change_count one = {column_i64(&q, 0), column_i64(&q, 1)};
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     return GZ_OK;
@@ -85,9 +84,9 @@ enum gz_err defendant_document_put(struct db *db, struct defendant_row_key key,
                               " DO UPDATE SET ruling = excluded.ruling, sent_ms = excluded.sent_ms,"
                               " removed_ms = excluded.removed_ms, sealed = excluded.sealed,"
                               " is_late = excluded.is_late";
-    /* A defendant's address notices, settlement documents and appeals were added to the schema
-     * later. Each is therefore stored with the document kind "request", plus a flag column that
-     * gives its real kind (see schema_party_addresses). */
+    /* The `kind` column has no values for address notices, settlement documents and appeals. They
+     * are stored as "request", with a flag column for the real kind (see
+     * schema_party_addresses). */
     const bool        is_address = row->document.kind == PARTY_PAPER_ADDRESS;
     const bool        is_settlement = row->document.kind == PARTY_PAPER_SETTLEMENT;
     const bool        is_appeal = row->document.kind == PARTY_PAPER_APPEAL;

@@ -27,14 +27,14 @@ enum gz_err defendant_set_evidence_deadline(struct db *db, struct defendant_row_
 /* Returns a counter, initially 0, that grows with every change to the suit's defendants and their
  * agents. */
 enum gz_err count_changes_to_defendants_of_suit(struct db *db, int64_t filed_id, int64_t *out);
-struct count_of_changes_to_suit_defendant {
+struct defendant_change_count {
     int64_t filed_id, changes;
 };
-/* Appends to `out` one struct count_of_changes_to_suit_defendant for each defendant whose data has
- * changed, in all registered suits of the court, ordered by suit ID. The filings' large JSON
- * columns are not read. */
-enum gz_err list_change_counts_of_defendants_in_court(struct db *db, struct bytes court,
-                                                      struct buf *out);
+/* Appends to `out` one struct defendant_change_count for each defendant whose data has changed, in
+ * all registered suits of the court, ordered by suit ID. The filings' large JSON columns are not
+ * read. */
+enum gz_err list_defendant_change_counts_for_court(struct db *db, struct bytes court,
+                                                   struct buf *out);
 
 struct defendant_document_row {
     /* The document's SM3 digest is stored with its upload and not in this row. document.is_sent is

@@ -20,10 +20,10 @@ struct duplicate_suit_hash {
 enum gz_err duplicate_suit_hashes_replace(struct db *db, int64_t filed_id,
                                           enum duplicate_suit_hash_role     role,
                                           const struct duplicate_suit_hash *hashes, size_t n);
-/* An SQL condition that holds if the suit f has no dismissal in force. A dismissal does not change
- * the suit's state, so the condition searches the docket in the status JSON. Every dismissal
- * ("code":"dismissed") must be matched by an entry that strikes out a dismissal
- * ("result":"dismissed"). Both are counted with replace(), which adds one character per match. */
+/* An SQL condition: the suit f has no dismissal in force. The suit's state does not show
+ * dismissals, so this searches the docket's JSON. It compares the number of dismissals
+ * ("code":"dismissed") with the number of entries that cancel one ("result":"dismissed"). Each is
+ * counted by how much replace() lengthens the text. */
 #define SUIT_NOT_DISMISSED                                                                         \
     " (instr(f.status, '\"code\":\"dismissed\"') = 0"                                              \
     " OR length(replace(f.status, '\"code\":\"dismissed\"', '\"code\":\"dismissed\"+'))"           \

@@ -76,7 +76,7 @@ enum gz_err upload_link_to_filing(struct db *db, int64_t upload_id, int64_t file
     return DB_RUN(db, sql, upload_id, filed_id);
 }
 
-enum gz_err upload_uses_vault_file(struct db *db, const char *file_name, bool *is_used)
+enum gz_err upload_uses_encrypted_file(struct db *db, const char *file_name, bool *is_used)
 {
     return DB_HAS_ROW(is_used, db, "SELECT 1 FROM upload WHERE blob = ?", file_name);
 }

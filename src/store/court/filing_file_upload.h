@@ -32,7 +32,7 @@ enum gz_err upload_put(struct db *db, struct upload *u);
 /* Links the upload to a filing, so that it never expires. Requires a transaction. */
 enum gz_err upload_link_to_filing(struct db *db, int64_t upload_id, int64_t filed_id);
 /* Reports whether any upload uses this encrypted file, for the clean-up of orphaned files. */
-enum gz_err upload_uses_vault_file(struct db *db, const char *file_name, bool *is_used);
+enum gz_err upload_uses_encrypted_file(struct db *db, const char *file_name, bool *is_used);
 /* Deletes and returns one upload that belongs to no filing and was last touched before before_ms.
  * GZ_MISSING: none is left. Requires a transaction. */
 enum gz_err upload_delete_one_expired(struct db *db, int64_t before_ms, struct upload *out);

@@ -241,7 +241,8 @@ enum gz_err filing_row_find_past_review_deadline(struct db *db, int64_t day, str
     return read_filing_row(&q, out);
 }
 
-enum gz_err filing_row_newest_before(struct db *db, int64_t before_ms, struct filing_row *out)
+enum gz_err filing_row_newest_received_before(struct db *db, int64_t before_ms,
+                                              struct filing_row *out)
 {
     DB_FIRST_ROW(q, db,
                  "SELECT " COLUMNS " FROM filed WHERE received_ms < ? ORDER BY id DESC LIMIT 1",

@@ -60,14 +60,14 @@ enum gz_err filing_row_list_in_state(struct db *db, struct bytes court,
 /* Visits a court's filings that a clerk has ever referred to a judge. */
 enum gz_err filing_row_list_referred_to_judge(struct db *db, struct bytes court,
                                               filing_row_visitor visit, void *ctx);
-/* Returns an unapproved suit whose review deadline is `day` or earlier. It skips suits that a
- * restore left in doubt: those with lost docket entries (lost_docket_entry.h) and those that may be
- * the resubmission of an already registered case (case_lost_in_restore.h). GZ_MISSING: there is
+/* Returns an unapproved suit whose review deadline is `day` or earlier. It skips suits that lost
+ * docket entries in a database restore, or that may repeat a case lost in one. GZ_MISSING: there is
  * none. */
 enum gz_err filing_row_find_past_review_deadline(struct db *db, int64_t day,
                                                  struct filing_row *out);
 /* Returns the newest filing received before before_ms. GZ_MISSING: there is none. */
-enum gz_err filing_row_newest_before(struct db *db, int64_t before_ms, struct filing_row *out);
+enum gz_err filing_row_newest_received_before(struct db *db, int64_t before_ms,
+                                              struct filing_row *out);
 /* Visits the filings with this reference. Different filers may use the same reference. */
 enum gz_err filing_row_list_by_reference(struct db *db, struct bytes reference,
                                          filing_row_visitor visit, void *ctx);

@@ -25,14 +25,14 @@ enum gz_err loan_evidence_batch_count(struct db *db, int64_t filed_id, int64_t *
 enum gz_err loan_evidence_batch_exists_for_zip(struct db *db, int64_t filed_id, int64_t upload_id,
                                                bool *out);
 
-/* The outcome of the last completeness check of the loan records that the bank has sent for a suit.
- * The check compares them with the suit's docket. */
+/* The outcome of the last check of whether the bank has sent the court all records of a sued loan.
+ * The check compares the records with the suit's docket. */
 struct loan_records_completeness_check {
     int64_t  filed_id;
     /* Whether the records are complete (enum loan_records_completeness_verdict). */
     int      verdict;
-    /* The suit's change number at the last completeness check; 0 if a new check is due, for example
-     * because more loan records have arrived. */
+    /* A counter that shows whether the suit has changed since its loan records were last checked
+     * for gaps. 0 forces a new check, as when more records have arrived. */
     uint64_t change_number;
 };
 /* Reads the outcome of the last check of whether the bank has sent all records of a suit's loan.

@@ -43,7 +43,7 @@ enum gz_err party_sign_in_tickets_delete_old(struct db *db, int64_t before_ms)
     return DB_RUN(db, "DELETE FROM party_ticket WHERE issued_ms < ?", before_ms);
 }
 
-enum gz_err party_access_code_get(struct db *db, const struct person_in_case_key *key,
+enum gz_err party_access_code_get(struct db *db, const struct case_id_and_person_hash *key,
                                   struct party_access_code *out)
 {
     DB_FIRST_ROW(q, db, "SELECT hash, wrong_codes FROM party_code" OF_PERSON, key->filed_id,
@@ -52,7 +52,7 @@ enum gz_err party_access_code_get(struct db *db, const struct person_in_case_key
     return column_hash(&q, 0, out->hash.b);
 }
 
-enum gz_err party_access_code_set(struct db *db, const struct person_in_case_key *key,
+enum gz_err party_access_code_set(struct db *db, const struct case_id_and_person_hash *key,
                                   const struct party_access_code *code)
 {
     static const char sql[] =
@@ -63,7 +63,7 @@ enum gz_err party_access_code_set(struct db *db, const struct person_in_case_key
                   BLOB(BYTES_OF(code->hash.b)), code->failed_attempts);
 }
 
-enum gz_err party_case_session_set(struct db *db, const struct person_in_case_key *key,
+enum gz_err party_case_session_set(struct db *db, const struct case_id_and_person_hash *key,
                                    int64_t session_id, struct bytes encrypted_data)
 {
     static const char sql[] =
@@ -82,7 +82,7 @@ enum gz_err party_case_session_get(struct db *db, int64_t session_id, int64_t *f
     return buf_add(encrypted_data, column_bytes(&q, 1));
 }
 
-enum gz_err party_case_session_end(struct db *db, const struct person_in_case_key *key)
+enum gz_err party_case_session_end(struct db *db, const struct case_id_and_person_hash *key)
 {
     return DB_RUN(db, "DELETE FROM party_visit" OF_PERSON, key->filed_id,
                   BLOB(BYTES_OF(key->person.b)));

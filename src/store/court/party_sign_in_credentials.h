@@ -20,7 +20,7 @@ enum gz_err party_sign_in_ticket_get(struct db *db, const struct hash *ticket, i
 enum gz_err party_sign_in_ticket_consume(struct db *db, const struct hash *ticket);
 enum gz_err party_sign_in_tickets_delete_old(struct db *db, int64_t before_ms);
 
-struct person_in_case_key {
+struct case_id_and_person_hash {
     int64_t     filed_id;
     struct hash person;
 };
@@ -28,14 +28,14 @@ struct party_access_code {
     struct hash hash;
     int         failed_attempts;
 };
-enum gz_err party_access_code_get(struct db *db, const struct person_in_case_key *key,
+enum gz_err party_access_code_get(struct db *db, const struct case_id_and_person_hash *key,
                                   struct party_access_code *out);
-enum gz_err party_access_code_set(struct db *db, const struct person_in_case_key *key,
+enum gz_err party_access_code_set(struct db *db, const struct case_id_and_person_hash *key,
                                   const struct party_access_code *code);
 
 /* Stores a person's sign-in session for a case, replacing any earlier one. */
-enum gz_err party_case_session_set(struct db *db, const struct person_in_case_key *key,
+enum gz_err party_case_session_set(struct db *db, const struct case_id_and_person_hash *key,
                                    int64_t session_id, struct bytes encrypted_data);
 enum gz_err party_case_session_get(struct db *db, int64_t session_id, int64_t *filed_id,
                                    struct buf *encrypted_data);
-enum gz_err party_case_session_end(struct db *db, const struct person_in_case_key *key);
+enum gz_err party_case_session_end(struct db *db, const struct case_id_and_person_hash *key);

@@ -35,8 +35,7 @@ enum gz_err suit_evidence_get_discrepancies(struct db *db, int64_t filed_id, int
     return buf_add(discrepancies, column_bytes(&q, 0));
 }
 
-enum gz_err next_suit_changed_after_change_number(struct db *db, uint64_t *change_number,
-                                                  int64_t *filed_id)
+enum gz_err next_changed_suit_id(struct db *db, uint64_t *change_number, int64_t *filed_id)
 {
     static const char sql[] =
         "SELECT id, place FROM filed WHERE place > ? AND about_id IS NULL ORDER BY place LIMIT 1";
@@ -76,7 +75,7 @@ enum gz_err find_duplicate_suit_for_same_loan(struct db *db, int64_t filed_id,
     return column_text(&q, 1, out->court, sizeof out->court);
 }
 
-enum gz_err suit_evidence_comparison_cache_key(struct db *db, int64_t filed_id, struct buf *out)
+enum gz_err build_cache_key_of_suit_evidence_check(struct db *db, int64_t filed_id, struct buf *out)
 {
     struct duplicate_suit twin;
     DB_QUERY(q, db, "SELECT changes || open FROM compared_suit WHERE filed_id = ?", filed_id);

@@ -6,7 +6,7 @@
 
 struct suit_evidence_comparison_row {
     int64_t      filed_id;
-    /* How often the suit had changed when it was compared with its evidence. */
+    /* The suit's change counter at the time when it was compared with its evidence. */
     int64_t      change_count;
     /* The unresolved discrepancies between the suit and its evidence, as JSON without personal
      * data. */
@@ -19,14 +19,12 @@ enum gz_err suit_evidence_comparison_store(struct db                            
                                            const struct suit_evidence_comparison_row *s,
                                            struct bytes loan_number_hashes);
 /* Appends the unresolved discrepancies between a suit and its evidence to *discrepancies.
- * GZ_MISSING: no comparison is stored for the version of the suit that `change_count`
- * identifies. */
+ * GZ_MISSING: no comparison is stored, or it was made at another `change_count` of the suit. */
 enum gz_err suit_evidence_get_discrepancies(struct db *db, int64_t filed_id, int64_t change_count,
                                             struct buf *discrepancies);
-/* Returns the next suit whose change number (a counter over all filings) is above *change_number,
- * and stores that suit's number there. GZ_MISSING: there is none. */
-enum gz_err next_suit_changed_after_change_number(struct db *db, uint64_t *change_number,
-                                                  int64_t *filed_id);
+/* Returns the next suit that changed after *change_number, a counter of changes to all filings, and
+ * advances that number. GZ_MISSING: there is none. */
+enum gz_err next_changed_suit_id(struct db *db, uint64_t *change_number, int64_t *filed_id);
 
 /* A possible duplicate: another pending or decided suit that shares a plaintiff, a defendant and a
  * contract or loan note with this suit. */
@@ -38,8 +36,8 @@ enum duplicate_search_direction { DUPLICATE_EARLIER, DUPLICATE_LATER };
 enum gz_err find_duplicate_suit_for_same_loan(struct db *db, int64_t filed_id,
                                               enum duplicate_search_direction direction,
                                               struct duplicate_suit          *out);
-/* Why the search for a suit's duplicates is inconclusive: this suit lacks the hashes of its loan or
- * parties, or another suit between the same parties lacks the hash of its loan. */
+/* Says which suit lacks the data for a reliable search for duplicate suits: this one (loan or
+ * parties unknown), or another between the same parties (loan unknown). */
 enum why_duplicate_suit_check_is_inconclusive {
     DUPLICATE_DOUBT_NONE,
     DUPLICATE_DOUBT_THIS_SUIT,
@@ -47,6 +45,7 @@ enum why_duplicate_suit_check_is_inconclusive {
 };
 enum gz_err explain_inconclusive_duplicate_suit_check(
     struct db *db, int64_t filed_id, enum why_duplicate_suit_check_is_inconclusive *out);
-/* Appends a cache key that changes whenever the suit's stored comparison with its evidence changes,
- * or another earlier suit is found to be its duplicate. */
-enum gz_err suit_evidence_comparison_cache_key(struct db *db, int64_t filed_id, struct buf *out);
+/* Appends a cache key made of the stored result of comparing the suit with its evidence, and the
+ * reference of an earlier suit that it duplicates, if any. */
+enum gz_err build_cache_key_of_suit_evidence_check(struct db *db, int64_t filed_id,
+                                                   struct buf *out);

@@ -10,8 +10,8 @@ enum gz_err acceptance_batch_add_suit(struct db *db, const struct acceptance_bat
                   m->filed_id, m->batch_id, m->added_ms, m->change_number, m->is_sample);
 }
 
-enum gz_err acceptance_batch_update_suit_version(struct db *db, int64_t filed_id,
-                                                 uint64_t old_number, uint64_t new_number)
+enum gz_err acceptance_batch_set_suit_change_number(struct db *db, int64_t filed_id,
+                                                    uint64_t old_number, uint64_t new_number)
 {
     return DB_RUN(db, "UPDATE batch_member SET place = ? WHERE filed_id = ? AND place = ?",
                   new_number, filed_id, old_number);

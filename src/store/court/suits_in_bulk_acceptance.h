@@ -14,11 +14,11 @@ struct acceptance_batch_suit {
 };
 /* Adds a suit to a batch. Requires a transaction. */
 enum gz_err acceptance_batch_add_suit(struct db *db, const struct acceptance_batch_suit *m);
-/* A suit in a batch is stored with its change counter, to detect later edits. This replaces
- * `old_number` by `new_number`, so that one edit does not count. Does nothing if another number is
- * stored. Requires a transaction. */
-enum gz_err acceptance_batch_update_suit_version(struct db *db, int64_t filed_id,
-                                                 uint64_t old_number, uint64_t new_number);
+/* Marks one edit of a suit in a batch as harmless. The batch stores each suit's change counter to
+ * detect edits, and this moves it from `old_number` to `new_number`. Does nothing if another number
+ * is stored. Requires a transaction. */
+enum gz_err acceptance_batch_set_suit_change_number(struct db *db, int64_t filed_id,
+                                                    uint64_t old_number, uint64_t new_number);
 /* Reads a suit's batch membership. Returns GZ_MISSING if the suit was never put into a batch. */
 enum gz_err acceptance_batch_get_suit(struct db *db, int64_t filed_id,
                                       struct acceptance_batch_suit *out);

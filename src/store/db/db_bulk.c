@@ -131,8 +131,9 @@ static void discard_prefetched_results(struct pg_bulk_state *b)
 
 /* Returns the hash table link that points to this query, or the empty link where it would be
  * added. */
-static struct prefetched_query **find_batched_query(struct pg_bulk_state *b,
-                                                    const struct pg_plan *plan, struct bytes key)
+static struct prefetched_query **find_prefetched_query_slot(struct pg_bulk_state *b,
+                                                            const struct pg_plan *plan,
+                                                            struct bytes          key)
 {
     size_t sum = plan->text.n;
     for (size_t i = 0; i < key.n; i++) sum = sum * 31 + key.p[i];
@@ -148,9 +149,9 @@ static struct prefetched_query **find_batched_query(struct pg_bulk_state *b,
 
 /* Adds a query to a batch for prefetching. If the limit on batches or queries is reached, the query
  * is skipped and later runs on its own. */
-static enum gz_err add_batched_query(struct pg_bulk_state *b, struct pg_plan *plan,
-                                     const struct pg_parameter_values *values,
-                                     struct prefetched_query         **bucket_link)
+static enum gz_err add_query_to_prefetch_batch(struct pg_bulk_state *b, struct pg_plan *plan,
+                                               const struct pg_parameter_values *values,
+                                               struct prefetched_query         **bucket_link)
 {
     size_t i = 0;
     while (i < b->query_batches_n &&
@@ -175,13 +176,14 @@ enum gz_err pg_bulk_read_prefetched(struct pg_bulk_state *b, struct pg_plan *pla
                                     struct pg_result_row_range       *out)
 {
     TRY(flush_buffered_writes(b));
-    struct prefetched_query **q = find_batched_query(b, plan, buf_bytes(&values->encoded_values));
+    struct prefetched_query **q =
+        find_prefetched_query_slot(b, plan, buf_bytes(&values->encoded_values));
     if (*q != NULL && (*q)->rows.result != NULL && !(*q)->batch->is_stale) {
         *out = (*q)->rows;
         return GZ_OK;
     }
     if (!b->is_dry_run) return GZ_MISSING;
-    if (*q == NULL) TRY(add_batched_query(b, plan, values, q));
+    if (*q == NULL) TRY(add_query_to_prefetch_batch(b, plan, values, q));
     return GZ_BUSY;
 }
 
@@ -237,7 +239,7 @@ enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx)
     return prefetch_query_results(db->writer->link, n, read, ctx);
 }
 
-static enum gz_err call_read_callback_n_times(size_t n, db_bulk_step read, void *ctx)
+static enum gz_err run_read_callback_for_each_index(size_t n, db_bulk_step read, void *ctx)
 {
     for (size_t i = 0; i < n; i++) TRY(read(ctx, i));
     return GZ_OK;
@@ -248,13 +250,13 @@ enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_
 {
     struct db *connection = NULL;
     if (!db_is_on_server(db) || db->in_transaction || n < 2)
-        return call_read_callback_n_times(n, read, ctx);
+        return run_read_callback_for_each_index(n, read, ctx);
     TRY(db_borrow(db, &connection));
     /* Prefetches the rows. If that fails through a lost connection or a damaged row, the individual
      * reads still run: they reconnect, and they identify the unreadable row. */
     enum gz_err e = prefetch_query_results(connection->link, n, foresee, ctx);
     if (e == GZ_OK || e == GZ_CORRUPT || connection->link->was_cut)
-        e = call_read_callback_n_times(n, read, ctx);
+        e = run_read_callback_for_each_index(n, read, ctx);
     pg_bulk_free(&connection->link->bulk);
     db_give_back(db);
     return e;

@@ -12,17 +12,16 @@ typedef enum gz_err (*db_bulk_step)(void *ctx, size_t i);
  * flushes the buffer and ends the buffering. */
 enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx);
 
-/* Prefetches from PostgreSQL the rows that the caller is about to read. It does nothing on SQLite.
- * It calls `read`, which must not write, for each i below n as a dry run. There, a query that is
- * not prefetched yet is collected and fails with GZ_BUSY. The collected queries are sent together,
- * and each call that failed in this way is repeated.
+/* Prefetches from PostgreSQL the rows that the caller is about to read. Does nothing on SQLite. To
+ * learn the queries, it calls `read`, which must not write, for each i below n as a dry run. Each
+ * new query is noted and fails with GZ_BUSY. The noted queries are then sent together, and the
+ * failed calls are repeated. No statement of db may be open meanwhile.
  * A result stays cached until the next db_read_ahead, the end of the transaction, or a write to one
- * of its tables. Writes by triggers are not detected. No statement of db may be open during the
- * call. */
+ * of its tables. Writes by triggers are not detected. */
 enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx);
 
 /* Calls `read` for each i below n until one call fails. On PostgreSQL and outside a transaction, it
- * first calls the callback `foresee` in a dry run, to learn which rows to prefetch. `read` may
- * therefore see data as old as the start of this call. Neither callback may write. */
+ * first prefetches the rows that a dry run of `foresee` asks for. `read` may therefore see data as
+ * old as the start of this call. Neither callback may write. */
 enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_step read,
                          void *ctx);

@@ -298,8 +298,8 @@ enum gz_err db_move_compare(const struct db_move *m, struct db_comparison_totals
     return GZ_OK;
 }
 
-static enum gz_err commit_with_sql_marking_database_move(struct db *db, const char *marker_sql,
-                                                         struct buf *why)
+static enum gz_err commit_and_update_moved_away_marker(struct db *db, const char *marker_sql,
+                                                       struct buf *why)
 {
     const struct db_move_schema_connection s = make_schema_connection(db, 0, why);
     if (s.sqlite == NULL) TRY(db_move_run_sql(&s, marker_sql, NULL));
@@ -308,15 +308,15 @@ static enum gz_err commit_with_sql_marking_database_move(struct db *db, const ch
 
 enum gz_err db_move_commit(const struct db_move *m)
 {
-    return commit_with_sql_marking_database_move(m->to, "DROP TABLE IF EXISTS guzheng.moved_away",
-                                                 m->why);
+    return commit_and_update_moved_away_marker(m->to, "DROP TABLE IF EXISTS guzheng.moved_away",
+                                               m->why);
 }
 
 enum gz_err db_move_mark_source_abandoned(const struct db_move *m)
 {
     if (!db_is_on_server(m->from)) return GZ_OK;
-    return commit_with_sql_marking_database_move(m->from, "CREATE TABLE guzheng.moved_away ()",
-                                                 m->why);
+    return commit_and_update_moved_away_marker(m->from, "CREATE TABLE guzheng.moved_away ()",
+                                               m->why);
 }
 
 enum gz_err db_move_check_not_left(struct db *db, struct buf *why)

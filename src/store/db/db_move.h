@@ -19,10 +19,9 @@ struct db_move {
  * used for other writes afterwards. GZ_CONFLICT: the tables differ, or a newer program has upgraded
  * `from`. */
 enum gz_err db_move_begin(const struct db_move *m);
-/* Copies the business and the identity data to the target database, without firing triggers. If the
- * target already has data in one of these two parts, that part is left unchanged and
- * *target_had_data is set. Data that equals the source's comes from an earlier copy that was killed
- * after its commit. */
+/* Copies the business and the identity database to the target, without firing triggers. Either one
+ * is skipped if the target already has rows in it, and *target_had_data is then set. That can
+ * happen if an earlier copy was killed after its commit. */
 enum gz_err db_move_copy_rows(const struct db_move *m, bool *target_had_data);
 
 struct db_comparison_totals {
@@ -31,9 +30,9 @@ struct db_comparison_totals {
 /* Compares every value of every row. GZ_MISMATCH: *why names the first difference in each table. */
 enum gz_err db_move_compare(const struct db_move *m, struct db_comparison_totals *out);
 
-/* db_move_commit commits the target database. After recording the data's new location, the caller
- * finishes with db_move_mark_source_abandoned. That marks a PostgreSQL source as abandoned, because
- * configurations on other machines may still point to it. */
+/* Commits the target database. The caller then records the data's new location and calls
+ * db_move_mark_source_abandoned. That marks a PostgreSQL source as no longer usable, because other
+ * machines may still be configured to connect to it. */
 enum gz_err db_move_commit(const struct db_move *m);
 enum gz_err db_move_mark_source_abandoned(const struct db_move *m);
 /* Returns GZ_CONFLICT if the data has been moved out of this PostgreSQL database. db must be a

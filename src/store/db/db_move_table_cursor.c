@@ -82,20 +82,20 @@ enum gz_err db_move_next_table(const struct db_move_schema_connection *s, struct
     return t->columns_n > 0 ? GZ_OK : GZ_MISSING;
 }
 
-static enum gz_err append_sql_with_table_name(const struct db_move_schema_connection *s,
-                                              const struct db_move_table *t, const char *sql_prefix,
-                                              struct buf *sql)
+static enum gz_err append_prefix_and_qualified_table_name(const struct db_move_schema_connection *s,
+                                                          const struct db_move_table             *t,
+                                                          const char *sql_prefix, struct buf *sql)
 {
     return buf_addf(sql, "%s %s.\"%s\"", sql_prefix, s->sqlite != NULL ? "main" : s->schema,
                     t->name);
 }
 
-static enum gz_err run_sql_on_table(const struct db_move_schema_connection *s,
-                                    const struct db_move_table *t, const char *sql_prefix,
-                                    struct buf *answer)
+static enum gz_err run_sql_ending_in_table_name(const struct db_move_schema_connection *s,
+                                                const struct db_move_table             *t,
+                                                const char *sql_prefix, struct buf *answer)
 {
     DEFER(buf_fini) struct buf sql = {0};
-    TRY(append_sql_with_table_name(s, t, sql_prefix, &sql));
+    TRY(append_prefix_and_qualified_table_name(s, t, sql_prefix, &sql));
     TRY(buf_add_byte(&sql, 0));
     return db_move_run_sql(s, (const char *)sql.p, answer);
 }
@@ -104,7 +104,7 @@ enum gz_err db_move_count_table_rows(const struct db_move_schema_connection *s,
                                      const struct db_move_table *t, uint64_t *out)
 {
     DEFER(buf_fini) struct buf count = {0};
-    TRY(run_sql_on_table(s, t, " SELECT count(*) FROM", &count));
+    TRY(run_sql_ending_in_table_name(s, t, " SELECT count(*) FROM", &count));
     return text_to_u64(buf_bytes(&count), INT64_MAX, out);
 }
 
@@ -115,7 +115,7 @@ void db_move_cursor_fini(struct db_move_cursor *r)
     buf_fini(&r->row_buffer);
 }
 
-static enum gz_err start_cursor_statement(struct db_move_cursor *r, struct buf *sql)
+static enum gz_err prepare_or_run_cursor_sql(struct db_move_cursor *r, struct buf *sql)
 {
     const struct db_move_schema_connection *s = r->store;
     TRY(buf_add_byte(sql, 0));
@@ -135,7 +135,8 @@ static enum gz_err finish_postgres_copy(const struct db_move_schema_connection *
 /* --- Reading a table's rows ------------------------------------------------------------------- */
 
 /* Implements the SQL function as_on_server, which encodes a text as it is stored on PostgreSQL. */
-static void sqlite_encode_text_as_postgres(sqlite3_context *call, int n, sqlite3_value **arguments)
+static void sql_function_escape_text_for_postgres(sqlite3_context *call, int n,
+                                                  sqlite3_value **arguments)
 {
     DEFER(buf_fini) struct buf encoded = {0};
     struct bytes               text = {.p = sqlite3_value_blob(arguments[0])};
@@ -164,14 +165,15 @@ enum gz_err db_move_cursor_begin_reading(struct db_move_cursor *r)
 {
     DEFER(buf_fini) struct buf sql = {0};
     sqlite3                   *file = r->store->sqlite;
-    TRY(append_sql_with_table_name(r->store, r->table,
-                                   file != NULL ? " SELECT * FROM" : "COPY (TABLE", &sql));
+    TRY(append_prefix_and_qualified_table_name(
+        r->store, r->table, file != NULL ? " SELECT * FROM" : "COPY (TABLE", &sql));
     TRY(append_order_by_primary_key(r, &sql));
     if (file == NULL) TRY(buf_add_str(&sql, ") TO STDOUT (FORMAT binary)"));
     else if (sqlite3_create_function(file, "as_on_server", 1, SQLITE_UTF8, NULL,
-                                     sqlite_encode_text_as_postgres, NULL, NULL) != SQLITE_OK)
+                                     sql_function_escape_text_for_postgres, NULL,
+                                     NULL) != SQLITE_OK)
         return report_database_error(r->store);
-    return start_cursor_statement(r, &sql);
+    return prepare_or_run_cursor_sql(r, &sql);
 }
 
 static enum gz_err read_sqlite_row(struct db_move_cursor *r)
@@ -264,18 +266,18 @@ enum gz_err db_move_cursor_begin_writing(struct db_move_cursor *r)
 {
     DEFER(buf_fini) struct buf sql = {0};
     if (r->store->sqlite == NULL) {
-        TRY(run_sql_on_table(r->store, r->table, "TRUNCATE", NULL));
-        TRY(append_sql_with_table_name(r->store, r->table, "COPY", &sql));
+        TRY(run_sql_ending_in_table_name(r->store, r->table, "TRUNCATE", NULL));
+        TRY(append_prefix_and_qualified_table_name(r->store, r->table, "COPY", &sql));
         TRY(buf_add_str(&sql, " FROM STDIN (FORMAT binary, FREEZE)"));
-        TRY(start_cursor_statement(r, &sql));
+        TRY(prepare_or_run_cursor_sql(r, &sql));
         return send_postgres_copy_data(r->store, COPY_HEAD);
     }
-    TRY(run_sql_on_table(r->store, r->table, " DELETE FROM", NULL));
-    TRY(append_sql_with_table_name(r->store, r->table, " INSERT INTO", &sql));
+    TRY(run_sql_ending_in_table_name(r->store, r->table, " DELETE FROM", NULL));
+    TRY(append_prefix_and_qualified_table_name(r->store, r->table, " INSERT INTO", &sql));
     for (size_t i = 0; i < r->table->columns_n; i++)
         TRY(buf_add_str(&sql, i == 0 ? " VALUES (?" : ", ?"));
     TRY(buf_add_byte(&sql, ')'));
-    return start_cursor_statement(r, &sql);
+    return prepare_or_run_cursor_sql(r, &sql);
 }
 
 static int bind_sqlite_value(sqlite3_stmt *q, int position, const struct db_move_value *v)

@@ -36,7 +36,7 @@ enum gz_err db_snapshot_open(struct db *db, struct db **out)
     return GZ_OK;
 }
 
-static struct db *snapshot_connection_of_file(struct db *snapshot, enum db_file_choice file)
+static struct db *get_main_or_identity_snapshot(struct db *snapshot, enum db_file_choice file)
 {
     return file == DB_IDENTITY_FILE ? snapshot->identity : snapshot;
 }
@@ -52,8 +52,8 @@ enum gz_err db_snapshot_size_in_bytes(struct db *snapshot, enum db_file_choice f
                                       uint64_t *bytes)
 {
     uint64_t pages = 0, page_size = 0;
-    TRY(read_pragma(snapshot_connection_of_file(snapshot, file), "PRAGMA page_count", &pages));
-    TRY(read_pragma(snapshot_connection_of_file(snapshot, file), "PRAGMA page_size", &page_size));
+    TRY(read_pragma(get_main_or_identity_snapshot(snapshot, file), "PRAGMA page_count", &pages));
+    TRY(read_pragma(get_main_or_identity_snapshot(snapshot, file), "PRAGMA page_size", &page_size));
     *bytes = pages * page_size;
     return GZ_OK;
 }
@@ -91,7 +91,7 @@ enum gz_err db_snapshot_copy(struct db *snapshot, enum db_file_choice which_file
                             NULL);
     (void)unlink(path);
     if (code == SQLITE_OK)
-        code = copy_sqlite_database(snapshot_connection_of_file(snapshot, which_file)->c, copy,
+        code = copy_sqlite_database(get_main_or_identity_snapshot(snapshot, which_file)->c, copy,
                                     is_cancelled);
     if (code == SQLITE_INTERRUPT) return GZ_BUSY;
     if (code != SQLITE_OK) {

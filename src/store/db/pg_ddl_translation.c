@@ -38,8 +38,8 @@ static enum gz_err add_max_plus_one_id_default(const struct ddl_translation *d, 
 /* Turns a column's length CHECK into a domain type, for speed: PostgreSQL parses a table's checks
  * again for each statement, but caches those of a domain. rest is the definition after the column's
  * name. */
-static enum gz_err add_column_with_length_check_as_domain(const struct ddl_translation *d,
-                                                          const char *column, struct bytes rest)
+static enum gz_err translate_length_checked_column(const struct ddl_translation *d,
+                                                   const char *column, struct bytes rest)
 {
     TRY(buf_add_all(d->sql_before, "CREATE DOMAIN ", d->table, "__", column, " AS "));
     TRY(pg_translate_sql_fragment(sql_next_token(&rest), NULL, d->sql_before));
@@ -64,8 +64,7 @@ static enum gz_err translate_column_definition(const struct ddl_translation *d, 
     char               column[NAME_SIZE];
     const struct bytes whole = own;
     take_sql_identifier(&own, column);
-    if (sql_has_phrase(own, "CHECK ( length"))
-        TRY(add_column_with_length_check_as_domain(d, column, own));
+    if (sql_has_phrase(own, "CHECK ( length")) TRY(translate_length_checked_column(d, column, own));
     else TRY(pg_translate_sql_fragment(whole, NULL, d->out));
     if (sql_begins_with(own, "BLOB"))
         TRY(buf_add_all(d->sql_after, "ALTER TABLE ", d->table, " ALTER ", column,

@@ -6,9 +6,8 @@
 #include "store/db/db_server.h"
 
 #define PG_LEASE_EPOCH "SELECT epoch FROM pair.lease"
-/* The suffix that marks the installation IDs of the active and the standby machine. A takeover
- * terminates only the database sessions with this suffix, because other sessions do not obey the
- * lease. */
+/* The suffix of the installation IDs of both machines in a failover pair. A takeover terminates
+ * only the database sessions whose ID has it, because other sessions do not use the lease. */
 #define PG_LEASE_HOME_MARK "+"
 
 struct failover_node {

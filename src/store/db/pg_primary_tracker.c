@@ -32,8 +32,8 @@ struct pg_primary_tracker {
     PGconn         *probe;
     PGresult       *probe_result;
     bool            probe_was_warned;
-    /* The number of this process's last confirmed commit at the time when the test query was sent
-     * to a possible new primary server. */
+    /* The number of this process's last confirmed commit, noted when a new primary server is
+     * probed. That server must have this commit. */
     int64_t         confirmed_commit_at_probe;
 };
 

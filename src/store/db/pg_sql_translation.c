@@ -53,7 +53,7 @@ static bool is_where_with_bare_boolean_column(struct bytes s)
            (s.n == 0 || sql_begins_with(s, "GROUP"));
 }
 
-static bool starts_with_in_union_subquery(struct bytes s)
+static bool starts_with_union_inside_in_clause(struct bytes s)
 {
     return sql_take_phrase(&s, "IN (") && sql_has_phrase(sql_take_until_phrase(&s, ")"), "UNION");
 }
@@ -63,7 +63,7 @@ static enum gz_err translate_remaining_tokens(struct sql_translation *t);
 /* Rewrites IN (… UNION …) as = ANY (ARRAY(…)), so that the list is built first and its values are
  * looked up, as on SQLite. Otherwise the planner would use a join and might scan the table
  * first. */
-static enum gz_err rewrite_in_union_as_array(struct sql_translation *t)
+static enum gz_err rewrite_in_clause_as_any_array(struct sql_translation *t)
 {
     struct bytes behind = t->rest;
     (void)sql_take_phrase(&behind, "IN (");
@@ -79,7 +79,7 @@ static enum gz_err translate_next_token(struct sql_translation *t)
     for (size_t i = 0; i < COUNT_OF(phrases); i++)
         if (sql_take_phrase(&t->rest, phrases[i].sqlite))
             return buf_add_str(t->out, phrases[i].postgres);
-    if (starts_with_in_union_subquery(t->rest)) return rewrite_in_union_as_array(t);
+    if (starts_with_union_inside_in_clause(t->rest)) return rewrite_in_clause_as_any_array(t);
     if (is_where_with_bare_boolean_column(t->rest) && sql_take_phrase(&t->rest, "WHERE"))
         return buf_add_str(t->out, "WHERE 0 <>");
     const bool is_left_out = sql_take_phrase(&t->rest, "INDEXED BY") || is_cross_join_on(t->rest);

@@ -32,10 +32,10 @@ enum gz_err pg_transaction_admit(const struct pg_link *link)
     return pg_primary_health(link->primary).state == DB_SERVER_COMMIT_STALLED ? GZ_BUSY : GZ_OK;
 }
 
-/* Begins a transaction. In an active/standby pair of machines, it exits the process if the other
- * machine has taken over.
- * The check runs under the write lock. A machine that takes over first increments the takeover
- * number and then waits for that lock, so it sees every transaction that passed the check. */
+/* Begins a transaction, or exits the process if the other machine of an active/standby pair has
+ * taken over.
+ * The check runs under the write lock. The new active machine records its takeover first and then
+ * waits for that lock, so it sees every transaction that passed the check. */
 static enum gz_err begin_transaction_or_exit_on_failover(struct pg_link *link)
 {
     DEFER(pg_result_free) PGresult *r = NULL;
@@ -69,9 +69,9 @@ void pg_transaction_roll_back(struct pg_link *link)
 
 /* Finds out whether a commit took effect after the connection broke. It takes the write lock first,
  * which waits for the old session in case that is still committing. */
-static enum gz_err resolve_interrupted_commit(struct pg_link                  *link,
-                                              const struct pg_commit_counters *commits,
-                                              int64_t                          until_ms)
+static enum gz_err check_if_interrupted_commit_took_effect(struct pg_link                  *link,
+                                                           const struct pg_commit_counters *commits,
+                                                           int64_t until_ms)
 {
     char sql[SQL_SIZE];
     (void)snprintf(sql, sizeof sql, LOCK_WRITER PG_CONFIRM_COMMITS, (long long)commits->process_id);
@@ -94,8 +94,8 @@ static enum gz_err commit_write_transaction(struct pg_link *link)
     enum gz_err e = pg_link_run_sql(link, sql, NULL);
     if (link->c == NULL || (e == GZ_OK && link->was_warned)) {
         link->in_transaction = false;
-        e = resolve_interrupted_commit(link, commits,
-                                       commits->pending_since_ms + DB_SERVER_PATIENCE_MS);
+        e = check_if_interrupted_commit_took_effect(
+            link, commits, commits->pending_since_ms + DB_SERVER_PATIENCE_MS);
     }
     commits->pending_since_ms = 0;
     if (e == GZ_OK) commits->last_confirmed = commits->last_sent;

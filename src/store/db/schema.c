@@ -232,7 +232,7 @@ static const char version_9[] =
 /* Makes each record one immutable row, including its event and its link to the identity database.
  * The data that changes moves elsewhere:
  * - the table `place` holds a record's position in the log;
- * - the table `publication` holds the time at which each log size was published;
+ * - the table `publication` holds when the courts cosigned the log up to each size;
  * - the column submission.records holds a submission's record IDs.
  * The table `fingerprint` indexes only records that are in the log, so that it is filled in sorted
  * batches. A row checksum that was invalid stays invalid. */
@@ -320,10 +320,10 @@ static const char version_10[] =
     "CREATE INDEX record_received ON record (received_ms);"
     "CREATE INDEX record_identity ON record (identity_id);";
 
-/* From this migration on, one row of the tables `place` (log positions) and `outbox` covers a range
- * of consecutive records, because records arrive in thousands.
- * The fingerprint index is also split into partitions of 65,536 records. Fingerprints are random,
- * so in a single large index each insert would write to a different disk page. */
+/* Records arrive in thousands, so from now on one row covers a range of consecutive records. This
+ * applies to the tables `place` (log positions) and `outbox` (records to submit).
+ * The index of record hashes is also split into partitions of 65,536 records. Hashes are random, so
+ * in a single large index each insert would write to a different disk page. */
 static const char version_11[] =
     "CREATE TABLE place_new ("
     " record_id INTEGER PRIMARY KEY REFERENCES record (id)," /* The first of the consecutive records
@@ -686,8 +686,8 @@ static const char version_20[] =
     " task_state INTEGER NOT NULL, look_ms INTEGER NOT NULL) STRICT;"
     "CREATE UNIQUE INDEX site_filing_receipt ON site_filing (system, receipt) WHERE receipt <> '';";
 
-/* Tables for recovery after the bank or the court was restored from a backup
- * (data_gap_after_restore.h, found_filing.h, kept_status.h). */
+/* Creates the tables for recovery after a restore from backup. They hold the periods that the bank
+ * lost, the filings that only the court still knows, and the statuses that the court lost. */
 static const char version_21[] =
     "CREATE TABLE lost_time ("
     " id INTEGER PRIMARY KEY,"

@@ -73,8 +73,8 @@ const char schema_filings_1[] =
     " PRIMARY KEY (keyid, nonce)"
     ") STRICT, WITHOUT ROWID;"
     "CREATE INDEX nonce_until ON nonce (until_s);"
-    /* Status notifications that are still to be sent to the filing organisations, only for each
-     * filing's newest version. */
+    /* The queue of status notifications for the filing organisations. It holds only the newest
+     * status of each filing. */
     "CREATE TABLE call_back ("
     " filed_id INTEGER PRIMARY KEY REFERENCES filed (id),"
     " version INTEGER NOT NULL,"
@@ -169,9 +169,8 @@ const char schema_filings_4[] =
     " receipt_id TEXT PRIMARY KEY CHECK (length(receipt_id) = 36),"
     " filed_id INTEGER NOT NULL REFERENCES filed (id)"
     ") STRICT, WITHOUT ROWID;"
-    /* A clerk who approves a suit is warned about cases whose filing was lost in a restore from
-     * backup. This column holds the last event from the case management system that the warning
-     * included. */
+    /* Before approving a suit, a clerk is warned about cases whose filing was lost in a restore
+     * from backup. This column notes the newest event about such cases that the clerk was shown. */
     "ALTER TABLE case_link ADD COLUMN told_event INTEGER NOT NULL DEFAULT 0;"
     /* Counts the records that the court lost in a restore from backup, and recovered when their
      * filings were submitted again. */

@@ -1,16 +1,15 @@
 #include "store/db/schema.h"
 
-/* Creates the court's tables about defendants. Service of documents is not here but in the docket.
- * Conventions of these tables:
+/* Creates the court's tables about defendants. (The serving of documents on them is recorded in the
+ * docket instead.) In these tables:
  * - the column `place` is a defendant's position among the suit's participants;
  * - the column `sealed` is encrypted JSON;
  * - days count from 1970, and 0 means none. */
 const char schema_parties[] =
     /* Each defendant's progress in a suit:
      * - proof_by: the deadline for evidence, as extended by a judge;
-     * - ways: the defendant's consent to each online step (enum online_litigation_step), two bits
-     * per step;
-     * - begun: one bit per online step;
+     * - ways: whether the defendant agrees to do each step of the suit online, two bits per step;
+     * - begun: one bit for each such step that has begun;
      * - changes: the number of events so far. */
     "CREATE TABLE party_state ("
     " filed_id INTEGER NOT NULL REFERENCES filed (id),"
@@ -97,22 +96,21 @@ const char schema_parties[] =
     " PRIMARY KEY (filed_id, account)"
     ") STRICT, WITHOUT ROWID;";
 
-/* Adds a column that marks a defendant's document as an address confirmation, because the table's
- * CHECK constraint allows no new document kind. The confirmation is stored as a removed document of
- * the kind "request", so that an older program version neither forwards it nor reuses its
- * number. */
+/* Adds a flag for documents in which a defendant confirms an address. The table's CHECK constraint
+ * allows no new document kind, so the row poses as a withdrawn "request". An older release then
+ * neither forwards it nor reuses its number. */
 const char schema_party_addresses[] =
     "ALTER TABLE party_paper ADD COLUMN is_address INTEGER NOT NULL DEFAULT 0;";
 
-/* Adds a column that marks a defendant's document as a reply to a request for a mediation statement
- * (调解书). The reply is stored as a removed document of the kind "request", so that an older
- * program version does not forward it. */
+/* Adds a flag for a defendant's reply to a request for a mediation statement (调解书). The row
+ * poses as a withdrawn document of the kind "request", so that an older release does not forward
+ * it. */
 const char schema_settlement_replies[] =
     "ALTER TABLE party_paper ADD COLUMN is_settlement INTEGER NOT NULL DEFAULT 0;";
 
-/* Adds a column that marks a defendant's document as an appeal. An appeal is stored as a removed
- * document of the kind "request", so that an older program version ignores it. The new index finds
- * the few suits whose docket has an appeal. */
+/* Adds a flag for a defendant's appeal. The row poses as a withdrawn document of the kind
+ * "request", so that an older release ignores it. The new index finds the few suits whose docket
+ * has an appeal. */
 const char schema_appeals[] =
     "ALTER TABLE party_paper ADD COLUMN is_appeal INTEGER NOT NULL DEFAULT 0;"
     "CREATE INDEX filed_appealed ON filed (id) WHERE instr(status, '\"code\":\"appeal') > 0;";

@@ -4,8 +4,8 @@
 #include "store/db/schema.h"
 
 /* Creates the separate database for encrypted identity data. Its rows have their own IDs, which
- * reveal nothing about the loans. The table `swept` holds the last row IDs that were checked for
- * orphans at start-up. */
+ * reveal nothing about the loans. At start-up the program looks for rows that no loan or record
+ * refers to, and the table `swept` holds how far it got. */
 static const char identity_1[] =
     "CREATE TABLE identity_matter ("
     " id INTEGER PRIMARY KEY,"

@@ -89,7 +89,7 @@ enum gz_err sql_read_u64(struct db *db, const char *sql, const struct sql_value 
     return GZ_OK;
 }
 
-enum gz_err sql_read_flag(struct db *db, const char *sql, const struct sql_value *values, bool *out)
+enum gz_err sql_read_bool(struct db *db, const char *sql, const struct sql_value *values, bool *out)
 {
     DEFER(statement_end) struct statement q = {0};
     TRY(read_first_row(db, sql, values, &q));

@@ -73,7 +73,7 @@ struct sql_value sql_value_of_blob(struct sql_blob v);
     const char *: sql_value_of_str, char *: sql_value_of_str,                                      \
     uint64_t: sql_value_of_u64, default: sql_value_of_i64)(v)
 #define SQL_READER(out) _Generic((out),                                                            \
-    int64_t *: sql_read_i64, uint64_t *: sql_read_u64, bool *: sql_read_flag)
+    int64_t *: sql_read_i64, uint64_t *: sql_read_u64, bool *: sql_read_bool)
 #define SQL_VALUES(...) ((const struct sql_value[]){EACH_ARGUMENT(SQL_VALUE, __VA_ARGS__) {0}})
 /* clang-format on */
 
@@ -87,6 +87,6 @@ enum gz_err sql_read_i64(struct db *db, const char *sql, const struct sql_value 
                          int64_t *out);
 enum gz_err sql_read_u64(struct db *db, const char *sql, const struct sql_value *values,
                          uint64_t *out);
-enum gz_err sql_read_flag(struct db *db, const char *sql, const struct sql_value *values,
+enum gz_err sql_read_bool(struct db *db, const char *sql, const struct sql_value *values,
                           bool *out);
 enum gz_err sql_has_row(struct db *db, const char *sql, const struct sql_value *values, bool *out);

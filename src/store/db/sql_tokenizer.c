@@ -5,7 +5,7 @@ static bool is_sql_word_char(uint8_t c)
     return c == '_' || (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
 }
 
-static struct bytes skip_blanks(struct bytes s)
+static struct bytes skip_whitespace_and_comments(struct bytes s)
 {
     for (;;) {
         if (bytes_starts(s, BYTES_LIT("--"))) s = bytes_slice(s, bytes_find(s, '\n'), s.n);
@@ -31,7 +31,7 @@ static size_t token_length(struct bytes s)
 
 struct bytes sql_next_token(struct bytes *rest)
 {
-    const struct bytes s = skip_blanks(*rest);
+    const struct bytes s = skip_whitespace_and_comments(*rest);
     const size_t       n = token_length(s);
     *rest = bytes_slice(s, n, s.n);
     return bytes_slice(s, 0, n);
@@ -95,7 +95,7 @@ struct bytes sql_take_until_phrase(struct bytes *rest, const char *phrase)
 
 bool sql_take_statement(struct bytes *script, struct bytes *statement)
 {
-    const struct bytes all = skip_blanks(*script);
+    const struct bytes all = skip_whitespace_and_comments(*script);
     *script = all;
     if (sql_begins_with(all, "CREATE TRIGGER")) (void)sql_take_until_phrase(script, "; END");
     const size_t body = all.n - script->n;

@@ -187,9 +187,9 @@ static bool is_same_wal_generation(const struct wal_monitored_database   *f,
 
 /* Finds out whether the write-ahead log (WAL) holds all changes made after `since`. If the WAL was
  * reset meanwhile, it holds them all only if the database file is unchanged. */
-enum gz_err wal_reader_check_covers_changes_since(struct wal_reader *t, size_t database_index,
-                                                  const struct wal_end_position_at_poll *since,
-                                                  enum wal_change_since_poll            *out)
+enum gz_err wal_reader_check_for_missed_changes(struct wal_reader *t, size_t database_index,
+                                                const struct wal_end_position_at_poll *since,
+                                                enum wal_change_since_poll            *out)
 {
     const struct wal_monitored_database *f = &t->files[database_index];
     uint32_t                             sum[2] = {f->index_header.sum[0], f->index_header.sum[1]};

@@ -51,9 +51,9 @@ enum wal_change_since_poll {
     WAL_GROWN,
     WAL_HAS_GAP, /* The WAL lacks some changes, so the whole file must be read. */
 };
-enum gz_err wal_reader_check_covers_changes_since(struct wal_reader *t, size_t database_index,
-                                                  const struct wal_end_position_at_poll *since,
-                                                  enum wal_change_since_poll            *out);
+enum gz_err wal_reader_check_for_missed_changes(struct wal_reader *t, size_t database_index,
+                                                const struct wal_end_position_at_poll *since,
+                                                enum wal_change_since_poll            *out);
 
 struct wal_visitor {
     void *ctx;
@@ -62,7 +62,7 @@ struct wal_visitor {
     enum gz_err (*on_file_size)(void *ctx, uint64_t bytes); /* Called last, with the file's size. */
 };
 /* Visits the database pages changed after `since`, or all pages if that is NULL.
- * wal_reader_check_covers_changes_since must first have confirmed that the write-ahead log holds
+ * wal_reader_check_for_missed_changes must first have confirmed that the write-ahead log holds
  * those changes (WAL_GROWN). GZ_CORRUPT: the log's checksum is wrong, so discard the visited pages.
  */
 enum gz_err wal_reader_visit_changed_pages(struct wal_reader *t, size_t database_index,

@@ -27,7 +27,7 @@ const char *batch_file_delivery_state_name(enum delivery_state s)
     " d.file, d.lines, d.reason, d.batch_id, b.rows, b.accepted, b.repeated, b.conflicts,"         \
     " b.refused FROM delivery d LEFT JOIN batch b ON b.id = d.batch_id"
 
-static enum gz_err read_batch_counts(const struct statement *q, struct batch *out)
+static enum gz_err read_batch_import_result_counts(const struct statement *q, struct batch *out)
 {
     if (column_is_null(q, 12)) return GZ_OK;
     out->id = column_i64(q, 12);
@@ -53,7 +53,7 @@ static enum gz_err read_batch_file_delivery_row(const struct statement *q, struc
     TRY(column_text(q, 3, d.person, sizeof d.person));
     TRY(column_text(q, 8, d.folder, sizeof d.folder));
     TRY(column_text(q, 11, d.reason, sizeof d.reason));
-    TRY(read_batch_counts(q, &d.batch));
+    TRY(read_batch_import_result_counts(q, &d.batch));
     *out = d;
     return GZ_OK;
 }
@@ -115,7 +115,7 @@ enum gz_err batch_file_delivery_oldest_waiting(struct db *db, struct delivery *o
     return read_batch_file_delivery_row(&q, out);
 }
 
-enum gz_err batch_file_any_unfinished_before(struct db *db, int64_t before_ms, bool *out)
+enum gz_err any_older_batch_file_is_unfinished(struct db *db, int64_t before_ms, bool *out)
 {
     return DB_VALUE(out, db,
                     "SELECT EXISTS (SELECT 1 FROM delivery WHERE state <= 2 AND given_ms < ?)",
@@ -150,7 +150,7 @@ enum gz_err batch_file_delivery_list(struct db *db, struct bytes folder_prefix, 
     }
 }
 
-static enum gz_err query_finds_row_for_upload_folder(struct db *db, const char *sql,
+static enum gz_err run_exists_query_on_upload_folder(struct db *db, const char *sql,
                                                      struct bytes folder, bool *out)
 {
     return DB_HAS_ROW(out, db, sql, folder);
@@ -159,12 +159,12 @@ static enum gz_err query_finds_row_for_upload_folder(struct db *db, const char *
 enum gz_err upload_folder_has_unfinished_batch_file(struct db *db, struct bytes folder, bool *out)
 {
     static const char sql[] = "SELECT 1 FROM delivery WHERE state <= 2 AND folder = ? LIMIT 1";
-    return query_finds_row_for_upload_folder(db, sql, folder, out);
+    return run_exists_query_on_upload_folder(db, sql, folder, out);
 }
 
 enum gz_err upload_folder_has_any_batch_file(struct db *db, struct bytes folder, bool *out)
 {
-    return query_finds_row_for_upload_folder(db, "SELECT 1 FROM delivery WHERE folder = ? LIMIT 1",
+    return run_exists_query_on_upload_folder(db, "SELECT 1 FROM delivery WHERE folder = ? LIMIT 1",
                                              folder, out);
 }
 
@@ -178,7 +178,7 @@ enum gz_err batch_file_delivery_reset_interrupted(struct db *db)
 /* Counts a batch's records that the courts have not cosigned yet: those that wait to be submitted
  * (table `outbox`), and those whose log position (table `place`) is beyond the cosigned part of the
  * log. A row of either table covers a range of consecutive records. */
-enum gz_err batch_count_unpublished_records(struct db *db, int64_t batch_id, uint64_t *n)
+enum gz_err batch_count_records_not_cosigned(struct db *db, int64_t batch_id, uint64_t *n)
 {
     static const char sql[] =
         "WITH u AS (SELECT coalesce(max(size), 0) AS size FROM publication),"

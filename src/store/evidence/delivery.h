@@ -73,7 +73,7 @@ typedef enum gz_err (*delivery_visitor)(void *ctx, const struct delivery *d);
 enum gz_err batch_file_delivery_list(struct db *db, struct bytes folder_prefix, int64_t before_id,
                                      delivery_visitor visit, void *ctx);
 /* Reports whether any batch file submitted before before_ms is still waiting or being read. */
-enum gz_err batch_file_any_unfinished_before(struct db *db, int64_t before_ms, bool *out);
+enum gz_err any_older_batch_file_is_unfinished(struct db *db, int64_t before_ms, bool *out);
 /* Reports whether a batch file in this upload folder is still waiting or being read. */
 enum gz_err upload_folder_has_unfinished_batch_file(struct db *db, struct bytes folder, bool *out);
 /* Reports whether the database knows any batch file from this upload folder. */
@@ -83,7 +83,7 @@ enum gz_err upload_folder_has_any_batch_file(struct db *db, struct bytes folder,
  * Requires a transaction. */
 enum gz_err batch_file_delivery_reset_interrupted(struct db *db);
 /* Counts the batch's records that the courts have not cosigned yet. */
-enum gz_err batch_count_unpublished_records(struct db *db, int64_t batch_id, uint64_t *n);
+enum gz_err batch_count_records_not_cosigned(struct db *db, int64_t batch_id, uint64_t *n);
 
 struct batch_file_error_report {
     int64_t      delivery_id, expires_ms;

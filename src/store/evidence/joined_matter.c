@@ -47,8 +47,8 @@ enum gz_err joined_matter_next(struct db *db, int64_t loan_id, int64_t *matter_i
     return DB_VALUE(matter_id, db, sql, loan_id, *matter_id);
 }
 
-static enum gz_err count_records_of_both_loans(struct db *db, int64_t loan_id, int64_t other_id,
-                                               uint64_t *out)
+static enum gz_err count_records_of_loans_to_merge(struct db *db, int64_t loan_id, int64_t other_id,
+                                                   uint64_t *out)
 {
     return DB_VALUE(out, db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), loan_id, other_id);
 }
@@ -79,7 +79,7 @@ enum gz_err merge_duplicate_loans(struct db *db, int64_t loan_id, int64_t other_
 {
     struct joined_loan loan = {.id = loan_id};
     assert(loan_id != other_id);
-    TRY(count_records_of_both_loans(db, loan_id, other_id, &loan.joined_size));
+    TRY(count_records_of_loans_to_merge(db, loan_id, other_id, &loan.joined_size));
     TRY(relink_duplicates_to_surviving_loan(db, loan_id, loan));
     return relink_duplicates_to_surviving_loan(db, other_id, loan);
 }

@@ -20,7 +20,7 @@ static enum gz_err find_log_index_of_next_accepted_submission(struct db *db,
     return GZ_OK;
 }
 
-static enum gz_err return_record_to_outbox(struct db *db, int64_t record_id)
+static enum gz_err requeue_record_for_log_submission(struct db *db, int64_t record_id)
 {
     static const char sql[] =
         "DELETE FROM fingerprint WHERE part = ?2 >> 16 AND front = ?1 AND record_id = ?2";
@@ -39,7 +39,7 @@ static enum gz_err requeue_records_from_log_index(struct db *db, uint64_t index,
     while ((e = statement_row(&q)) == GZ_OK) {
         const uint64_t count = column_u64(&q, 1), first = column_u64(&q, 2);
         for (uint64_t i = first < index ? index - first : 0; i < count; i++, (*records)++)
-            TRY(return_record_to_outbox(db, column_i64(&q, 0) + (int64_t)i));
+            TRY(requeue_record_for_log_submission(db, column_i64(&q, 0) + (int64_t)i));
     }
     if (e != GZ_MISSING) return e;
     TRY(DB_RUN(db, "DELETE FROM place WHERE log_index >= ?", index));

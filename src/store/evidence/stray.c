@@ -18,7 +18,7 @@ enum gz_err stray_remove_loan(struct db *db, int64_t loan_id)
     return DB_RUN(db, "DELETE FROM stray WHERE loan_id = ?", loan_id);
 }
 
-enum gz_err unmatched_record_dismiss_once_annotated(struct db *db, int64_t annotation_id)
+enum gz_err unmatched_record_dismiss_by_annotation(struct db *db, int64_t annotation_id)
 {
     static const char sql[] =
         "DELETE FROM stray WHERE record_id = (SELECT about FROM annotation WHERE record_id = ?)";
@@ -81,8 +81,7 @@ enum gz_err set_last_record_checked_for_unknown_contract(struct db *db, int64_t 
     return DB_RUN(db, "UPDATE stray_feed SET after_record = ?", last_record_id);
 }
 
-enum gz_err loan_next_drawdown_without_correction(struct db *db, int64_t loan_id,
-                                                  int64_t *record_id)
+enum gz_err loan_previous_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id)
 {
     // clang-format off
     static const char sql[] =

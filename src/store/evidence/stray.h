@@ -18,7 +18,7 @@ enum gz_err unmatched_record_add(struct db *db, struct bytes uuid, int64_t loan_
 /* Removes all of a loan's records from the list of records that name an unknown contract or loan
  * note. Every removal from that list requires a transaction. */
 enum gz_err stray_remove_loan(struct db *db, int64_t loan_id);
-enum gz_err unmatched_record_dismiss_once_annotated(struct db *db, int64_t annotation_id);
+enum gz_err unmatched_record_dismiss_by_annotation(struct db *db, int64_t annotation_id);
 enum gz_err loan_has_unmatched_records(struct db *db, int64_t loan_id, bool *out);
 
 struct unmatched_loan_record {
@@ -52,5 +52,4 @@ enum gz_err read_records_to_check_for_unknown_contract(
 enum gz_err set_last_record_checked_for_unknown_contract(struct db *db, int64_t last_record_id);
 /* Advances *record_id, which is INT64_MAX at first, to the loan's next older drawdown that has no
  * correction. GZ_MISSING: none is left. */
-enum gz_err loan_next_drawdown_without_correction(struct db *db, int64_t loan_id,
-                                                  int64_t *record_id);
+enum gz_err loan_previous_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id);

@@ -16,7 +16,7 @@ struct court_sync_state {
     struct buf court_rules;
 };
 void        court_sync_state_fini(struct court_sync_state *f); /* Use with DEFER. */
-/* Reads how far the bank has read the court's list of filings, and the court's cached filing rules.
- * *out is {0} if nothing is stored. */
+/* Reads the bank's position in the court's list of filings, and the cached copy of the court's
+ * filing rules. *out is {0} if nothing is stored. */
 enum gz_err court_sync_state_get(struct db *db, struct court_sync_state *out);
 enum gz_err court_sync_state_set(struct db *db, const struct court_sync_state *f);

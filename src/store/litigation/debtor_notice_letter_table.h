@@ -16,8 +16,8 @@ enum letter_delivery_status {
 
 /* A letter to a debtor. The struct does not own the memory of its byte fields. */
 struct stored_debtor_notice_letter {
-    /* matter_id is the loan for which the letter was written. loan_id differs from it if that loan
-     * was merged into another. loan_id is ignored when the letter is stored. */
+    /* matter_id is the loan for which the letter was written. loan_id is output only: the same ID,
+     * or that of the loan into which it was later merged. */
     int64_t                     matter_id, loan_id;
     struct bytes                number, encrypted_text;
     enum letter_delivery_status state;

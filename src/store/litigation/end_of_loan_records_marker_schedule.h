@@ -21,9 +21,9 @@ enum gz_err schedule_completeness_markers_for_loan(struct db *db, int64_t loan_i
  * where the loan's records end. */
 enum gz_err postpone_completeness_marker_of_loan(struct db *db, int64_t loan_id,
                                                  int64_t next_due_day);
-/* Increments the loan's count of completeness markers, the records that only show where its records
- * end. Call it for each new marker, because markers are subtracted from the record count that
- * detects changes to a loan (LOAN_REVISION). */
+/* Counts a new completeness marker, a record that only shows where the loan's records end. The
+ * count is subtracted from the loan's number of records, so that adding a marker does not look like
+ * a change to the loan. */
 enum gz_err increment_count_of_completeness_markers(struct db *db, int64_t loan_id,
                                                     int64_t marker_day);
 /* Returns up to max loans that may need a completeness marker on `day`. Such a marker is a record
@@ -33,8 +33,8 @@ enum gz_err list_loans_due_for_completeness_marker(struct db *db, int64_t day, i
                                                    struct end_of_loan_records_marker_schedule *list,
                                                    size_t max, size_t *n);
 
-/* Stores since when this installation has written the marker records that show where a loan's
- * records end. The earliest time is kept. Reading it gives GZ_MISSING until a time is stored. */
+/* Stores when the bank began to add marker records that show where a loan's records end. An earlier
+ * stored time is kept. The getter gives GZ_MISSING until a time is stored. */
 enum gz_err set_time_when_completeness_markers_began(struct db *db, int64_t now_ms);
 enum gz_err get_time_when_completeness_markers_began(struct db *db, int64_t *at_ms);
 

@@ -42,7 +42,7 @@ enum gz_err filing_file_remove_all(struct db *db, int64_t filing_id)
     return DB_RUN(db, "DELETE FROM filing_file WHERE filing_id = ?", filing_id);
 }
 
-enum gz_err filing_file_reset_upload_marks(struct db *db, int64_t filing_id)
+enum gz_err filing_file_mark_all_not_uploaded(struct db *db, int64_t filing_id)
 {
     return DB_RUN(db, "UPDATE filing_file SET uploaded_ms = 0 WHERE filing_id = ?", filing_id);
 }

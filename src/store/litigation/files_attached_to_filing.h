@@ -25,7 +25,7 @@ enum gz_err filing_file_set_uploaded(struct db *db, int64_t id, int64_t now_ms);
 enum gz_err filing_file_remove_all(struct db *db, int64_t filing_id);
 /* Marks all of a filing's files as not uploaded, after the court reports that some are missing.
  * Requires a transaction. */
-enum gz_err filing_file_reset_upload_marks(struct db *db, int64_t filing_id);
+enum gz_err filing_file_mark_all_not_uploaded(struct db *db, int64_t filing_id);
 /* Reports whether any filing has uploaded this file to a court. */
 enum gz_err filing_file_was_ever_uploaded(struct db *db, struct hash sm3, bool *was_sent);
 /* Returns the filing's first file with an ID above after_id that was never uploaded, or last

@@ -15,7 +15,7 @@ struct filing {
     int64_t id, matter_id, suit_id;
     char    reference[FILING_REFERENCE_MAX + 1];
     char    kind[FILING_KIND_MAX + 1]; /* The kind of filing, such as "first_instance". */
-    /* The name of the batch of suits with which it was filed, or "". */
+    /* If several suits were filed together, the name of that batch. Otherwise "". */
     char    batch[FILING_BATCH_MAX + 1];
     struct filing_delivery_state context;
     /* When the filing is next sent to the court or polled there, in Unix seconds. 0: never. */

@@ -93,8 +93,8 @@ enum gz_err filings_known_only_to_court_recheck_soon(struct db *db)
     return DB_RUN(db, "UPDATE found_filing SET due_ms = 0");
 }
 
-enum gz_err filings_known_only_to_court_list_for_staff(struct db *db, found_filing_visitor visit,
-                                                       void *ctx)
+enum gz_err filings_known_only_to_court_list_unresolved(struct db *db, found_filing_visitor visit,
+                                                        void *ctx)
 {
     static const char sql[] = "SELECT " COLUMNS " FROM found_filing WHERE state NOT IN (?, ?)"
                               " ORDER BY found_ms, reference";
@@ -124,8 +124,8 @@ enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err filings_known_only_to_court_count_resolved(struct db *db, uint64_t *total,
-                                                       uint64_t *resolved)
+enum gz_err filings_known_only_to_court_get_counts(struct db *db, uint64_t *total,
+                                                   uint64_t *resolved)
 {
     static const char sql[] =
         "SELECT count(*), count(CASE WHEN state IN (?, ?) THEN 1 END) FROM found_filing";

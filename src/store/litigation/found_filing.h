@@ -59,10 +59,10 @@ enum gz_err filings_known_only_to_court_recheck_soon(struct db *db);
 /* Receives each filing that the bank discovered at a court and that needs action by staff, in the
  * order of discovery. */
 typedef enum gz_err (*found_filing_visitor)(void *ctx, const struct filing_known_only_to_court *f);
-enum gz_err filings_known_only_to_court_list_for_staff(struct db *db, found_filing_visitor visit,
-                                                       void *ctx);
+enum gz_err filings_known_only_to_court_list_unresolved(struct db *db, found_filing_visitor visit,
+                                                        void *ctx);
 enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign, uint64_t *taken);
 /* Counts the filings that were discovered at a court without the bank knowing of them. *resolved
  * counts those that the bank has taken over or a person has checked. */
-enum gz_err filings_known_only_to_court_count_resolved(struct db *db, uint64_t *total,
-                                                       uint64_t *resolved);
+enum gz_err filings_known_only_to_court_get_counts(struct db *db, uint64_t *total,
+                                                   uint64_t *resolved);

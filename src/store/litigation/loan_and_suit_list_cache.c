@@ -153,8 +153,8 @@ enum gz_err list_cache_visit_unsued_loans(struct db *db, cached_list_entry_visit
     return visit_list_entry_rows(&q, visit, ctx);
 }
 
-enum gz_err list_cache_visit_loans_without_rpa_data(struct db *db, size_t max,
-                                                    cached_list_entry_visitor visit, void *ctx)
+enum gz_err list_cache_visit_loans_needing_robot_data(struct db *db, size_t max,
+                                                      cached_list_entry_visitor visit, void *ctx)
 {
     static const char sql[] =
         UNSUED " AND NOT EXISTS (SELECT 1 FROM robot_collection c WHERE c.matter_id = o.matter_id)"
@@ -166,9 +166,8 @@ enum gz_err list_cache_visit_loans_without_rpa_data(struct db *db, size_t max,
 
 /* --- finding the suits whose cached list entry is out of date --------------------------------- */
 
-/* The factor that packs two numbers into a cached entry's filing_version: the cache's format
- * version times this factor, plus the progress of the suit's filings. A change to either makes the
- * entry stale. */
+/* A cached entry stores the cache's format version and the progress of the suit's filings in one
+ * number: format version * form_step + progress. A change to either makes the entry stale. */
 static const uint64_t form_step = UINT64_C(1) << 40;
 
 static enum gz_err visit_stale_suit_rows(struct statement *q, cached_list_entry_visitor visit,
@@ -188,11 +187,11 @@ static enum gz_err visit_stale_suit_rows(struct statement *q, cached_list_entry_
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* STALE_SUITS is the SQL for the suits whose cached list entry is missing or stale. Its parameters:
- * - ?1: the cache's format version, scaled as in the entries' filing_version;
+/* The SQL that selects the suits whose cached list entry is missing or stale. Its parameters:
+ * - ?1: the cache's format version, multiplied by form_step;
  * - ?2: a row limit or a loan ID, depending on the caller;
  * - ?3: the suit state SUIT_DRAFTING.
- * The query recognises a loan whose data was destroyed by its one-byte encryption key. */
+ * A loan's stored key is only one byte long once its data was destroyed. */
 // clang-format off
 #define STALE_SUITS(which, end)                                                                    \
     "SELECT s.matter_id, s.id, s.basis, s.filed, count(*) OVER (), coalesce(o.place, 0) FROM"      \

@@ -1,7 +1,7 @@
-/* Caches the entries of the staff's lists. An entry is a suit's summary, or the last result of
- * checking whether the bank can sue on a defaulted loan. Entries are encrypted with the loan's
- * keys. A suit's entry is stale once its draft, loan or filings change. pre_suit_screening_queue.h
- * decides when a loan's entry is stale. */
+/* Caches the rows of the staff's lists of suits and of loans in default, encrypted with the loan's
+ * keys. A suit's entry is a summary, and goes stale when its draft, loan or filings change. A
+ * loan's entry says whether the bank can sue, and is refreshed by the queue of pre-suit
+ * screenings. */
 #pragma once
 #include "base/buf.h"
 #include "store/db/db.h"
@@ -14,9 +14,8 @@ struct cached_list_entry {
     int64_t    matter_id, suit_id;
     /* Rises with each change to any cached list entry, from 1. list_cache_put sets it. */
     uint64_t   change_number;
-    /* For a suit, a number that changes with its inputs: the sum of the draft's timestamp, the
-     * loan's record count and its edit count. The entry is stale if the current sum differs. 0
-     * marks an invalidated entry. */
+    /* Detects a stale entry for a suit. It is the sum of the draft's timestamp and the numbers of
+     * the loan's records and manual edits, so it changes with any of them. 0 means invalidated. */
     uint64_t   source_version;
     uint64_t   filing_version;  /* For a suit: changes as its court filings progress. */
     struct buf encrypted_entry; /* The encrypted list entry. Empty if there is nothing to list. */
@@ -47,14 +46,14 @@ enum gz_err list_cache_visit_changed_entries(struct db *db, uint64_t after_chang
  * ID. */
 enum gz_err list_cache_visit_unsued_loans(struct db *db, cached_list_entry_visitor visit,
                                           void *ctx);
-/* Visits the cached list entries of up to max loans that have no active suit, whose debtor was sent
- * a reminder (loan.notice), and for which robots were never asked to collect data. */
-enum gz_err list_cache_visit_loans_without_rpa_data(struct db *db, size_t max,
-                                                    cached_list_entry_visitor visit, void *ctx);
+/* Visits the cached list entries of up to max loans for which robots were never asked to collect
+ * data. Only loans with a payment reminder (loan.notice) and no active suit count. */
+enum gz_err list_cache_visit_loans_needing_robot_data(struct db *db, size_t max,
+                                                      cached_list_entry_visitor visit, void *ctx);
 
-/* Visits up to max suits whose cached list entry is missing or stale, missing ones first. The
- * visitor gets IDs and version numbers, but no content. A destroyed loan's suit is included only
- * until its entry has been emptied. *total receives the number of all such suits. */
+/* Visits up to max suits whose cached list entry is missing or stale, missing ones first. *total
+ * receives the number of all such suits. The visitor gets no encrypted content. A suit is left out
+ * if its loan's data was destroyed and its entry is already empty. */
 enum gz_err list_cache_visit_stale_suits(struct db *db, size_t max, cached_list_entry_visitor visit,
                                          void *ctx, size_t *total);
 /* Visits the suits of one loan whose cached list entry is missing or stale. */

@@ -5,9 +5,8 @@
 
 typedef enum gz_err (*matter_visitor)(void *ctx, int64_t matter_id);
 
-/* Visits each loan that has changed after *position once, and advances *position. A loan counts as
- * changed if its suit, filings or tasks were written, its cached screening result was invalidated,
- * or it was destroyed. */
+/* Visits once each loan that has changed after *position, and advances *position. Examples of a
+ * change are a write to the loan's suit, filings or tasks, and the destruction of its data. */
 enum gz_err loan_change_feed_visit_after(struct db *db, int64_t *position, matter_visitor visit,
                                          void *ctx);
 enum gz_err loan_change_feed_last_position(struct db *db, int64_t *position);

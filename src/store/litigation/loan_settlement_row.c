@@ -51,8 +51,8 @@ enum gz_err settlement_get_loan_change_counter(struct db *db, int64_t loan_id, i
                     loan_id);
 }
 
-enum gz_err settlement_rows_visit_active_since(struct db *db, int64_t day,
-                                               settlement_row_visitor visit, void *ctx)
+enum gz_err settlement_rows_visit_not_ended_before(struct db *db, int64_t day,
+                                                   settlement_row_visitor visit, void *ctx)
 {
     enum gz_err e;
     DB_QUERY(q, db, "SELECT matter_id, ended_day, sealed FROM settlement WHERE ended_day >= ?",

@@ -34,8 +34,8 @@ enum gz_err settlement_get_loan_change_counter(struct db *db, int64_t loan_id, i
 /* Receives one settlement that had not ended before the requested day. Only loan_id, ended_day and
  * encrypted_settlement are filled, and only for the duration of the call. */
 typedef enum gz_err (*settlement_row_visitor)(void *ctx, const struct settlement_row *row);
-enum gz_err settlement_rows_visit_active_since(struct db *db, int64_t day,
-                                               settlement_row_visitor visit, void *ctx);
+enum gz_err settlement_rows_visit_not_ended_before(struct db *db, int64_t day,
+                                                   settlement_row_visitor visit, void *ctx);
 /* Appends the int64_t IDs of up to 50 loans with an unfinished settlement offer that was last
  * checked before `day` or before the loan changed. */
 enum gz_err settlement_list_offers_to_recheck(struct db *db, int64_t day, struct buf *loan_ids);

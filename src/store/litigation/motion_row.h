@@ -5,9 +5,9 @@
 #include "litigation/motion_state.h"
 #include "store/litigation/filing.h"
 
-/* The printf format of the label that encryption binds to a motion's data as associated data. The
- * first argument is "text" for the content or "story" for the staff's remarks. The second is the
- * motion's reference. */
+/* The printf format of the associated data (AAD) for encrypting a motion. The first argument is
+ * "text" for the content or "story" for the staff's remarks. The second is the motion's
+ * reference. */
 #define MOTION_PART_ABOUT "motion %s %s"
 
 struct motion_row {
@@ -35,14 +35,14 @@ struct motion_head {
     int64_t           suit_id;
     char              reference[FILING_REFERENCE_MAX + 1];
     char              kind[FILING_KIND_MAX + 1];
-    /* The motion's state, taking its filing into account. It is always MOTION_RECEIVED once a court
-     * has the filing. */
+    /* The motion's state for display. Once a court has the motion's filing, it is MOTION_RECEIVED
+     * whatever is stored. */
     enum motion_state state;
     int64_t           drafted_by, changed_ms;
 };
-/* Appends a struct motion_head for each motion of the suit, oldest first. */
+/* Appends the metadata (struct motion_head) of each of the suit's motions, oldest first. */
 enum gz_err motion_heads_of_suit(struct db *db, int64_t suit_id, struct buf *out);
-/* Appends a struct motion_head for each motion that waits for action by staff, oldest first. */
+/* Appends the metadata of each motion that waits for action by staff, oldest first. */
 enum gz_err motion_heads_waiting(struct db *db, struct buf *out);
 
 static inline size_t motion_summaries_as_array(const struct buf          *list,

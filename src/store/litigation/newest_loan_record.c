@@ -30,8 +30,8 @@ enum gz_err newest_loan_record_received_by_time(struct db *db, int64_t matter_id
     return read_newest_record(db, sql, matter_id, until_ms, out);
 }
 
-enum gz_err newest_suit_relevant_record_after(struct db *db, int64_t matter_id, uint64_t seq,
-                                              struct newest_loan_record *out)
+enum gz_err newest_record_that_can_affect_suit(struct db *db, int64_t matter_id, uint64_t seq,
+                                               struct newest_loan_record *out)
 {
     static const char sql[] = NEWEST("seq > ? AND (substr(kind, 1, 5) = 'loan.'"
                                      " OR kind || '' = 'identity.check' OR EXISTS"

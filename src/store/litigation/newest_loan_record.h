@@ -16,7 +16,7 @@ enum gz_err newest_loan_record_received_by_time(struct db *db, int64_t matter_id
 /* Returns the loan's newest record after sequence number `seq` that can affect a suit: a loan
  * event, an identity check or a correction. If duplicate loans were merged into this one, every
  * kind of record counts. */
-enum gz_err newest_suit_relevant_record_after(struct db *db, int64_t matter_id, uint64_t seq,
-                                              struct newest_loan_record *out);
+enum gz_err newest_record_that_can_affect_suit(struct db *db, int64_t matter_id, uint64_t seq,
+                                               struct newest_loan_record *out);
 /* Reports whether the loan has a record of this kind, without decrypting any record. */
 enum gz_err loan_has_record_of_kind(struct db *db, int64_t matter_id, struct bytes kind, bool *out);

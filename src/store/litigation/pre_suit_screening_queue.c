@@ -5,11 +5,11 @@
 #include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
-/* The queue's column due_ms holds a time, or a small value that encodes a priority (lowest first):
- * - negative: the loan has new records, and the value is minus its newest record's ID. WATCHED
- * (2^50) is subtracted too if the loan is on the staff's lists or has a suit.
- * - 0: many loans are being screened again, and this one is on the staff's lists.
- * - 1: all loans are being screened again. */
+/* The queue is sorted by due_ms, lowest first. Instead of a time, that column may hold a priority:
+ * - negative: the loan has new records; the value is minus the newest record's ID;
+ * - 0: a mass recheck, for a loan that appears in the staff's lists;
+ * - 1: a recheck of all loans.
+ * WATCHED (2^50) is subtracted from a negative value to put listed or sued loans first. */
 #define WATCHED "1125899906842624"
 #define IS_LISTED(loan)                                                                            \
     "EXISTS (SELECT 1 FROM overview o WHERE o.matter_id = " loan                                   \
@@ -44,10 +44,10 @@ static enum gz_err store_screening_queue_progress(struct db                     
                   f->settings_hash, f->day);
 }
 
-/* Queues a check of whether the bank can sue for every loan affected by new records, loan changes
- * or settings between `from` and `to`. End-of-records markers and generated suit exhibits do not
- * count as new records. If the date has moved backwards, all loans are queued, because their next
- * checks were scheduled too late. */
+/* Queues a check of whether the bank can sue for each loan affected by changes between the
+ * checkpoints `from` and `to`. Generated records (exhibits, and markers of where a loan's records
+ * end) are not changes. If the clock was set back to an earlier date, all loans are queued, because
+ * their next checks were scheduled too late. */
 enum gz_err screening_queue_enqueue_changed_loans(struct db                             *db,
                                                   const struct screening_queue_progress *from,
                                                   const struct screening_queue_progress *to)

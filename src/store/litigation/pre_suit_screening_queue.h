@@ -28,8 +28,8 @@ struct screening_queue_progress {
     int64_t  day; /* The date on which the queue was last updated, in days since 1970. */
 };
 enum gz_err screening_queue_get_progress(struct db *db, struct screening_queue_progress *out);
-/* Queues for screening every loan that the new records, loan changes and settings between `from`
- * and `to` affect, and stores `to` as the queue's progress. Requires a transaction. */
+/* Queues a check of whether the bank can sue for each loan affected by changes since the checkpoint
+ * `from`. Stores `to` as the new checkpoint. Requires a transaction. */
 enum gz_err screening_queue_enqueue_changed_loans(struct db                             *db,
                                                   const struct screening_queue_progress *from,
                                                   const struct screening_queue_progress *to);
@@ -57,7 +57,8 @@ struct loan_facts_for_pre_suit_screening {
     bool has_debtor_notice;
     bool has_list_entry; /* The loan has an entry in the staff's lists (loan_and_suit_list_cache.h).
                           */
-    /* has_suits: the loan has any suit. is_sued: it has a drafted suit that was not dropped. */
+    /* Whether the loan has any suit at all, and whether it has one that is drafted and not
+     * dropped. */
     bool has_suits, is_sued;
     /* Whether the loan has a loan.status record, and whether it has a manually entered event
      * (case.event). */

@@ -35,8 +35,8 @@ enum gz_err put_progress_of_sending_records_to_court(
                   d->audited_zip_hash, d->failing_since_s, d->last_error);
 }
 
-enum gz_err next_filing_due_to_send_records_to_court(struct db *db, int64_t now_s,
-                                                     int64_t *filing_id)
+enum gz_err next_suit_with_records_to_send_to_court(struct db *db, int64_t now_s,
+                                                    int64_t *filing_id)
 {
     // clang-format off
     static const char sql[] =
@@ -52,8 +52,8 @@ enum gz_err next_filing_due_to_send_records_to_court(struct db *db, int64_t now_
     return DB_VALUE(filing_id, db, sql, *filing_id, FILING_FILED, now_s);
 }
 
-enum gz_err find_suit_failing_to_send_records_to_court(struct db *db, int64_t failing_since_s,
-                                                       char reference[FILING_REFERENCE_MAX + 1])
+enum gz_err find_suit_whose_records_fail_to_reach_court(struct db *db, int64_t failing_since_s,
+                                                        char reference[FILING_REFERENCE_MAX + 1])
 {
     static const char sql[] =
         "SELECT f.reference FROM record_delivery d JOIN filing f ON f.id = d.filing_id"
@@ -80,16 +80,16 @@ enum gz_err loan_count_records(struct db *db, int64_t loan_id, uint64_t *out)
     return DB_VALUE(out, db, "SELECT " LOAN_SIZE("?1"), loan_id);
 }
 
-enum gz_err last_record_seq_in_loan_up_to_id(struct db *db, int64_t matter_id, int64_t record_id,
-                                             uint64_t *out)
+enum gz_err loan_sequence_number_as_of_record_id(struct db *db, int64_t matter_id,
+                                                 int64_t record_id, uint64_t *out)
 {
     static const char sql[] =
         "SELECT coalesce(max(seq), 0) FROM record WHERE matter_id = ? AND +id <= ?";
     return DB_VALUE(out, db, sql, matter_id, record_id);
 }
 
-enum gz_err find_record_id_by_seq_in_loan(struct db *db, int64_t matter_id, uint64_t seq,
-                                          int64_t *out)
+enum gz_err find_record_id_by_position_in_loan(struct db *db, int64_t matter_id, uint64_t seq,
+                                               int64_t *out)
 {
     return DB_VALUE(out, db, "SELECT id FROM record WHERE matter_id = ? AND seq = ?", matter_id,
                     seq);

@@ -6,23 +6,23 @@
 #include "store/litigation/filing.h"
 
 enum { DELIVERY_FAULT_MAX = 600 };
-/* A special due time that suspends sending a loan's records to the court once staff have recorded
- * that the suit has ended. Sending can resume, because that entry may later be revoked. */
+/* The due time that means that no more loan records are sent to the court, because staff have
+ * marked the suit as ended. Sending resumes if they undo that. */
 #define DELIVERY_SUSPENDED (-1)
 
 /* The progress of sending one sued loan's records to the court. Times are Unix seconds, and 0 means
  * none. */
 struct progress_of_sending_records_to_court {
     int64_t  filing_id; /* The ID of the filing that opened the suit. */
-    /* The filing's status version and the loan's record count at the last scheduling. If either has
-     * changed since, the loan's records are due to be sent to the court again. */
+    /* Two counters, noted when sending was last scheduled: the filing's status changes and the
+     * loan's records. If either has changed since, sending is due again. */
     uint64_t filing_version, loan_record_count;
     int64_t  due_s;
     /* The ID of the newest completeness marker (a record that shows where the loan's records end)
      * that the court has accepted. */
     int64_t  delivered_end_marker_id;
-    /* When the loan's records were last completely sent: the time of the completeness marker, the
-     * record that closed that transfer. */
+    /* When the court last got all of the loan's records: the time of that transfer's closing
+     * record. */
     int64_t  delivered_s;
     /* The ID of the last record of the transfer now in progress. It is a completeness marker, which
      * shows the court where the loan's records end. */
@@ -43,14 +43,14 @@ enum gz_err put_progress_of_sending_records_to_court(
     struct db *db, const struct progress_of_sending_records_to_court *d);
 
 /* Advances *filing_id, which is 0 at first, to the next filed suit whose loan records may have to
- * be sent to the court: sending is due, the filing's status or the loan has changed, or the suit
- * was filed again. Suits filed on a website are skipped. GZ_MISSING: none is left. */
-enum gz_err next_filing_due_to_send_records_to_court(struct db *db, int64_t now_s,
-                                                     int64_t *filing_id);
+ * be sent to the court. Besides a due time, a new status, a new record or a second filing can cause
+ * that. Suits filed on a website are skipped. GZ_MISSING: none is left. */
+enum gz_err next_suit_with_records_to_send_to_court(struct db *db, int64_t now_s,
+                                                    int64_t *filing_id);
 /* Finds a filed suit for which sending the loan's records to the court has been failing since
  * failing_since_s or earlier. GZ_MISSING: there is none. */
-enum gz_err find_suit_failing_to_send_records_to_court(struct db *db, int64_t failing_since_s,
-                                                       char reference[FILING_REFERENCE_MAX + 1]);
+enum gz_err find_suit_whose_records_fail_to_reach_court(struct db *db, int64_t failing_since_s,
+                                                        char reference[FILING_REFERENCE_MAX + 1]);
 
 /* Counts the filings sent between from_s and to_s, among the newest 1,000, and gives the time of
  * the last one. */
@@ -60,8 +60,8 @@ enum gz_err filings_count_sent_in_period(struct db *db, int64_t from_s, int64_t 
 enum gz_err loan_count_records(struct db *db, int64_t loan_id, uint64_t *out);
 /* Returns the sequence number of the last record, with an ID up to record_id, that is stored under
  * the loan ID matter_id. Returns 0 if there is none. */
-enum gz_err last_record_seq_in_loan_up_to_id(struct db *db, int64_t matter_id, int64_t record_id,
-                                             uint64_t *out);
+enum gz_err loan_sequence_number_as_of_record_id(struct db *db, int64_t matter_id,
+                                                 int64_t record_id, uint64_t *out);
 /* Returns the ID of the record with this sequence number under the loan ID matter_id. */
-enum gz_err find_record_id_by_seq_in_loan(struct db *db, int64_t matter_id, uint64_t seq,
-                                          int64_t *out);
+enum gz_err find_record_id_by_position_in_loan(struct db *db, int64_t matter_id, uint64_t seq,
+                                               int64_t *out);

@@ -3,8 +3,8 @@
 #pragma once
 #include "store/db/db.h"
 
-/* A special value for the recipient. A row with this value records no reminder. It stores since
- * when a to-do item has been waiting for anybody to open it. */
+/* A pseudo-recipient. Its rows store since when each to-do item has been waiting for somebody to
+ * open it. */
 #define REMINDER_UNSEEN_MARK ""
 
 /* The buffer size for a to-do item's identifier, including the NUL. */

@@ -26,7 +26,7 @@ static struct row_sum stamped_pages_checksum(const struct stamped_document_or_pa
     return sum;
 }
 
-static enum gz_err delete_stamped_pages_and_flag_suit_unfiled(
+static enum gz_err clear_old_pages_and_mark_suit_for_filing(
     struct db *db, const struct stamped_document_or_page *p)
 {
     TRY(DB_RUN(db, "DELETE" OF_PAPER, p->suit_id, BLOB(BYTES_OF(p->text_hash.b))));
@@ -42,7 +42,7 @@ enum gz_err stamped_pages_put(struct db *db, const struct stamped_document_or_pa
         " SET (" COLUMNS ", row_sum, sealed) = (?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
     const struct row_sum sum = stamped_pages_checksum(p);
     const struct hash    end = row_sum_end(&sum);
-    if (p->page == 0) TRY(delete_stamped_pages_and_flag_suit_unfiled(db, p));
+    if (p->page == 0) TRY(clear_old_pages_and_mark_suit_for_filing(db, p));
     return DB_RUN(db, sql, p->suit_id, BLOB(BYTES_OF(p->text_hash.b)), p->page, p->page_count,
                   p->state, p->position_in_scan, p->stamped_by, p->stamped_ms,
                   BLOB(BYTES_OF(end.b)), BLOB(buf_bytes(&p->encrypted_file)));

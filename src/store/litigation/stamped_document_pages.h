@@ -1,7 +1,6 @@
-/* Stores a suit's documents that bear the bank's official seal. While a scanned document is
- * incomplete or unconfirmed, its pages are stored singly. Rows are keyed by the hash of the
- * document's text, so they apply to every version of the suit with that text. The files are
- * encrypted with the loan's key. */
+/* Stores a suit's documents that bear the bank's official seal, encrypted with the loan's key. A
+ * scanned document is stored page by page until it is complete and confirmed. Rows are keyed by the
+ * hash of the document's text, so a redrafted suit keeps the seals of its unchanged documents. */
 #pragma once
 #include "base/buf.h"
 #include "core/crypto/hash.h"
@@ -30,8 +29,8 @@ struct stamped_document_or_page {
     int64_t    stamped_by;       /* The ID of the account that sealed or uploaded the document. */
     int64_t    stamped_ms;
     struct buf encrypted_file;
-    /* The document belongs to a motion, so it does not count as a newly stamped document of the
-     * suit. This field is not stored. */
+    /* True if the document belongs to a motion. Storing it then does not flag the suit as having
+     * documents to file. This field is not stored. */
     bool       belongs_to_motion;
 };
 void stamped_pages_fini(struct stamped_document_or_page *p); /* Use with DEFER. */

@@ -1,5 +1,5 @@
-/* Who was assigned a loan's to-do items, and who has seen them. An item is identified by its loan
- * and its code, so these tables hold no customer data. */
+/* Stores who was assigned a loan's to-do items, and who has seen them. An item is identified by its
+ * loan's ID and a short code, so these tables hold no customer data. */
 #pragma once
 #include "base/date.h"
 #include "store/db/db.h"

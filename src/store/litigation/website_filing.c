@@ -112,7 +112,7 @@ enum gz_err list_website_receipts_of_duplicate_filings(struct db *db, struct byt
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err list_other_website_tasks_lacking_receipt(
+enum gz_err list_other_robot_tasks_without_receipt(
     struct db *db, const struct filter_for_other_filings_on_same_website *query,
     website_filing_task_visitor visit, void *ctx)
 {

@@ -14,7 +14,7 @@ struct website_filing_row {
     /* The website account that submitted the filing. Other accounts cannot see the filing. */
     char    login[SITE_NAME_MAX + 1];
     int64_t task_id; /* The filing's current or last robot task. */
-    /* The last state of the robot's task that was applied to the filing. */
+    /* The robot task's state at the time when the filing was last updated from it. */
     int64_t task_state;
     /* When to poll the court's website for the filing's status next. 0: never again. */
     int64_t next_poll_ms;
@@ -39,22 +39,22 @@ struct filter_for_other_filings_on_same_website {
     struct bytes website, login;
     int64_t      task_id;
 };
-/* list_website_receipts_of_other_filings visits the newest receipt numbers that the court's website
- * gave to other filings, so that a robot task does not mistake one for its own. GZ_BUSY: another
- * filing was submitted, but its number is not stored yet. */
+/* The most receipt numbers that are listed from other filings on a court's website. A robot needs
+ * them so as not to mistake one for its own. Listing them gives GZ_BUSY while another filing was
+ * submitted but its number is not stored yet. */
 enum { SITE_RECEIPTS_MAX = 1000 };
 typedef enum gz_err (*website_receipt_visitor)(void *ctx, const char *receipt);
 enum gz_err list_website_receipts_of_other_filings(
     struct db *db, const struct filter_for_other_filings_on_same_website *query,
     website_receipt_visitor visit, void *ctx);
-/* Visits the receipt numbers of accidental duplicate submissions on a court's website. Each
- * filing's status JSON lists its duplicates under site.others. */
+/* Visits the receipt numbers of filings that were accidentally submitted twice on a court's
+ * website. They are read from each filing's status JSON. */
 enum gz_err list_website_receipts_of_duplicate_filings(struct db *db, struct bytes website,
                                                        website_receipt_visitor visit, void *ctx);
 /* Receives the ID of another robot task on the same court website and account that has begun a
  * filing but has no receipt number yet. */
 typedef enum gz_err (*website_filing_task_visitor)(void *ctx, int64_t task_id);
-enum gz_err list_other_website_tasks_lacking_receipt(
+enum gz_err list_other_robot_tasks_without_receipt(
     struct db *db, const struct filter_for_other_filings_on_same_website *query,
     website_filing_task_visitor visit, void *ctx);
 /* Returns the next filing whose status is due to be polled on the court's website and that has no

@@ -6,9 +6,9 @@
 
 enum { JOURNAL_ID_SIZE = 16 };
 
-/* Identifies one file of the backup journal, the log of all writes since a backup. The ID is
- * secret, so that nobody else can forge the next file. The database stores it encrypted, because
- * the database's write-ahead log lies unencrypted beside those files. */
+/* Identifies one incremental backup file. Its ID is secret, so that nobody can forge the next file.
+ * The database stores that ID encrypted, because otherwise it would show in the write-ahead log,
+ * which lies beside the backup files. */
 struct incremental_backup_file_identity {
     uint64_t number; /* The incremental backup file's number, from 1. 0 means no file. */
     uint8_t  secret_id[JOURNAL_ID_SIZE];

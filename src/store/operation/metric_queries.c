@@ -7,7 +7,7 @@
 
 #define PUBLISHED_SIZE "(SELECT coalesce(max(size), 0) FROM publication)"
 
-enum gz_err metrics_published_log_size(struct db *db, uint64_t *out)
+enum gz_err metrics_count_cosigned_log_entries(struct db *db, uint64_t *out)
 {
     return DB_VALUE(out, db, "SELECT " PUBLISHED_SIZE);
 }
@@ -32,7 +32,7 @@ enum gz_err metrics_visit_cosigned_record_ranges(
 /* Returns when the oldest record without cosignatures was received. Only two records need checking:
  * the first that waits to be submitted, and the first in the log after the cosigned part. A
  * submitted batch is never partly cosigned. */
-enum gz_err metrics_oldest_unpublished_record_time(struct db *db, int64_t *received_ms)
+enum gz_err metrics_time_of_oldest_record_not_cosigned(struct db *db, int64_t *received_ms)
 {
     static const char sql[] = "SELECT coalesce(min(received_ms), 0) FROM record WHERE id IN ("
                               "(SELECT min(record_id) FROM outbox), (SELECT record_id FROM place"

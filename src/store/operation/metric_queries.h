@@ -10,14 +10,14 @@ struct cosigned_record_range {
     /* The time from when the bank received the records until they were cosigned. */
     int64_t  lag_ms;
 };
-enum gz_err metrics_published_log_size(struct db *db, uint64_t *out);
+enum gz_err metrics_count_cosigned_log_entries(struct db *db, uint64_t *out);
 /* Visits, in order, the ranges of consecutive records that the witnesses have cosigned and that
  * begin at from_log_index or later. */
 enum gz_err metrics_visit_cosigned_record_ranges(
     struct db *db, uint64_t                                                  from_log_index,
     void (*visit)(void *ctx, const struct cosigned_record_range *run), void *ctx);
-/* Returns when the oldest unpublished record was received, or 0 if there is none. */
-enum gz_err metrics_oldest_unpublished_record_time(struct db *db, int64_t *received_ms);
+/* Returns when the oldest record that the courts have not yet cosigned was received, or 0. */
+enum gz_err metrics_time_of_oldest_record_not_cosigned(struct db *db, int64_t *received_ms);
 
 struct account_and_suit_counts {
     uint64_t accounts; /* Enabled accounts of staff and customers. */

@@ -26,9 +26,9 @@ enum gz_err pg_cluster_retain_wal(struct db *db)
     return statement_row(&q);
 }
 
-/* Finds out whether commits wait for a standby server, or for the client that streams the WAL for
- * backups. A client that replays the WAL counts as a standby. Under quorum commit any client may
- * confirm, so the answer is yes only if all clients in the quorum are of that one kind. */
+/* Finds out whether commits wait for a standby server, and whether they wait for the backup client
+ * that streams the WAL. With quorum commit, any member's confirmation counts. Commits then count as
+ * waiting for a standby only if all members are standbys, and likewise for the backup client. */
 enum gz_err pg_cluster_get_replication(struct db *db, struct pg_replication_status *out)
 {
     static const char sql[] =

@@ -6,7 +6,8 @@
 #include "store/db/db.h"
 
 struct work_item_deadline {
-    /* The names of the work list and of the item in it. The page /LIST?item=KEY shows the item. */
+    /* The name of the staff's work list, and the item's key in it. Together they form the item's
+     * link, /LIST?item=KEY. */
     struct bytes list_name, item_key;
     struct bytes due_action; /* The action that is due, as display text. */
     int64_t      loan_id;    /* 0 if the item concerns no single loan. */

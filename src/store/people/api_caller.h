@@ -51,7 +51,8 @@ struct caller {
     /* The ID of the staff account that last proposed a change to this API caller, or stopped it. */
     int64_t                         asked_by;
     bool                            has_proposal;
-    /* The approved and the proposed settings, equal unless a change waits for approval. */
+    /* The caller's approved settings and its proposed ones. They differ only while a change waits
+     * for approval. */
     struct api_caller_settings      terms, proposal;
 };
 bool caller_owns_source(const struct api_caller_permissions *a, struct bytes source);

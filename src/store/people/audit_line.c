@@ -197,7 +197,7 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
     return GZ_OK;
 }
 
-struct logged_action_key audit_line_identify_logged_action(const json_t *line)
+struct logged_action_key audit_line_get_action(const json_t *line)
 {
     const char *route = json_member_str(line, "route"), *act = json_member_str(line, "act");
     if (json_member_is(line, "door", AUDIT_ENDPOINT_DELIVERY))

@@ -37,7 +37,7 @@ struct audit_line {
 typedef enum gz_err (*audit_line_visitor)(void *ctx, const struct audit_line *line);
 /* Returns which action an audit log line records. The result borrows from `line`, which may be
  * NULL. */
-struct logged_action_key audit_line_identify_logged_action(const json_t *line);
+struct logged_action_key audit_line_get_action(const json_t *line);
 /* Passes one audit log line to the visitor, after closing the SQL statement. GZ_MISSING: there is
  * no such line. */
 enum gz_err audit_line_visit_by_number(struct db *db, int64_t line_number, audit_line_visitor visit,
@@ -66,7 +66,7 @@ struct audit_line_position {
  * an index is read. */
 enum gz_err audit_find_line_positions(struct db *db, const struct audit_query *query,
                                       struct buf *positions);
-/* Visits the matching lines, newest first. */
+/* Visits the audit log lines that match the query, newest first. */
 enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
                              audit_line_visitor visit, void *ctx);
 
@@ -74,8 +74,8 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
  * blockchain. They are sorted by how many audit log lines they cover. */
 enum gz_err list_ids_of_records_anchoring_audit_log(struct db *db, struct buf *ids);
 
-/* Copies a loan's random public identifier into out. If matter_id is 0, the loan is found by
- * `reference`: that identifier, a suit reference, the number of a complaint or compensation case,
- * or an evidence number. out is empty if nothing matches, and always in a court's database. */
+/* Copies a loan's random public ID into out, or "" if no loan matches or this is a court's
+ * database. If matter_id is 0, `reference` selects the loan. It may be that public ID, or the
+ * number of a suit, complaint, compensation case or evidence record. */
 enum gz_err audit_find_loan_public_id(struct db *db, int64_t matter_id, struct bytes reference,
                                       char *out, size_t size);

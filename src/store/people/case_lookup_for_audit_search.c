@@ -21,8 +21,9 @@ static enum gz_err append_ids_from_rows(struct statement *q, struct buf *ids)
 /* Reports whether a filing's status JSON contains the normalised case_number. To save work, only
  * strings that contain last_digits are normalised and compared. Case numbers need no escapes in
  * JSON. */
-static enum gz_err status_has_case_number(struct bytes status_json, struct bytes last_digits,
-                                          struct bytes case_number, bool *out)
+static enum gz_err filing_status_mentions_case_number(struct bytes status_json,
+                                                      struct bytes last_digits,
+                                                      struct bytes case_number, bool *out)
 {
     *out = false;
     for (size_t n = 0; status_json.n > 0 && !*out;
@@ -39,7 +40,7 @@ static enum gz_err status_has_case_number(struct bytes status_json, struct bytes
 
 /* Appends the serial number at the end of a case number, followed by 号 ("No."), such as "5137号".
  * It appends nothing unless a Chinese character precedes those digits. */
-static enum gz_err append_case_number_suffix(struct bytes case_number, struct buf *out)
+static enum gz_err append_serial_part_of_case_number(struct bytes case_number, struct buf *out)
 {
     size_t from = case_number.n;
     while (from > 0 && case_number.p[from - 1] >= '0' && case_number.p[from - 1] <= '9') from--;
@@ -56,14 +57,14 @@ enum gz_err audit_find_filings_or_loans_by_case_no(struct db *db, struct bytes c
     DEFER(buf_fini) struct buf            folded = {0}, serial = {0};
     DEFER(statement_end) struct statement q = {0};
     TRY(append_normalised_case_number(case_number, &folded));
-    TRY(append_case_number_suffix(buf_bytes(&folded), &serial));
+    TRY(append_serial_part_of_case_number(buf_bytes(&folded), &serial));
     if (serial.n == 0) return GZ_OK;
     TRY(statement_read_long(db, db->schema == &schema_bank ? of_bank : of_court, &q));
     bind_text(&q, buf_bytes(&serial));
     DB_EACH_ROW(q) {
         bool is_it;
-        TRY(status_has_case_number(column_bytes(&q, 1), buf_bytes(&serial), buf_bytes(&folded),
-                                   &is_it));
+        TRY(filing_status_mentions_case_number(column_bytes(&q, 1), buf_bytes(&serial),
+                                               buf_bytes(&folded), &is_it));
         if (is_it) TRY(append_id_to_list(ids, column_i64(&q, 0)));
     }
     return GZ_OK;
@@ -75,7 +76,7 @@ enum gz_err audit_find_filings_by_reference(struct db *db, struct bytes referenc
     return append_ids_from_rows(&q, ids);
 }
 
-enum gz_err audit_find_related_filing_ids(struct db *db, int64_t filing_id, struct buf *ids)
+enum gz_err audit_find_all_filings_of_same_suit(struct db *db, int64_t filing_id, struct buf *ids)
 {
     int64_t suit_id;
     TRY(DB_VALUE(&suit_id, db, "SELECT coalesce(about_id, id) FROM filed WHERE id = ?", filing_id));

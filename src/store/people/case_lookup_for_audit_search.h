@@ -25,7 +25,7 @@ enum gz_err audit_find_filings_or_loans_by_case_no(struct db *db, struct bytes c
 enum gz_err audit_find_filings_by_reference(struct db *db, struct bytes reference, struct buf *ids);
 /* Appends the IDs of the suit that this filing belongs to, and of all that suit's follow-up
  * filings. */
-enum gz_err audit_find_related_filing_ids(struct db *db, int64_t filing_id, struct buf *ids);
+enum gz_err audit_find_all_filings_of_same_suit(struct db *db, int64_t filing_id, struct buf *ids);
 /* Finds all agents that the suit's defendants have ever appointed. */
 enum gz_err audit_find_defendant_agent_ids(struct db *db, int64_t suit_id, struct buf *ids);
 enum gz_err audit_find_suit_id_of_defendant_agent(struct db *db, int64_t agent_id, struct buf *ids);

@@ -1,5 +1,5 @@
-/* The versions of the six consent agreements on the use of customers' personal data. A published
- * version is never changed or removed. */
+/* The versions of the six agreements by which customers consent to the use of their personal data.
+ * Once released to customers, a version is never changed or removed. */
 #pragma once
 #include "base/date.h"
 #include "compliance/consent.h"
@@ -30,6 +30,7 @@ enum gz_err agreement_versions_read_all(struct db *db, struct memory_pool *pool,
  * below require a transaction. */
 enum gz_err agreement_version_add(struct db *db, const struct consent_agreement_version *r);
 enum gz_err agreement_version_remove_draft(struct db *db, int64_t id);
-/* Stores a reviewer's decision on a draft: an objection, or its publication. */
+/* Stores a reviewer's decision on a draft agreement: either an objection, or who released it and
+ * when. */
 enum gz_err agreement_version_set_review_result(struct db                              *db,
                                                 const struct consent_agreement_version *r);

@@ -13,7 +13,8 @@ static enum gz_err remove_ticket_and_expired_ones(struct db *db, struct hash tic
 
 /* Binds a customer's sign-in data as the statement's last three parameters, and runs the
  * statement. */
-static enum gz_err bind_sign_in_and_run(struct statement *q, const struct customer_sign_in_data *v)
+static enum gz_err run_statement_with_sign_in_data(struct statement                   *q,
+                                                   const struct customer_sign_in_data *v)
 {
     uint8_t firms[sizeof v->firm_hashes];
     for (size_t i = 0; i < v->firms_n; i++)
@@ -46,7 +47,7 @@ enum gz_err customer_ticket_add(struct db *db, struct hash ticket_hash,
     TRY(remove_ticket_and_expired_ones(db, ticket_hash, now_ms));
     TRY(statement_write(db, sql, &q));
     DB_BIND(&q, BLOB(BYTES_OF(ticket_hash.b)), expires_ms);
-    return bind_sign_in_and_run(&q, v);
+    return run_statement_with_sign_in_data(&q, v);
 }
 
 enum gz_err customer_ticket_get(struct db *db, struct hash ticket_hash, int64_t now_ms,
@@ -78,7 +79,7 @@ enum gz_err customer_last_sign_in_put(struct db *db, const struct customer_sign_
     DEFER(statement_end) struct statement q = {0};
     TRY(remove_old_sign_ins(db, v));
     TRY(statement_write(db, sql, &q));
-    return bind_sign_in_and_run(&q, v);
+    return run_statement_with_sign_in_data(&q, v);
 }
 
 enum gz_err customer_last_sign_in_get(struct db *db, const uint8_t person[PERSON_HASH_SIZE],

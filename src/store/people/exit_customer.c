@@ -6,7 +6,7 @@
     " FROM (SELECT DISTINCT person FROM person_loan WHERE person BETWEEN ?1 AND ?2) p"             \
     " LEFT JOIN exit_customer x ON x.person = p.person"
 
-static void bind_hash_range_of_one_or_all_persons(struct statement *q, const uint8_t *person)
+static void bind_person_or_everyone_filter(struct statement *q, const uint8_t *person)
 {
     static const uint8_t first[PERSON_HASH_SIZE] = {0};
     static const uint8_t last[] =
@@ -24,7 +24,7 @@ enum gz_err count_customers_by_shutdown_notice_state(struct db *db, const uint8_
         " coalesce(min(CASE WHEN x.told_day = 0 THEN x.sent_day END), 0)" CUSTOMERS_WITH_NOTICES;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
-    bind_hash_range_of_one_or_all_persons(&q, person_hash);
+    bind_person_or_everyone_filter(&q, person_hash);
     TRY(statement_row(&q));
     const int64_t n = column_i64(&q, 0);
     *out = (struct shutdown_notice_counts){n, n - column_i64(&q, 1), n - column_i64(&q, 2),
@@ -40,7 +40,7 @@ enum gz_err service_shutdown_notice_mark_sent(struct db *db, const uint8_t *pers
         " SELECT p.person, ?3, 0" CUSTOMERS_WITH_NOTICES " WHERE x.person IS NULL";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_hash_range_of_one_or_all_persons(&q, person_hash);
+    bind_person_or_everyone_filter(&q, person_hash);
     bind_i64(&q, day);
     return statement_run(&q, NULL);
 }
@@ -53,7 +53,7 @@ enum gz_err service_shutdown_notice_mark_delivered(struct db *db, const uint8_t 
 
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_hash_range_of_one_or_all_persons(&q, person_hash);
+    bind_person_or_everyone_filter(&q, person_hash);
     DB_BIND(&q, day, latest_sent_day);
     return statement_run(&q, NULL);
 }

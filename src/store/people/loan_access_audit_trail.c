@@ -4,15 +4,16 @@
 #include "host/json_member.h"
 #include "store/people/audit_line.h"
 
-struct access_visitor_context {
+struct loan_access_callback_with_context {
     audit_access_visitor visit;
     void                *ctx;
 };
 
-static enum gz_err visit_if_staff_access(void *ctx, const struct audit_line *line)
+static enum gz_err report_audit_line_if_staff_accessed_loan(void                    *ctx,
+                                                            const struct audit_line *line)
 {
-    const struct access_visitor_context *listing = ctx;
-    struct time                          at;
+    const struct loan_access_callback_with_context *listing = ctx;
+    struct time                                     at;
 
     struct audited_loan_access access = {
         .sub_branch = bytes_str(json_member_str(line->json, "unit")),
@@ -37,11 +38,11 @@ enum gz_err audit_visit_accesses_to_loan(struct db *db, struct bytes loan_handle
     assert(loan_handle.n > 0);
     const struct audit_query all = {
         .subject = loan_handle, .last_day = INT32_MAX, .limit = INT32_MAX};
-    return audit_lines_find(db, &all, visit_if_staff_access,
-                            &(struct access_visitor_context){visit, ctx});
+    return audit_lines_find(db, &all, report_audit_line_if_staff_accessed_loan,
+                            &(struct loan_access_callback_with_context){visit, ctx});
 }
 
-struct court_delivery_visitor_context {
+struct court_delivery_callback_with_context {
     audit_delivery_visitor visit;
     void                  *ctx;
 };
@@ -49,7 +50,7 @@ struct court_delivery_visitor_context {
 static enum gz_err visit_audit_line_if_records_sent_to_court(void                    *ctx,
                                                              const struct audit_line *line)
 {
-    const struct court_delivery_visitor_context *listing = ctx;
+    const struct court_delivery_callback_with_context *listing = ctx;
     struct audited_delivery_to_court d = {.suit_reference = json_member_bytes(line->json, "thing"),
                                           .description = json_member_bytes(line->json, "reason")};
     if (!json_member_is(line->json, "door", AUDIT_ENDPOINT_DELIVERY) ||
@@ -65,5 +66,5 @@ enum gz_err audit_visit_court_deliveries_of_loan(struct db *db, struct bytes loa
     const struct audit_query all = {
         .subject = loan_handle, .last_day = INT32_MAX, .limit = INT32_MAX};
     return audit_lines_find(db, &all, visit_audit_line_if_records_sent_to_court,
-                            &(struct court_delivery_visitor_context){visit, ctx});
+                            &(struct court_delivery_callback_with_context){visit, ctx});
 }

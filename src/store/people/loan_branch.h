@@ -18,8 +18,8 @@ struct branch_record {
 /* Reads a loan's cached lender and sub-branch. GZ_MISSING: the row is missing or damaged, or a
  * later record may have outdated it. */
 enum gz_err loan_branch_get(struct db *db, int64_t matter_id, struct loan_branch *out);
-/* Caches a loan's lender and sub-branch. as_of names the loan and the newest record from which they
- * were derived. Requires a transaction. */
+/* Caches a loan's lender and sub-branch. as_of holds the loan's ID and the ID of the newest record
+ * that was taken into account. Requires a transaction. */
 enum gz_err loan_branch_put(struct db *db, struct branch_record as_of, const struct loan_branch *b);
 enum gz_err loan_branch_remove(struct db *db, int64_t matter_id);
 /* Visits each pair of lender and sub-branch once. */

@@ -89,7 +89,8 @@ enum gz_err loan_index_count_by_template(struct db *db, loan_template_count_visi
 
 /* --- finding the loans to index --------------------------------------------------------------- */
 
-static enum gz_err init_batch_record_range(struct db *db, struct unindexed_loan_batch *out)
+static enum gz_err choose_next_record_range_to_index(struct db                   *db,
+                                                     struct unindexed_loan_batch *out)
 {
     static const char sql[] =
         "SELECT after_record, (SELECT coalesce(max(id), 0) FROM record) FROM label_feed";
@@ -112,7 +113,7 @@ enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan
         " AND l.as_of >= r.id) ORDER BY r.id";
     // clang-format on
     enum gz_err e = GZ_OK;
-    TRY(init_batch_record_range(db, out));
+    TRY(choose_next_record_range_to_index(db, out));
     DB_QUERY(q, db, sql, out->after_record_id, out->last_record_id);
     while (out->n < LOAN_INDEX_BATCH && (e = statement_row(&q)) == GZ_OK) {
         size_t at = 0;

@@ -18,7 +18,7 @@ struct loan_lender_and_template {
 };
 struct indexed_loan {
     int64_t                         id;
-    /* The ID of the bank's newest record just before the loan was read for indexing. */
+    /* The bank's newest record ID at indexing time. The entry reflects all records up to it. */
     int64_t                         as_of;
     struct loan_lender_and_template label;
     const int64_t                  *keys;

@@ -17,7 +17,7 @@ enum gz_err person_loan_remove(struct db *db, int64_t matter_id)
     return DB_RUN(db, "DELETE FROM person_loan WHERE matter_id = ?", matter_id);
 }
 
-enum gz_err loan_participants_move(struct db *db, int64_t from_loan_id, int64_t to_loan_id)
+enum gz_err move_participants_to_other_loan(struct db *db, int64_t from_loan_id, int64_t to_loan_id)
 {
     static const char sql[] = "INSERT OR IGNORE INTO person_loan (person, matter_id, role)"
                               " SELECT person, ?, role FROM person_loan WHERE matter_id = ?";

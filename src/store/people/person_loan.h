@@ -24,7 +24,8 @@ struct person_loan {
  * moving rows require a transaction. */
 enum gz_err person_loan_add(struct db *db, const struct person_loan *p);
 enum gz_err person_loan_remove(struct db *db, int64_t matter_id);
-enum gz_err loan_participants_move(struct db *db, int64_t from_loan_id, int64_t to_loan_id);
+enum gz_err move_participants_to_other_loan(struct db *db, int64_t from_loan_id,
+                                            int64_t to_loan_id);
 
 /* person_list_loan_roles visits up to PERSON_LOANS_MAX rows, newest loan first. */
 typedef enum gz_err (*person_loan_visitor)(void *ctx, const struct person_loan *p);

@@ -27,7 +27,7 @@ enum gz_err session_get(struct db *db, const struct hash *token, struct session_
     return GZ_OK;
 }
 
-bool session_write_lock_is_held(struct db *db)
+bool session_write_would_block(struct db *db)
 {
     if (write_turn_take(db->turn, 0) != GZ_OK) return true;
     write_turn_give(db->turn);
@@ -39,12 +39,13 @@ enum gz_err session_set_last_seen(struct db *db, int64_t id, int64_t now_s)
     return DB_RUN(db, "UPDATE session SET seen_s = ? WHERE id = ?", now_s, id);
 }
 
-enum gz_err session_set_one_time_code_time(struct db *db, int64_t id, int64_t now_s)
+enum gz_err session_set_last_valid_totp_time(struct db *db, int64_t id, int64_t now_s)
 {
     return DB_RUN(db, "UPDATE session SET code_s = ? WHERE id = ?", now_s, id);
 }
 
-enum gz_err session_mark_earlier_as_replaced(struct db *db, int64_t endpoint_id, int64_t user_id)
+enum gz_err session_mark_replaced_by_new_sign_in(struct db *db, int64_t endpoint_id,
+                                                 int64_t user_id)
 {
     return DB_RUN(db, "UPDATE session SET is_replaced = 1 WHERE door = ? AND who = ?", endpoint_id,
                   user_id);

@@ -18,10 +18,11 @@ enum gz_err session_add(struct db *db, struct session_row *s);
 /* Reads the session with this token hash. GZ_MISSING: there is none. */
 enum gz_err session_get(struct db *db, const struct hash *token, struct session_row *out);
 /* Returns whether a write would currently have to wait for another writer in this process. */
-bool        session_write_lock_is_held(struct db *db);
+bool        session_write_would_block(struct db *db);
 enum gz_err session_set_last_seen(struct db *db, int64_t id, int64_t now_s);
-enum gz_err session_set_one_time_code_time(struct db *db, int64_t id, int64_t now_s);
-enum gz_err session_mark_earlier_as_replaced(struct db *db, int64_t endpoint_id, int64_t user_id);
+enum gz_err session_set_last_valid_totp_time(struct db *db, int64_t id, int64_t now_s);
+enum gz_err session_mark_replaced_by_new_sign_in(struct db *db, int64_t endpoint_id,
+                                                 int64_t user_id);
 enum gz_err session_end(struct db *db, const struct hash *token);
 enum gz_err session_end_all_of_user(struct db *db, int64_t user_id);
 enum gz_err session_end_others(struct db *db, int64_t user_id, int64_t except_session_id);

@@ -100,8 +100,8 @@ enum gz_err staff_account_put_lifecycle(struct db *db, const struct staff_member
                   BLOB(BYTES_OF(s->totp_seed.b)), s->last_totp_step, s->password_changed_day);
 }
 
-enum gz_err staff_count_pending_and_locked(struct db *db, int64_t now_s,
-                                           struct staff_account_counts *out)
+enum gz_err staff_count_pending_and_locked_accounts(struct db *db, int64_t now_s,
+                                                    struct staff_account_counts *out)
 {
     static const char sql[] =
         "SELECT count(CASE WHEN asked <> 0 THEN 1 END),"
@@ -186,14 +186,14 @@ enum gz_err dormant_account_check_get_dates(struct db *db, struct dormant_accoun
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err dormant_account_checks_begin(struct db *db, int64_t today)
+enum gz_err dormant_account_check_set_start_day(struct db *db, int64_t today)
 {
     static const char sql[] = "INSERT INTO staff_sweep (id, first_day, last_day) VALUES (1, ?, 0)"
                               " ON CONFLICT (id) DO NOTHING";
     return DB_RUN(db, sql, today);
 }
 
-enum gz_err dormant_account_check_mark_done(struct db *db, int64_t today)
+enum gz_err dormant_account_check_set_last_run_day(struct db *db, int64_t today)
 {
     static const char sql[] = "INSERT INTO staff_sweep (id, first_day, last_day) VALUES (1, ?1, ?1)"
                               " ON CONFLICT (id) DO UPDATE SET last_day = excluded.last_day";

@@ -30,8 +30,8 @@ enum gz_err staff_account_put_lifecycle(struct db *db, const struct staff_member
 struct staff_account_counts {
     int64_t pending_requests, locked_accounts;
 };
-enum gz_err staff_count_pending_and_locked(struct db *db, int64_t now_s,
-                                           struct staff_account_counts *out);
+enum gz_err staff_count_pending_and_locked_accounts(struct db *db, int64_t now_s,
+                                                    struct staff_account_counts *out);
 
 struct staff_account_event {
     int64_t                 id, account, at_s;
@@ -55,21 +55,20 @@ enum staff_sign_in_mode {
     SIGN_IN_NAMED_ACCOUNTS,
 };
 /* Returns whether staff must sign in with personal accounts (docs/dev/threat-model.md). They must
- * once a start day for that rule is stored, or once the command `guzheng people begin` has run and
- * all three administrator roles have an account in use. */
+ * if a start day for that rule is stored. They also must once `guzheng people begin` has run and an
+ * operator, a security officer and an auditor have each used an account. */
 enum gz_err staff_sign_in_mode_get(struct db *db, enum staff_sign_in_mode *out);
 
-/* The dates of the check for dormant staff accounts: the day on which the checks began, and the day
- * of the last check. 0 means none. From the first of these days, staff must use personal
- * accounts. */
+/* When the checks for dormant staff accounts began, and when the last one ran (0: never). Once they
+ * have begun, staff must use personal accounts. */
 struct dormant_account_check_dates {
     int64_t checks_start_day, last_check_day;
 };
 enum gz_err dormant_account_check_get_dates(struct db *db, struct dormant_account_check_dates *out);
-/* Stores today as the day on which the checks for dormant accounts begin and staff must use
- * personal accounts, unless a day is stored already. */
-enum gz_err dormant_account_checks_begin(struct db *db, int64_t today);
-enum gz_err dormant_account_check_mark_done(struct db *db, int64_t today);
+/* Starts the checks for dormant accounts as of today, unless they have started already. From that
+ * day on, staff must also use personal accounts. */
+enum gz_err dormant_account_check_set_start_day(struct db *db, int64_t today);
+enum gz_err dormant_account_check_set_last_run_day(struct db *db, int64_t today);
 
 enum { FORMER_PASSWORDS_MAX = 4 };
 struct former_passwords {

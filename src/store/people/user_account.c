@@ -124,7 +124,7 @@ enum gz_err account_list_staff(struct db *db, account_visitor visit, void *ctx)
     return list_accounts(db, ROLE_BORROWER, visit, ctx);
 }
 
-enum gz_err account_list_with_customers(struct db *db, account_visitor visit, void *ctx)
+enum gz_err account_list_staff_and_customers(struct db *db, account_visitor visit, void *ctx)
 {
     return list_accounts(db, ROLE_NOBODY, visit, ctx);
 }

@@ -42,4 +42,4 @@ typedef enum gz_err (*account_visitor)(void *ctx, const struct account *a);
 /* Visits the staff's accounts. The accounts of customers who have used the bank's app are
  * skipped. */
 enum gz_err account_list_staff(struct db *db, account_visitor visit, void *ctx);
-enum gz_err account_list_with_customers(struct db *db, account_visitor visit, void *ctx);
+enum gz_err account_list_staff_and_customers(struct db *db, account_visitor visit, void *ctx);

@@ -82,8 +82,9 @@ enum gz_err robot_account_reserve_available(struct db                           
                   query->reserve_until_ms, out->id);
 }
 
-static enum gz_err update_account_timestamp(struct db *db, const char *sql, struct bytes system,
-                                            struct bytes name, int64_t ms)
+static enum gz_err set_robot_account_time_with_sql(struct db *db, const char *sql,
+                                                   struct bytes system, struct bytes name,
+                                                   int64_t ms)
 {
     return DB_RUN(db, sql, ms, system, name);
 }
@@ -92,7 +93,7 @@ enum gz_err robot_account_extend_reservation(struct db *db, struct bytes system,
                                              int64_t until_ms)
 {
     static const char sql[] = "UPDATE robot_account SET until_ms = ? WHERE system = ? AND name = ?";
-    return update_account_timestamp(db, sql, system, name, until_ms);
+    return set_robot_account_time_with_sql(db, sql, system, name, until_ms);
 }
 
 enum gz_err robot_account_mark_login_refused(struct db *db, struct bytes system, struct bytes name,
@@ -100,7 +101,7 @@ enum gz_err robot_account_mark_login_refused(struct db *db, struct bytes system,
 {
     static const char sql[] =
         "UPDATE robot_account SET refused_ms = ? WHERE system = ? AND name = ?";
-    return update_account_timestamp(db, sql, system, name, refused_ms);
+    return set_robot_account_time_with_sql(db, sql, system, name, refused_ms);
 }
 
 enum gz_err robot_account_count(struct db *db, struct bytes system, struct bytes name,

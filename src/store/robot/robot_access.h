@@ -26,9 +26,9 @@ void        robot_account_fini(struct robot_account *a); /* Use with DEFER. */
 /* Adds the account, or replaces the one with the same system and name. */
 enum gz_err robot_account_put(struct db *db, const struct robot_account *a);
 enum gz_err robot_account_remove(struct db *db, struct bytes system, struct bytes name);
-/* robot_account_reserve_available reserves a working account of a system for a robot, preferably
- * one that the robot already holds. An empty name accepts any account. GZ_MISSING: none is
- * available. */
+/* A robot's request to reserve a login account of an external system. An empty name accepts any
+ * working account, preferably one that the robot already holds. The request fails with GZ_MISSING
+ * if none is available. */
 struct robot_account_reservation_request {
     struct bytes system, name, robot;
     int64_t      reserve_until_ms;

@@ -49,9 +49,9 @@ enum gz_err loan_data_collected_by_robots_get(struct db *db, int64_t matter_id,
     return read_robot_loan_data_row(&q, out);
 }
 
-enum gz_err next_loan_with_unmerged_robot_results(struct db                            *db,
-                                                  struct loan_data_collected_by_robots *out,
-                                                  int64_t                              *ended_ms)
+enum gz_err next_loan_with_new_robot_results(struct db                            *db,
+                                             struct loan_data_collected_by_robots *out,
+                                             int64_t                              *ended_ms)
 {
     static const char sql[] =
         "SELECT " COLUMNS ", e FROM (SELECT " COLUMNS ","

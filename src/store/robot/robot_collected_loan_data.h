@@ -30,9 +30,9 @@ enum gz_err loan_data_collected_by_robots_get(struct db *db, int64_t matter_id,
 /* Returns the collected data of a loan whose robot tasks have all finished, but whose newest
  * results are not included yet. *ended_ms is when the last task ended. GZ_MISSING: there is no such
  * loan. */
-enum gz_err next_loan_with_unmerged_robot_results(struct db                            *db,
-                                                  struct loan_data_collected_by_robots *out,
-                                                  int64_t                              *ended_ms);
+enum gz_err next_loan_with_new_robot_results(struct db                            *db,
+                                             struct loan_data_collected_by_robots *out,
+                                             int64_t                              *ended_ms);
 /* Reports whether any of the tasks that were requested together as this group is still waiting or
  * running. */
 enum gz_err robot_task_group_is_unfinished(struct db *db, int64_t task_group_id, bool *out);

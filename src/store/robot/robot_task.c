@@ -91,8 +91,9 @@ enum gz_err robot_task_update(struct db *db, const struct robot_task *t)
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
-enum gz_err robot_task_schedule_earlier(struct db *db, int64_t matter_id, int64_t not_before_ms,
-                                        uint64_t *rescheduled_count)
+enum gz_err robot_task_bring_forward_tasks_of_loan(struct db *db, int64_t matter_id,
+                                                   int64_t   not_before_ms,
+                                                   uint64_t *rescheduled_count)
 {
     static const char sql[] = "UPDATE robot_task SET not_before_ms = ?1 WHERE matter_id = ?2"
                               " AND state = ?3 AND begun_ms = 0 AND not_before_ms > ?1";
@@ -187,11 +188,11 @@ enum gz_err robot_task_count_backlog(struct db *db, struct bytes script_name, in
 /* Counts the tasks that ended since since_ms. The unary + in the SQL stops SQLite from using the
  * index on `state`, which would scan every task ever done. */
 enum gz_err robot_task_count_ended(struct db *db, int64_t since_ms,
-                                   struct robot_ended_task_counts *out)
+                                   struct ended_and_stopped_robot_task_counts *out)
 {
     static const char sql[] = "SELECT count(*), count(CASE WHEN state = ?1 THEN 1 END)"
                               " FROM robot_task WHERE ended_ms >= ?2 AND +state IN (?1, ?3)";
     DB_FIRST_ROW(q, db, sql, ROBOT_STOPPED, since_ms, ROBOT_DONE);
-    *out = (struct robot_ended_task_counts){column_u64(&q, 0), column_u64(&q, 1)};
+    *out = (struct ended_and_stopped_robot_task_counts){column_u64(&q, 0), column_u64(&q, 1)};
     return GZ_OK;
 }

@@ -1,5 +1,5 @@
-/* Robot tasks, each of which runs one browser script (flow) for one loan. The caller encrypts
- * parameters, results and failure reasons with the loan's key. */
+/* Robot tasks, each of which runs one browser script for one loan. The caller encrypts parameters,
+ * results and failure reasons with the loan's key. */
 #pragma once
 #include "store/db/db.h"
 
@@ -53,10 +53,11 @@ enum gz_err robot_task_update(struct db *db, const struct robot_task *t);
 enum gz_err robot_task_get(struct db *db, int64_t id, struct robot_task *out);
 /* Reschedules a loan's unstarted robot tasks to start at not_before_ms, if they were due later, and
  * returns how many. Requires a transaction. */
-enum gz_err robot_task_schedule_earlier(struct db *db, int64_t matter_id, int64_t not_before_ms,
-                                        uint64_t *rescheduled_count);
-/* The filter with which robot_task_next_startable picks a task. The task must be due, run the given
- * script, and need no website account that is rejected or reserved by another browser. */
+enum gz_err robot_task_bring_forward_tasks_of_loan(struct db *db, int64_t matter_id,
+                                                   int64_t   not_before_ms,
+                                                   uint64_t *rescheduled_count);
+/* Selects the next robot task to start: one that is due and runs the given script. It is skipped if
+ * the website refused its login, or another browser has reserved that login. */
 struct startable_robot_task_filter {
     struct bytes script_name, target_system, browser;
     /* If true, a task is selected even if its website account is reserved or was rejected. */
@@ -89,8 +90,8 @@ enum gz_err robot_task_count_backlog(struct db *db, struct bytes script_name, in
                                      struct robot_task_backlog *out);
 /* How many robot tasks have ended since a given time, either completed or stopped for a person to
  * handle, and how many of them were stopped. */
-struct robot_ended_task_counts {
+struct ended_and_stopped_robot_task_counts {
     uint64_t ended, stopped;
 };
 enum gz_err robot_task_count_ended(struct db *db, int64_t since_ms,
-                                   struct robot_ended_task_counts *out);
+                                   struct ended_and_stopped_robot_task_counts *out);

@@ -10,8 +10,8 @@ struct robot_task_metadata {
 };
 typedef enum gz_err (*robot_task_metadata_visitor)(void *ctx, const struct robot_task_metadata *h);
 /* Visits the robot tasks that are unfinished, need action by staff, or ended since since_ms. Tasks
- * that were requested together are adjacent, and the newest group comes first. A stopped task is
- * reported as cancelled if it was requested again for the loan, because nobody needs to fix it. */
+ * that were requested together are adjacent, newest group first. A task that stopped for staff to
+ * fix is reported as cancelled if a newer task runs the same script for that loan. */
 enum gz_err robot_task_metadata_list(struct db *db, int64_t since_ms,
                                      robot_task_metadata_visitor visit, void *ctx);
 

@@ -111,8 +111,8 @@ enum gz_err scanned_document_list_of_loan(struct db *db, int64_t matter_id,
     return visit_scanned_documents(&q, visit, ctx);
 }
 
-enum gz_err scanned_document_list_decided(struct db *db, int64_t since_ms, size_t max,
-                                          scanned_document_visitor visit, void *ctx)
+enum gz_err scanned_document_list_finished_since(struct db *db, int64_t since_ms, size_t max,
+                                                 scanned_document_visitor visit, void *ctx)
 {
     static const char sql[] =
         "SELECT " COLUMNS " FROM scanned_paper WHERE changed_ms >= ? AND state > 2"

@@ -33,8 +33,8 @@ void scanned_document_row_fini(struct scanned_document_row *p); /* Use with DEFE
 /* Adds the scan with its encrypted file, and sets p->id. Requires a transaction. */
 enum gz_err scanned_document_add(struct db *db, struct scanned_document_row *p,
                                  struct bytes encrypted_file);
-/* Updates every field except id and matter_id. A final state also deletes the file. Requires a
- * transaction. */
+/* Updates every field except id and matter_id. The scanned file is deleted once the scan is
+ * recorded, dropped or found unreadable. Requires a transaction. */
 enum gz_err scanned_document_update(struct db *db, const struct scanned_document_row *p);
 /* Returns GZ_MISSING if no scan has this ID. */
 enum gz_err scanned_document_get(struct db *db, int64_t id, struct scanned_document_row *out);
@@ -57,5 +57,5 @@ enum gz_err scanned_document_count_in_state(struct db *db, int64_t matter_id,
 enum gz_err scanned_document_list_of_loan(struct db *db, int64_t matter_id,
                                           scanned_document_visitor visit, void *ctx);
 /* Visits up to max scanned documents whose processing has ended since since_ms, newest first. */
-enum gz_err scanned_document_list_decided(struct db *db, int64_t since_ms, size_t max,
-                                          scanned_document_visitor visit, void *ctx);
+enum gz_err scanned_document_list_finished_since(struct db *db, int64_t since_ms, size_t max,
+                                                 scanned_document_visitor visit, void *ctx);

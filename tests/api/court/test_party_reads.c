@@ -97,8 +97,8 @@ static enum gz_err add_visited_suit(const struct court *c)
                    BYTES_LIT("{\"number\":\"" NUMBER "\"}"), &visit));
     DB_BEGIN(db);
     TRY(filing_row_add(db, &suit, buf_bytes(&sealed)));
-    const struct person_in_case_key defendant = {suit.id,
-                                                 party_id_number_hash(c, BYTES_LIT(NUMBER))};
+    const struct case_id_and_person_hash defendant = {suit.id,
+                                                      party_id_number_hash(c, BYTES_LIT(NUMBER))};
     TRY(party_case_session_set(db, &defendant, VISIT_ID, buf_bytes(&visit)));
     return db_commit(db);
 }

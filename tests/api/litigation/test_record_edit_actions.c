@@ -171,7 +171,7 @@ static struct account add_reviewer(struct sued *x)
 
 /* The step is about the record that was posted last. */
 static enum gz_err answer_request(struct sued *x, const struct account *who,
-                                  enum gz_err (*step)(struct staff_action_on_deadline_request *))
+                                  enum gz_err (*step)(struct deadline_action_request *))
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(buf_fini) struct buf                       why = {0};
@@ -182,12 +182,11 @@ static enum gz_err answer_request(struct sued *x, const struct account *who,
     DEFER(json_unref) json_t *said = json_pack("{s:s, s:s}", "record", last_record, "reason", "由");
     assert_ok(
         loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request e = {
-        .context = {x->l.bank, x->l.db, who, &permit, clock_now()},
-        .deadlines = &loan,
-        .input = said,
-        .why = &why};
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request e = {.context = {x->l.bank, x->l.db, who, &permit, clock_now()},
+                                        .deadlines = &loan,
+                                        .input = said,
+                                        .why = &why};
     return step(&e);
 }
 

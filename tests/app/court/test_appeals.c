@@ -169,9 +169,9 @@ static void assert_force(const char *steps, enum defendant_case_stage stage, con
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
     struct defendant_case_status     his;
-    assert_ok(defendant_case_status_on(&s.course,
-                                       (struct participant_numbers_of_one_defendant){1 << 3, 2},
-                                       (struct date){2027, 3, 1}, &his));
+    assert_ok(defendant_case_status_on_day(&s.course,
+                                           (struct participant_numbers_of_one_defendant){1 << 3, 2},
+                                           (struct date){2027, 3, 1}, &his));
     assert_string_equal(defendant_case_stage_name(his.stage), defendant_case_stage_name(stage));
     assert_string_equal(iso_date_text_of(court_case_decision_finality(&s.course).effective_on).text,
                         on);
@@ -188,8 +188,9 @@ static void the_judgment_takes_effect_once_every_appeal_is_withdrawn(void **stat
     assert_force(APPEALED WITHDRAWN("01-04", 3), PARTY_PAST_APPEAL, "2027-01-06");
     assert_force(BOTH WITHDRAWN("02-01", 3), PARTY_APPEALED, "");
     assert_force(BOTH WITHDRAWN("02-01", 3) WITHDRAWN("02-03", 4), PARTY_PAST_APPEAL, "2027-02-03");
-    assert_int_equal(jurisdiction_dispute_status_on(&s.course, (struct date){2026, 3, 20}).stage,
-                     JURISDICTION_SETTLED);
+    assert_int_equal(
+        jurisdiction_dispute_status_on_day(&s.course, (struct date){2026, 3, 20}).stage,
+        JURISDICTION_SETTLED);
 }
 
 int main(void)

@@ -17,16 +17,15 @@ static int64_t seconds_at(const char *day_and_time)
     return time_at(text).s;
 }
 
-static struct input_for_scheduling_records_to_court usual_facts(void)
+static struct record_delivery_timing_input usual_facts(void)
 {
-    return (struct input_for_scheduling_records_to_court){
-        .now_s = seconds_at("03-05T12:00"),
-        .suit_filed_at_s = seconds_at("01-05T09:00"),
-        .last_delivered_at_s = seconds_at("03-02T10:00")};
+    return (struct record_delivery_timing_input){.now_s = seconds_at("03-05T12:00"),
+                                                 .suit_filed_at_s = seconds_at("01-05T09:00"),
+                                                 .last_delivered_at_s = seconds_at("03-02T10:00")};
 }
 
 static int64_t due_in(const char *state, const char *steps,
-                      struct input_for_scheduling_records_to_court facts)
+                      struct record_delivery_timing_input facts)
 {
     DEFER(sample_fini) struct sample s = sample_in(state, steps);
     return next_time_to_send_loan_records_to_court(&s.course, &facts);
@@ -40,7 +39,7 @@ static void assert_due(const char *steps, const char *wanted)
 
 static void a_receipt_and_a_counted_record_are_delivered_at_once(void **state)
 {
-    struct input_for_scheduling_records_to_court first = usual_facts(), news = first, again = first;
+    struct record_delivery_timing_input first = usual_facts(), news = first, again = first;
     (void)state;
     first.last_delivered_at_s = 0;
     news.has_new_records = true;
@@ -77,7 +76,7 @@ static void a_court_that_reports_missing_entries_gets_one_delivery(void **state)
 
 static void a_delivery_that_lacked_a_damaged_record_is_repeated_daily(void **state)
 {
-    struct input_for_scheduling_records_to_court damaged = usual_facts();
+    struct record_delivery_timing_input damaged = usual_facts();
     (void)state;
     damaged.omitted_damaged_record = true;
     assert_int_equal(due_in("accepted", BEGUN, damaged), seconds_at("03-03T10:00"));
@@ -85,9 +84,9 @@ static void a_delivery_that_lacked_a_damaged_record_is_repeated_daily(void **sta
 
 static void a_decision_ends_the_deliveries_until_it_is_undone(void **state)
 {
-    static const char *const ends[] = {"concluded", "returned", "refused", "withdrawn",
-                                       "deemed_withdrawn"};
-    struct input_for_scheduling_records_to_court news = usual_facts();
+    static const char *const            ends[] = {"concluded", "returned", "refused", "withdrawn",
+                                                  "deemed_withdrawn"};
+    struct record_delivery_timing_input news = usual_facts();
     (void)state;
     news.has_new_records = true;
     for (size_t i = 0; i < COUNT_OF(ends); i++)

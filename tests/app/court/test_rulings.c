@@ -138,8 +138,8 @@ static void other_rulings_have_their_own_service_and_appeal(void **state)
 static void assert_stage(const char *steps, int day, enum jurisdiction_dispute_stage wanted)
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
-    assert_int_equal(jurisdiction_dispute_status_on(&s.course, (struct date){2026, 3, day}).stage,
-                     wanted);
+    assert_int_equal(
+        jurisdiction_dispute_status_on_day(&s.course, (struct date){2026, 3, day}).stage, wanted);
 }
 
 #define APPEALED MOVED ALL_HANDED STEP("03-09", "appeal", TO(1))
@@ -197,9 +197,9 @@ static void assert_sees(const char *steps, enum defendant_case_stage wanted,
 {
     DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
     struct defendant_case_status     his;
-    assert_ok(defendant_case_status_on(&s.course,
-                                       (struct participant_numbers_of_one_defendant){1 << 3, 2},
-                                       (struct date){2026, 3, 30}, &his));
+    assert_ok(defendant_case_status_on_day(&s.course,
+                                           (struct participant_numbers_of_one_defendant){1 << 3, 2},
+                                           (struct date){2026, 3, 30}, &his));
     assert_string_equal(defendant_case_stage_name(his.stage), defendant_case_stage_name(wanted));
     assert_int_equal(court_case_decision_finality(&s.course).stage, force);
 }

@@ -117,8 +117,9 @@ static void other_terms_need_the_plaintiffs_consent(void **state)
     assert_int_equal(settlement_instalments_total_fen(&typed), 10062598);
     typed.sums = split_total_into_awarded_sums(10062598, typed.sums);
     assert_int_equal(typed.sums.penalty, 62598);
-#define CONSENT(steps) (course_of(steps), settlement_filing_plaintiff_consent(&s, &sample, &typed))
-#define AGREES(day)    STEP(day, "settlement_consent", "")
+#define CONSENT(steps)                                                                             \
+    (course_of(steps), determine_plaintiff_settlement_consent(&s, &sample, &typed))
+#define AGREES(day) STEP(day, "settlement_consent", "")
     assert_int_equal(CONSENT(BEGUN), PLAINTIFF_BY_REQUEST);
     typed.liable.all[1].liability = LIABLE_NONE;
     assert_int_equal(CONSENT(BEGUN), PLAINTIFF_NO_CONSENT);

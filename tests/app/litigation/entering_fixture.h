@@ -15,7 +15,7 @@ struct desk {
     const char      *today;
     char             record[ENTRY_ID_SIZE + 1], suit[64], why[1024]; /* of the last step */
 };
-typedef enum gz_err (*desk_step)(struct staff_action_on_deadline_request *x);
+typedef enum gz_err (*desk_step)(struct deadline_action_request *x);
 
 static inline struct desk desk_open(void **state, const char *today)
 {
@@ -59,8 +59,8 @@ static inline enum gz_err desk_send(struct desk *d, const struct account *who, d
         step == approve_waiver_or_loan_status_change || step == reject_waiver_or_loan_status_change;
     const struct permission_request permit =
         account_build_permission_request(who, is_review ? ACT_SUIT_CONFIRM : ACT_SUIT_ENTER);
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request x = {
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
         .context = {&d->loan.b->f.bank, d->loan.b->f.db, who, &permit, clock_now()},
         .deadlines = &days,
         .input = said,

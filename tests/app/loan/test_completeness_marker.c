@@ -68,7 +68,7 @@ static size_t run_job(const struct desk *d)
     do {
         assert_ok(
             screen_next_batch_of_loans(&l, screening_settings_hashes_of(d->settings), &looks));
-        assert_ok(completeness_markers_record_all_due(l.bank, l.db, &tallies));
+        assert_ok(add_completeness_markers_to_due_loans(l.bank, l.db, &tallies));
         n += tallies.recorded;
     } while (tallies.has_more || count_due_looks(d) > 0);
     return n;
@@ -231,7 +231,7 @@ static void a_destroyed_or_damaged_loan_does_not_block_the_others(void **state)
     run_sql(&d, "UPDATE record SET received_ms = 1 WHERE matter_id = 2 AND seq = 1;"
                 "UPDATE loan_look SET due_ms = 9000000000000");
     set_time(&d, d.day + 7, 7 * 60);
-    do assert_ok(completeness_markers_record_all_due(&d.b->f.bank, d.b->f.db, &r));
+    do assert_ok(add_completeness_markers_to_due_loans(&d.b->f.bank, d.b->f.db, &r));
     while (r.has_more);
     expect_tallies(x, "07-02#3 07-09#4 ");
     assert_err(completeness_marker_append_to_loan(&d.b->f.bank, d.b->f.db, gone, id), GZ_BUSY);
@@ -278,7 +278,7 @@ static void expect_field(const struct desk *d, const struct record *r, const cha
 static uint64_t news_behind(struct test_loan x, uint64_t seq)
 {
     struct newest_loan_record news;
-    assert_ok(newest_suit_relevant_record_after(x.b->f.db, id_of_loan(x), seq, &news));
+    assert_ok(newest_record_that_can_affect_suit(x.b->f.db, id_of_loan(x), seq, &news));
     return news.seq;
 }
 

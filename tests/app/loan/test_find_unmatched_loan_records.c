@@ -124,7 +124,7 @@ static enum gz_err add_rate(struct installed_bank *b, const char *unit, const ch
     char                      id[ENTRY_ID_SIZE + 1];
     assert_ok(loan_number_search(x.bank, x.db, (struct bytes){0}, bytes_str(number), &a.loan_id));
     for (int i = 0; i < 1000 && !witness_clock_is_trusted(b->f.clock); i++) (void)usleep(10000);
-    return enter_loan_record(&x, &a, id, &why);
+    return enter_loan_record_by_hand(&x, &a, id, &why);
 }
 
 static void a_rate_is_added_to_a_loan_that_has_its_contract(void **state)

@@ -21,8 +21,7 @@ static int count_reports_made(struct daily_report_state *d, struct db *db, const
 {
     int         n = 0;
     enum gz_err e;
-    while ((e = daily_report_record_oldest_due_on_chain(d, db, time_in_beijing(when))) == GZ_OK)
-        n++;
+    while ((e = daily_report_store_next_as_evidence(d, db, time_in_beijing(when))) == GZ_OK) n++;
     assert_err(e, GZ_MISSING);
     return n;
 }

@@ -182,7 +182,7 @@ static void make_backup(void)
     assert_ok(backup_journal_mark_backup_end(db, &mark, &why));
     assert_ok(commit_rows(db_begin));
     run_shell("cp -a live/vault live/identity live/handed-in backup/");
-    assert_ok(backup_journal_drop_pre_backup_files(db, &mark, &why));
+    assert_ok(backup_journal_prune_after_backup(db, &mark, &why));
     backup_journal_file_range_encode(&mark, text);
     assert_ok(backup_journal_file_range_decode(bytes_str(text), &mark));
 }
@@ -579,7 +579,7 @@ static void an_empty_folder_is_no_journal_until_somebody_says_so(void **state)
     assert_all_is_restored();
     run_shell("rm -r far && mkdir far");
     assert_ok(backup_journal_start_over(db, &why));
-    assert_err(backup_journal_drop_pre_backup_files(db, &mark, &why),
+    assert_err(backup_journal_prune_after_backup(db, &mark, &why),
                GZ_IO); /* a backup that was under way */
     assert_false(backup_journal_get_health(db).has_backup);
     commit_original();

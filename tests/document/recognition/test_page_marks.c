@@ -65,7 +65,7 @@ static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **state)
     struct slanted_box                 line = level_box(300, 200, 200, 40);
     paint_box(&p, level_box(188, 200, 28, 2), black);
     paint_box(&p, level_box(500, 200, 204, 2), black);
-    widen_boxes_over_missed_end_strokes(&p, &(struct text_boxes){&line, 1});
+    widen_boxes_to_include_numeral_one(&p, &(struct text_boxes){&line, 1});
     assert_true(line.x - line.width / 2 < 174 && fabsf(line.x + line.width / 2 - 400) < 1);
 }
 

@@ -64,7 +64,7 @@ static void decide(struct trial t, struct decided *out)
         t.in.parties = &borrower;
         t.in.parties_n = 1;
     }
-    award_decide(&t.in, &out->award);
+    award_compute_amounts_and_fee(&t.in, &out->award);
 }
 
 static void assert_text(struct buf *text, const char *wanted)
@@ -248,9 +248,9 @@ static void there_is_no_sum_where_it_would_be_wrong(void **state)
     decide(cases[0].trial, &d);
     assert_sheet(&d, "还款1.00元，未计入本表");
     d.claim.claimed.total++;
-    award_decide(&(struct award_decision_input){.claim = &d.claim}, &d.award);
+    award_compute_amounts_and_fee(&(struct award_decision_input){.claim = &d.claim}, &d.award);
     assert_non_null(strstr(d.award.why_no_amount, "标的总额"));
-    award_decide(&(struct award_decision_input){0}, &d.award);
+    award_compute_amounts_and_fee(&(struct award_decision_input){0}, &d.award);
     assert_non_null(strstr(d.award.why_no_amount, "记录不足"));
 }
 

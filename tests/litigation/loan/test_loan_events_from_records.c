@@ -7,7 +7,7 @@
 
 #include "check.h"
 #include "litigation/loan/loan_calculation_json.h"
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 static const char *vectors;
 
@@ -70,7 +70,7 @@ static size_t check_vector(const json_t *vector)
     const char                     *why;
     assert_ok(
         json_calculation_run_in_arena(loan_input_decode, bytes_str(text), &read, &refusals, &in));
-    assert_ok(loan_calculate(&in.input, &counted, &answer, &why));
+    assert_ok(loan_calculate_claim(&in.input, &counted, &answer, &why));
     assert_ok(loan_derive_events_from_records(&in.input, BYTES_LIT("HT"), &memory, &course));
     assert_same_until_next_look(in.input, &course);
     const size_t compared = compare_with_claim(&course, &answer);

@@ -141,7 +141,7 @@ static void files_are_known_by_their_content(void **state)
     assert_err(filing_file_next_to_upload(db, f.id, 100, 0, &next), GZ_MISSING);
     assert_ok(filing_file_next_to_upload(db, f.id, 101, 0,
                                          &next)); /* the court keeps them for some days */
-    assert_ok(filing_file_reset_upload_marks(db, f.id));
+    assert_ok(filing_file_mark_all_not_uploaded(db, f.id));
     assert_ok(filing_file_next_to_upload(db, f.id, 1, 0, &next));
     assert_ok(db_commit(db));
     filing_file_fini(&paper);

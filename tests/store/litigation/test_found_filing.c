@@ -33,7 +33,7 @@ static void who_decides_is_asked_until_he_has(void **state)
     put("d", FOUND_TAKEN, 4);
     put("e", FOUND_NOTED, 5);
     assert_ok(db_commit(db));
-    assert_ok(filings_known_only_to_court_list_for_staff(db, join_reference, &waiting));
+    assert_ok(filings_known_only_to_court_list_unresolved(db, join_reference, &waiting));
     assert_true(bytes_eq(buf_bytes(&waiting), BYTES_LIT("a c ")));
     assert_ok(found_filing_count(db, &open, &foreign, &taken));
     assert_true(open == 2 && foreign == 1 && taken == 1);

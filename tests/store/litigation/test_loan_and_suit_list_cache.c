@@ -101,10 +101,10 @@ static void robots_go_by_themselves_where_somebody_was_reminded(void **state)
     assert_ok(db_begin(db));
     add_matter(1, &m);
     put_overview((struct cached_list_entry){.matter_id = m.id, .source_version = 1}, "in default");
-    assert_ok(list_cache_visit_loans_without_rpa_data(db, MAX, see_overview, &s));
+    assert_ok(list_cache_visit_loans_needing_robot_data(db, MAX, see_overview, &s));
     assert_int_equal(s.n, 0);
     take_notice(2, &m);
-    assert_ok(list_cache_visit_loans_without_rpa_data(db, MAX, see_overview, &s));
+    assert_ok(list_cache_visit_loans_needing_robot_data(db, MAX, see_overview, &s));
     assert_int_equal(s.n, 1);
     assert_ok(db_commit(db));
 }

@@ -30,7 +30,7 @@ static bool is_deadline_todo(const struct todo_item *d)
     return todo_has_due_date(d) && !d->is_pending_task;
 }
 
-static void add_label_with_nonzero_count(json_t *items, const char *label, size_t count)
+static void add_labelled_count_if_nonzero(json_t *items, const char *label, size_t count)
 {
     if (count > 0)
         json_array_append_new(items, JSON_OBJECT_OF(PUT("what", label), PUT("n", count)));
@@ -54,16 +54,16 @@ static json_t *todo_counts_of_day_json(const struct todo_list *l, struct date da
         if (k < COUNT_OF(suit_days)) n[k] += includes_non_deadlines || is_deadline_todo(d);
         if (k < COUNT_OF(suit_days) || !is_deadline_todo(d)) continue;
         if (strcmp(kind, todo_list_text_at(l, d->text.kind)) != 0) {
-            add_label_with_nonzero_count(others, kind, of_kind);
+            add_labelled_count_if_nonzero(others, kind, of_kind);
             kind = todo_list_text_at(l, d->text.kind);
             of_kind = 0;
         }
         of_kind++;
     }
-    add_label_with_nonzero_count(others, kind, of_kind);
+    add_labelled_count_if_nonzero(others, kind, of_kind);
     json_t *items = json_array();
     for (size_t k = 0; k < COUNT_OF(suit_days); k++)
-        add_label_with_nonzero_count(items, suit_days[k].label, n[k]);
+        add_labelled_count_if_nonzero(items, suit_days[k].label, n[k]);
     json_array_extend(items, others);
     return items;
 }

@@ -211,7 +211,7 @@ static json_t *recent_events_json(const struct dashboard_totals *t)
 
 void dashboard_add_background_job_progress(const struct dashboard_job_progress *p, json_t *answer)
 {
-    const uint64_t waiting = p->records.unpublished;
+    const uint64_t waiting = p->records.not_yet_cosigned;
     const uint64_t all = p->records.received > waiting ? p->records.received : waiting;
     json_t        *jobs = json_array();
     if (waiting > 0)
@@ -304,8 +304,9 @@ enum gz_err dashboard_build_json(const struct dashboard_inputs *from, struct tod
 {
     DEFER(dashboard_totals_fini)
     struct dashboard_totals t = {.todos = l, .since_s = dashboard_recent_events_start_s(l->today)};
-    TRY(suit_list_cache_each(from->page->board, from->permit, &(struct list_cache_cursor){0},
-                             add_suit_to_dashboard_totals, &t));
+    TRY(suit_list_cache_for_each_suit(from->page->board, from->permit,
+                                      &(struct list_cache_cursor){0}, add_suit_to_dashboard_totals,
+                                      &t));
     add_suit_tasks_to_dashboard_totals(&t);
     TRY(add_tasks_unrelated_to_suits(from, &t));
     *out = dashboard_body_json(&t);

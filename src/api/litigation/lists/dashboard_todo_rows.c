@@ -85,10 +85,10 @@ struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *
     return n;
 }
 
-/* Sets the row's field `member` to the string at offset `text_offset` of the to-do list's text
- * buffer. Offset 0 is the empty string, and omits the field. */
-static void set_json_field_to_todo_text(json_t *row, const char *member, const struct todo_list *l,
-                                        size_t text_offset)
+/* Copies a string from the to-do list's text buffer, at `text_offset`, into the JSON field `member`
+ * of `row`. Does nothing for offset 0, which means no text. */
+static void copy_todo_text_to_json_field(json_t *row, const char *member, const struct todo_list *l,
+                                         size_t text_offset)
 {
     if (text_offset != 0)
         json_object_set_new(row, member, json_string(todo_list_text_at(l, text_offset)));
@@ -152,10 +152,10 @@ static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *
                         r->n > 1 ? json_sprintf("%zu 件", r->n)
                                  : json_string(todo_list_text_at(r->list, d->text.party)));
     if (r->n > 1) return GZ_OK;
-    set_json_field_to_todo_text(row, "hour", r->list, d->text.time_of_day);
-    set_json_field_to_todo_text(row, "loan", r->list, d->text.loan);
-    set_json_field_to_todo_text(row, "suit", r->list, d->text.suit);
-    set_json_field_to_todo_text(row, "contract_no", r->list, d->text.contract_no);
+    copy_todo_text_to_json_field(row, "hour", r->list, d->text.time_of_day);
+    copy_todo_text_to_json_field(row, "loan", r->list, d->text.loan);
+    copy_todo_text_to_json_field(row, "suit", r->list, d->text.suit);
+    copy_todo_text_to_json_field(row, "contract_no", r->list, d->text.contract_no);
     return GZ_OK;
 }
 

@@ -27,8 +27,8 @@ enum gz_err todo_owner_filter_parse(const char *text, enum todo_owner_filter *ou
 enum gz_err todo_display_options_parse(const struct http_request   *r,
                                        struct todo_display_options *out, struct buf *why);
 
-/* todo_row_key writes the key of the dashboard row that shows this to-do item and similar ones.
- * todo_item_key appends the loan's ID, to identify the single item. */
+/* Similar to-do items share one dashboard row. todo_row_key writes the key of the item's row.
+ * todo_item_key writes that key plus the loan's ID, which identifies the single item. */
 void todo_row_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 

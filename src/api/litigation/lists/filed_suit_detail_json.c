@@ -85,7 +85,8 @@ struct case_detail_builder {
     const struct suit_status        *status;
     /* The reference of the filing whose tasks and documents are being collected. */
     const char                      *filing;
-    /* The label of the current filing's type; "" if the filing is the suit itself. */
+    /* The label of the filing's type, such as a motion; "" if the filing is the original
+     * complaint. */
     const char                      *kind;
     json_t                          *validation_errors, *tasks, *documents;
 };
@@ -143,7 +144,7 @@ static enum gz_err add_task_to_case_detail(void *ctx, const struct filing_todo *
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct changed_loan_task change = changed_loan_task_decode(t);
     json_object_set_new(task, "can_confirm",
-                        json_boolean(changed_loan_task_may_confirm_reason(&change, d->who)));
+                        json_boolean(changed_loan_task_user_may_approve_reason(&change, d->who)));
     return changed_loan_task_add_to_json(&change, task);
 }
 
@@ -157,15 +158,15 @@ static enum gz_err append_document_row(struct case_detail_builder *d, size_t num
     return json_append(d->documents, paper);
 }
 
-struct court_document_numbering {
+struct court_document_list_builder {
     struct case_detail_builder *detail;
     size_t                      documents_n;
 };
 
 static enum gz_err add_court_document_to_detail(void *ctx, const struct court_document *p)
 {
-    struct court_document_numbering *c = ctx;
-    const bool                       is_certificate = strcmp(p->slot, "receipt_certificate") == 0;
+    struct court_document_list_builder *c = ctx;
+    const bool is_certificate = strcmp(p->slot, "receipt_certificate") == 0;
     TRY(append_document_row(c->detail, ++c->documents_n, p->name,
                             is_certificate ? "回执的存证证书"
                                            : court_reason_label(c->detail->rules, p->slot)));
@@ -177,7 +178,7 @@ static enum gz_err add_court_document_to_detail(void *ctx, const struct court_do
 static enum gz_err add_filing_tasks_and_documents(struct case_detail_builder *d,
                                                   const struct filing        *f)
 {
-    struct court_document_numbering papers = {d, 0};
+    struct court_document_list_builder papers = {d, 0};
     d->filing = f->reference;
     d->kind = filing_kind_of(f) == FILING_OF_SUIT ? "" : court_reason_label(d->rules, f->kind);
     TRY(filing_todo_list(d->l->db, f->id, add_task_to_case_detail, d));
@@ -371,7 +372,7 @@ enum gz_err filed_suit_detail_json(const struct suit_access_context *v, struct b
 
 /* --- reading a filing's documents ------------------------------------------------------------- */
 
-struct document_number_search {
+struct find_document_by_number_state {
     const struct litigation_context *l;
     const struct filing             *f;
     /* Counts down with each document visited, and reaches 0 at the wanted document. */
@@ -382,7 +383,7 @@ struct document_number_search {
 
 static enum gz_err read_document_if_number_matches(void *ctx, const struct court_document *p)
 {
-    struct document_number_search *s = ctx;
+    struct find_document_by_number_state *s = ctx;
     if (s->documents_to_go == 0 || --s->documents_to_go > 0) return GZ_OK;
     (void)snprintf(s->name, COURT_PAPER_NAME_MAX + 1, "%s", p->name);
     return court_issued_document_decrypt(s->l->bank, s->l->db, s->f, p, s->content);
@@ -392,8 +393,8 @@ enum gz_err filed_suit_read_court_document(const struct suit_access_context *v, 
                                            uint64_t number, char name[COURT_PAPER_NAME_MAX + 1],
                                            struct buf *content)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    struct document_number_search    s = {v->l, &f, number, name, content};
+    DEFER(filing_fini) struct filing     f = {0};
+    struct find_document_by_number_state s = {v->l, &f, number, name, content};
     TRY(filing_get(v->l->db, filing, &f));
     TRY(loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, f.matter_id));
     if (number == 0) {

@@ -37,7 +37,7 @@ enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
         .cursor = cursor, .out = out, .removed_references = json_array()};
     const size_t before = out->n;
     TRY(buf_add_str(out, "{\"cases\":["));
-    TRY(suit_list_cache_each(b, who, cursor, write_filed_suit_row, &x));
+    TRY(suit_list_cache_for_each_suit(b, who, cursor, write_filed_suit_row, &x));
     if (cursor->last_seen_change != 0 && x.written == 0 &&
         json_array_size(x.removed_references) == 0) {
         out->n = before;

@@ -3,9 +3,9 @@
 #pragma once
 #include "app/litigation/lists/suit_list_cache.h"
 
-/* Appends {"cases":[…],"batches":[…],"new_batch"}. If the client's version
- * (cursor->last_seen_change) is still usable, "cases" has only the changed cases, and "gone" lists
- * the removed ones. If nothing has changed, nothing is appended. */
+/* Appends the filed suits and their batches as JSON. A client that already has the list (see
+ * `cursor`) gets only the changed suits, and the removed ones under "gone". If nothing has changed,
+ * nothing is appended. */
 enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
                                        const struct permission_request *who, struct date today,
                                        struct list_cache_cursor *cursor, struct buf *out);

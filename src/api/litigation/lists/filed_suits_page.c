@@ -76,23 +76,23 @@ static uint64_t hash_account_permissions(const struct permission_request *p)
 {
     struct hasher h;
     hasher_init(&h, SUITE_GM);
-    cache_version_hash_number(&h, (uint64_t)p->account);
-    cache_version_hash_access_scope(&h, p);
+    cache_version_add_number(&h, (uint64_t)p->account);
+    cache_version_add_access_scope(&h, p);
     const struct hash digest = hasher_end(&h);
     return read_be64(digest.b);
 }
 
-/* Returns the list of cases, or only the changes since the version tag that the client sends. The
- * tag combines a hash of the user's permissions, the current year and the version of the cached
- * suit list. If the permissions or the year differ, the whole list is sent, because the suggested
- * batch name contains the year. */
+/* Returns the list of filed suits. A polling page sends a tag (like an ETag) of the list that it
+ * shows, and gets only the changes since then. It gets the whole list again if the user's
+ * permissions have changed, or if a new year has begun, because the suggested batch name contains
+ * the year. */
 static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context *p = ctx;
     const struct date                      today = date_in_beijing(call->now);
     const char                            *asked = client_version_tag(call);
     struct list_cache_cursor               cursor = {0};
-    struct list_cache_version              now;
+    struct suit_list_change_counters       now;
     char                                   mark[3 * TEXT_U64_SIZE];
     const size_t                           prefix_length =
         (size_t)snprintf(mark, sizeof mark, "%llx-%d-",
@@ -185,7 +185,7 @@ static enum gz_err get_filing_document(void *ctx, struct page_call *call, json_t
     if (view != NULL && content_is_pdf(buf_bytes(&call->reply->body))) {
         call->reply->content_type = "application/pdf";
         call->reply->status = 200;
-        return file_view_preview_pdf_reply(AT_BANK_PAGES, call);
+        return file_view_replace_pdf_with_preview(AT_BANK_PAGES, call);
     }
     call->reply->content_type = "application/octet-stream";
     TRY(content_disposition_add_header(bytes_str(name), &call->reply->fields));

@@ -20,25 +20,25 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-static struct review_queue_viewer reviewer_of(const struct litigation_pages_context *p,
-                                              const struct page_call                *call)
+static struct reviewer_accessing_queue reviewer_of(const struct litigation_pages_context *p,
+                                                   const struct page_call                *call)
 {
-    return (struct review_queue_viewer){p->review_queue, &call->who, &call->permit};
+    return (struct reviewer_accessing_queue){p->review_queue, &call->who, &call->permit};
 }
 
 struct review_queue_query {
-    struct review_queue_viewer reviewer;
-    struct date                today;
-    size_t                     group_max;
+    struct reviewer_accessing_queue reviewer;
+    struct date                     today;
+    size_t                          group_max;
 };
 
-static enum gz_err hash_review_queue_version(void *ctx, struct hasher *version)
+static enum gz_err compute_review_queue_cache_version(void *ctx, struct hasher *version)
 {
     const struct review_queue_query *x = ctx;
     uint64_t                         changes;
     TRY(review_queue_version(x->reviewer.queue, &changes));
-    cache_version_hash_number(version, changes);
-    cache_version_hash_number(version, (uint64_t)date_to_days(x->today));
+    cache_version_add_number(version, changes);
+    cache_version_add_number(version, (uint64_t)date_to_days(x->today));
     return GZ_OK;
 }
 
@@ -47,7 +47,7 @@ static enum gz_err build_review_queue(void *ctx, struct account_id_filter *accou
 {
     const struct review_queue_query *x = ctx;
     (void)account_filter;
-    return review_queue_list(&x->reviewer, x->today, x->group_max, out);
+    return review_queue_write_json(&x->reviewer, x->today, x->group_max, out);
 }
 
 static enum gz_err get_review_queue(void *ctx, struct page_call *call, json_t **answer)
@@ -60,7 +60,7 @@ static enum gz_err get_review_queue(void *ctx, struct page_call *call, json_t **
                                               .permit = &call->permit,
                                               .is_poll = page_request_is_polling_for_changes(call),
                                               .ctx = &x,
-                                              .read_version = hash_review_queue_version,
+                                              .read_version = compute_review_queue_cache_version,
                                               .build = build_review_queue};
     struct hash                          digest;
     (void)answer;
@@ -79,8 +79,8 @@ static enum gz_err add_draft_document_json(void *list, const char *name, const s
     return json_append(list, one);
 }
 
-/* Adds the draft's documents as "papers", and the manual edits that it was drafted with as
- * "differences". */
+/* Adds two JSON fields to `to`: "papers" lists the draft's documents, and "differences" lists the
+ * edits that staff made by hand. */
 static enum gz_err add_draft_documents_to_json(struct loaded_suit *s, json_t *to)
 {
     DEFER(parsed_suit_free) struct parsed_suit                       *opened = NULL;
@@ -116,7 +116,7 @@ static enum gz_err add_previous_draft_to_json(const struct litigation_context *l
 static enum gz_err get_draft_for_review(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context                       *p = ctx;
-    const struct review_queue_viewer                             r = reviewer_of(p, call);
+    const struct reviewer_accessing_queue                        r = reviewer_of(p, call);
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(suit_view_fini) struct suit_view                       v = {0};
     json_t                                                      *page = NULL;
@@ -148,7 +148,7 @@ static uint64_t draft_version_in_request(const json_t *request)
 static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context *p = ctx;
-    const struct review_queue_viewer       r = reviewer_of(p, call);
+    const struct reviewer_accessing_queue  r = reviewer_of(p, call);
     const char                            *act = json_member_str(call->body, "act");
     const bool                             is_return = strcmp(act, "return") == 0;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
@@ -175,8 +175,8 @@ static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_
 
 /* Approves one draft of a bulk approval, or adds it to `refused`. A refusal does not stop the other
  * drafts. */
-static enum gz_err approve_one_draft_of_batch(const struct suit_access_context *v,
-                                              const struct review_queue_viewer *r,
+static enum gz_err approve_one_draft_of_batch(const struct suit_access_context      *v,
+                                              const struct reviewer_accessing_queue *r,
                                               const json_t *item, json_t *refused)
 {
     DEFER(buf_fini) struct buf       why = {0};
@@ -199,7 +199,7 @@ static enum gz_err approve_one_draft_of_batch(const struct suit_access_context *
 static enum gz_err post_bulk_approval(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context *p = ctx;
-    const struct review_queue_viewer       r = reviewer_of(p, call);
+    const struct reviewer_accessing_queue  r = reviewer_of(p, call);
     const json_t                          *wanted = json_object_get(call->body, "suits");
     const size_t                           n = json_array_size(wanted);
     DEFER(json_unref) json_t              *refused = json_array();

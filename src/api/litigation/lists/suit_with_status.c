@@ -15,7 +15,7 @@ void suit_with_status_fini(struct suit_with_status *c)
     suit_changes_fini(&c->changes);
 }
 
-static enum gz_err add_reason_if_suit_missing(enum gz_err e, struct buf *why)
+static enum gz_err add_message_if_suit_not_found(enum gz_err e, struct buf *why)
 {
     if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在：请从列表中重新打开");
     return e;
@@ -29,7 +29,7 @@ enum gz_err suit_check_access_by_reference(const struct suit_access_context *v,
     audit_note_set_suit_for_next_loan(reference);
     if (e == GZ_OK)
         e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, s.matter_id);
-    return add_reason_if_suit_missing(e, why);
+    return add_message_if_suit_not_found(e, why);
 }
 
 enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, struct bytes filing,
@@ -39,7 +39,7 @@ enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, str
     enum gz_err                      e = filing_get(v->l->db, filing, &f);
     if (e == GZ_OK)
         e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, f.matter_id);
-    return add_reason_if_suit_missing(e, why);
+    return add_message_if_suit_not_found(e, why);
 }
 
 enum gz_err suit_with_status_load(const struct suit_access_context *v, struct suit_with_status *c)
@@ -62,8 +62,7 @@ enum gz_err suit_with_status_load(const struct suit_access_context *v, struct su
 }
 
 /* Adds the changes to the loan since the suit was drafted. If there are none, it adds the changes
- * named in the filing's open to-do task, so that staff still see them while they draft new
- * documents. */
+ * since the suit was filed, so that staff still see them while they draft new documents. */
 static enum gz_err add_loan_changes_to_json(const struct litigation_context *l,
                                             struct suit_with_status *c, json_t *to)
 {

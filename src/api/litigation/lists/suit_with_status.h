@@ -32,8 +32,8 @@ struct suit_with_status {
 };
 void suit_with_status_fini(
     struct suit_with_status *c); /* Frees the contents; for use with DEFER. */
-/* Fills c from c->suit, which the caller sets. GZ_ERASED: the loan's data were destroyed.
- * GZ_MISSING: the suit is outside the viewer's access scope. */
+/* Loads the status and summary of c->suit, which the caller sets. GZ_ERASED: the loan's data were
+ * destroyed. GZ_MISSING: the suit is outside the viewer's access scope. */
 enum gz_err suit_with_status_load(const struct suit_access_context *v, struct suit_with_status *c);
 /* Adds the suit's details that are too slow to compute for lists: the loan's changes since drafting
  * ("changes", "is_settled") and any court request for missing material, with the bank's response

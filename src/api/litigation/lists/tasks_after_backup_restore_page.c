@@ -21,7 +21,7 @@ enum gz_err count_tasks_after_backup_restore(const struct case_site *site, struc
                                              struct task_counts_after_backup_restore *out)
 {
     *out = (struct task_counts_after_backup_restore){.needs_import = site->wants_import(site->ctx)};
-    return filings_known_only_to_court_list_for_staff(db, count_filing_known_only_to_court, out);
+    return filings_known_only_to_court_list_unresolved(db, count_filing_known_only_to_court, out);
 }
 
 /* --- listing what staff must resolve after a restore from a backup ---------------------------- */

@@ -14,7 +14,7 @@
 #include "store/operation/table_change_counter.h"
 #include "store/operation/work_item_deadline.h"
 
-/* Reads the to-do list of l->viewer, or of the caller if l->viewer is NULL. */
+/* Reads into `l` the to-do list of the user l->viewer, who defaults to the signed-in user. */
 static enum gz_err read_todos(const struct litigation_pages_context *p, struct db *db,
                               struct page_call *call, struct todo_list *l)
 {
@@ -34,45 +34,46 @@ struct dashboard_request {
     struct dashboard_inputs          sources;
 };
 
-/* Adds a pending work item's deadline to the hash that detects when the cached dashboard is
- * outdated. The database does not track changes to these items, but they are few enough to hash
- * each time. */
-static enum gz_err hash_work_item_deadline(void *version, const struct work_item_deadline *due)
+/* Adds one pending task's deadline to the hash that detects an outdated cached dashboard. The
+ * database keeps no change counter for these tasks, but they are few enough to hash each time. */
+static enum gz_err add_task_deadline_to_cache_version(void                            *version,
+                                                      const struct work_item_deadline *due)
 {
     const struct bytes texts[] = {due->list_name, due->item_key, due->due_action};
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
-        cache_version_hash_number(version, texts[i].n);
+        cache_version_add_number(version, texts[i].n);
         hasher_add(version, texts[i]);
     }
-    cache_version_hash_number(version, (uint64_t)due->loan_id);
-    cache_version_hash_number(version, due->roles);
-    cache_version_hash_number(version, (uint64_t)due->due_at.s);
-    cache_version_hash_number(version, due->has_time_of_day);
+    cache_version_add_number(version, (uint64_t)due->loan_id);
+    cache_version_add_number(version, due->roles);
+    cache_version_add_number(version, (uint64_t)due->due_at.s);
+    cache_version_add_number(version, due->has_time_of_day);
     return GZ_OK;
 }
 
-/* Computes the version of the cached Today page, which must change whenever the page's data change.
- * test_today_page.c fails if building the page reads a table whose changes are not tracked. */
-static enum gz_err hash_dashboard_version(void *ctx, struct hasher *version)
+/* Computes a hash that changes whenever the dashboard's data change, so that an outdated cached
+ * copy is detected. test_today_page.c fails if the dashboard reads a table whose changes are not
+ * tracked. */
+static enum gz_err compute_dashboard_cache_version(void *ctx, struct hasher *version)
 {
     struct dashboard_request        *x = ctx;
     struct litigation_pages_context *p = x->page;
     const struct date                today = date_in_beijing(x->call->now);
     struct loan_access_checker loans = {.bank = p->bank, .db = x->db, .permit = x->sources.permit};
-    struct list_cache_version  suits;
-    uint64_t                   days, todos;
+    struct suit_list_change_counters suits;
+    uint64_t                         days, todos;
     TRY(suit_list_cache_version(p->board, &suits));
     TRY(deadline_cache_version(p->days, today, &days));
     TRY(table_change_count_get(x->db, CHANGES_OF_TODOS, &todos));
     TRY(robot_pending_work_counts_get(&p->answers, &loans, &x->sources.robots));
-    cache_version_hash_number(version, suits.load_count);
-    cache_version_hash_number(version, days);
-    cache_version_hash_number(version, todos);
-    cache_version_hash_number(version, (uint64_t)date_to_days(today));
-    cache_version_hash_number(version, p->site->wants_import(p->site->ctx));
+    cache_version_add_number(version, suits.load_count);
+    cache_version_add_number(version, days);
+    cache_version_add_number(version, todos);
+    cache_version_add_number(version, (uint64_t)date_to_days(today));
+    cache_version_add_number(version, p->site->wants_import(p->site->ctx));
     hasher_add(version,
                (struct bytes){(const uint8_t *)&x->sources.robots, sizeof x->sources.robots});
-    return work_item_deadlines_visit_all(x->db, hash_work_item_deadline, version);
+    return work_item_deadlines_visit_all(x->db, add_task_deadline_to_cache_version, version);
 }
 
 /* Writes the Today page for the cache as two JSON objects separated by a NUL. The first holds the
@@ -132,7 +133,7 @@ static enum gz_err get_cached_dashboard(struct dashboard_request *x, struct buf 
                                               .is_poll =
                                                   page_request_is_polling_for_changes(x->call),
                                               .ctx = x,
-                                              .read_version = hash_dashboard_version,
+                                              .read_version = compute_dashboard_cache_version,
                                               .build = build_dashboard_for_cache};
     return response_cache_get(&x->page->answers, &q, out, digest);
 }
@@ -143,9 +144,9 @@ static struct hash dashboard_version_tag(struct hash                          di
     struct hasher mark;
     hasher_init(&mark, SUITE_GM);
     hasher_add(&mark, BYTES_OF(digest.b));
-    cache_version_hash_number(&mark, progress->records.received);
-    cache_version_hash_number(&mark, progress->records.unpublished);
-    cache_version_hash_number(&mark, progress->loans_to_screen);
+    cache_version_add_number(&mark, progress->records.received);
+    cache_version_add_number(&mark, progress->records.not_yet_cosigned);
+    cache_version_add_number(&mark, progress->loans_to_screen);
     return hasher_end(&mark);
 }
 

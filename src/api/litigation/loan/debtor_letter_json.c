@@ -14,7 +14,7 @@
 #include "host/json_type_conversions.h"
 
 /* Returns one letter's row in the list of letters to debtors (API schema NoticeRow). Takes
- * ownership of `since`. */
+ * ownership of `since`, the date on which the letter reached `state`. */
 static json_t *debtor_letter_row_json(const json_t *letter, enum letter_delivery_status state,
                                       json_t *since)
 {
@@ -46,13 +46,15 @@ static enum letter_delivery_status letter_state_in_json(const json_t *letter)
     return (enum letter_delivery_status)json_member_int(letter, "state");
 }
 
-/* Marks each undelivered letter with this deadline if delivering the letter would meet it. If no
- * letter would, notes that one must be written. A letter already delivered within the deadline's
- * period also counts, because the deadline list is updated with a delay. Deadlines are passed in
- * date order, so each letter keeps its earliest. */
-static void attach_deadline_to_letters(const struct debtor_letter_list_builder *x,
-                                       const struct loan_history               *history,
-                                       const struct deadline *row, enum debtor_letter_kind kind)
+/* Sets this deadline as the due date of each undelivered letter that would meet it. If no letter
+ * meets the deadline, notes that one must be written. Call this for the deadlines in date order,
+ * because a letter keeps its first due date.
+ * A letter that was delivered in time also meets the deadline, which may still be listed because
+ * the list is updated with a delay. */
+static void set_letter_due_dates_from_deadline(const struct debtor_letter_list_builder *x,
+                                               const struct loan_history               *history,
+                                               const struct deadline                   *row,
+                                               enum debtor_letter_kind                  kind)
 {
     const char *loan = history->id;
     bool        is_written = false;
@@ -72,14 +74,13 @@ static void attach_deadline_to_letters(const struct debtor_letter_list_builder *
                                   json_of_date_or_null(row->last)));
 }
 
-static enum gz_err attach_loan_deadlines_to_letters(void                             *ctx,
-                                                    const struct loan_deadlines_view *loan)
+static enum gz_err set_letter_due_dates_for_loan(void *ctx, const struct loan_deadlines_view *loan)
 {
     const struct debtor_letter_list_builder *x = ctx;
     enum debtor_letter_kind                  kind;
     POOL_EACH(row, loan->todo_rows)
         if (find_letter_kind_to_meet_deadline(loan->history, row, x->today, &kind))
-            attach_deadline_to_letters(x, loan->history, row, kind);
+            set_letter_due_dates_from_deadline(x, loan->history, row, kind);
     return GZ_OK;
 }
 
@@ -98,7 +99,7 @@ enum gz_err debtor_letter_list_json(const struct debtor_letter_action_context *d
             json_object_set_new(by_loan, loan, json_array());
         json_array_append(json_object_get(by_loan, loan), one);
     }
-    TRY(deadline_cache_each(deadlines, d->permit, x.today, attach_loan_deadlines_to_letters, &x));
+    TRY(deadline_cache_each_loan(deadlines, d->permit, x.today, set_letter_due_dates_for_loan, &x));
     *out = json_pack("{s:[], s:[], s:i, s:i}", "letters", "unwritten", "write_max",
                      LETTER_LOANS_MAX, "print_max", LETTERS_PRINT_MAX);
     json_array_foreach(letters, i, one) {

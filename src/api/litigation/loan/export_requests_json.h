@@ -1,4 +1,4 @@
-/* Encodes the list of requests to export loan data as JSON (API schema Process). */
+/* Encodes as JSON the staff's requests to export loan data, for the page that lists them. */
 #pragma once
 #include "app/form/form_field.h"
 #include "api/litigation/loan/loan_export_archive.h"

@@ -57,8 +57,8 @@ static void set_debt_sale_details(const struct loan_facts *f, const struct loan_
 
 /* Relabels a loan whose settlement plan is fully paid. Otherwise it would appear overdue until the
  * bank books the waiver of the remaining debt. */
-static void add_fulfilled_plan_to_loan_row(const struct loan_history *h, struct date today,
-                                           json_t *row)
+static void mark_loan_row_if_settlement_paid(const struct loan_history *h, struct date today,
+                                             json_t *row)
 {
     const struct optional_amount owed = debt_total_owed_on_day(h, NULL, today);
     if (h->plan.remainder_to_waive == 0 || !owed.is_known || money_fen(owed.sum) > 0) return;
@@ -80,7 +80,7 @@ static void add_debt_and_stage_to_loan_row(const struct litigation_context *l,
     json_t *owed = debt_full_json(history, NULL, today);
     if (json_member_bool(owed, "is_sold")) set_debt_sale_details(f, history, owed);
     json_object_set_new(row, "owed", owed);
-    add_fulfilled_plan_to_loan_row(history, today, row);
+    mark_loan_row_if_settlement_paid(history, today, row);
     if (suit_get_newest_of_loan(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
         (void)(add_suit_stage_to_page_json(&loaded, history, today, row) == GZ_OK);
 }
@@ -187,9 +187,10 @@ static enum gz_err summarise_record(const struct kind *kind, const struct loan_f
 
 /* Returns how long after the recorded event the courts cosigned the record on the chain, or NULL if
  * they have not yet. For a correction, the delay counts from the time of the correction. */
-static json_t *event_to_chain_delay_json(const struct litigation_context *l,
-                                         const struct loan_facts *f, const struct voucher_record *r,
-                                         struct time event_time)
+static json_t *blockchain_recording_delay_json(const struct litigation_context *l,
+                                               const struct loan_facts         *f,
+                                               const struct voucher_record     *r,
+                                               struct time                      event_time)
 {
     struct fixing dates;
     char          label[DELAY_LABEL_SIZE];
@@ -217,7 +218,7 @@ static json_t *record_list_row_json(const struct litigation_context *l, const st
                      json_of_bytes(r->kind), "what",
                      json_of_bytes(r->kind_label.n > 0 ? r->kind_label : r->kind), "at", at, "says",
                      json_of_bytes(buf_bytes(&summary)), "is_corrected", r->corrected_by.n > 0,
-                     "fixing", event_to_chain_delay_json(l, f, r, t));
+                     "fixing", blockchain_recording_delay_json(l, f, r, t));
 }
 
 /* --- building the JSON of a loan's page ------------------------------------------------------- */
@@ -312,9 +313,9 @@ static json_t *field_correction_json(struct db *db, const struct kind_field *fie
                      "why", json_of_bytes(voucher_recorded(current->by, BYTES_LIT("reason"))));
 }
 
-/* The time of an event has two field definitions, a timestamp and a date, which share one stored
- * value. Returns true for the one that does not fit the value, so that the page shows it only
- * once. */
+/* A record type may define an event's time twice, as a date and as a timestamp, although only one
+ * value is stored. Returns true for the definition whose format the value lacks, so that the page
+ * shows the time only once. */
 static bool is_redundant_time_field(const struct kind_field *field, struct bytes text)
 {
     return (voucher_is_same_field(field->name, BYTES_LIT("occurred_at")) ||
@@ -322,8 +323,8 @@ static bool is_redundant_time_field(const struct kind_field *field, struct bytes
            (field->type == FIELD_DATE) != (text.n == DATE_TEXT_SIZE - 1);
 }
 
-static json_t *field_display_text(struct db *db, const struct loan_facts *f,
-                                  const struct voucher_record *r)
+static json_t *labels_if_workflow_record_json(struct db *db, const struct loan_facts *f,
+                                              const struct voucher_record *r)
 {
     if (!bytes_eq(r->kind, BYTES_LIT("operation.step"))) return NULL;
     return workflow_step_labels_json(
@@ -337,7 +338,7 @@ json_t *loan_record_json(const struct litigation_context *l, const struct loan_f
 {
     const struct kind        *kind = catalog_kind(l->bank->catalog, r->kind);
     json_t                   *fields = json_array();
-    DEFER(json_unref) json_t *display_text = field_display_text(l->db, f, r);
+    DEFER(json_unref) json_t *display_text = labels_if_workflow_record_json(l->db, f, r);
     for (size_t i = 0; kind != NULL && i < kind->fields_n; i++) {
         const struct kind_field  *field = &kind->fields[i];
         DEFER(json_unref) json_t *name = json_of_bytes(field->name);

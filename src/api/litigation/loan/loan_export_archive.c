@@ -240,8 +240,8 @@ enum gz_err export_write_archive(const struct export_context *w, enum export_kin
             TRY(buf_addf(w->why, "第 %zu 笔贷款已销毁或不再属于本机构：请重新申请",
                          a->loan_position));
         TRY(e);
-        const struct recovered_payments_print_input loan = {w->l, f.matter_id,
-                                                            date_in_beijing(w->now)};
+        const struct loan_to_print_recovered_payments_for loan = {w->l, f.matter_id,
+                                                                  date_in_beijing(w->now)};
 
         const struct record_export_request p = {
             w->l->bank, w->l->db, w->l->fonts, &f, records, make_recovered_payments_section(&loan)};

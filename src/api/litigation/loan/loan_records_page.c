@@ -115,8 +115,8 @@ static enum gz_err get_loan_search_results(void *ctx, struct page_call *call, js
     audit_note_set_number_of_items_listed(json_array_size(x.loans));
     TRY(loan_search_normalise_text(text, &x.normalised_query));
     if (has_digit(buf_bytes(&x.normalised_query)))
-        TRY(suit_list_cache_each(p->board, &call->permit, &(struct list_cache_cursor){0},
-                                 add_suit_to_search_results, &x));
+        TRY(suit_list_cache_for_each_suit(p->board, &call->permit, &(struct list_cache_cursor){0},
+                                          add_suit_to_search_results, &x));
     *answer = json_pack("{s:O, s:O, s:b, s:b}", "loans", x.loans, "suits", x.suits, "has_more",
                         has_more, "is_behind", is_behind);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -135,11 +135,12 @@ static void loan_request_context_fini(struct loan_page_request_context *c)
     litigation_context_release(&c->l);
 }
 
-enum loan_records_scope { ALL_RECORDS, PUBLISHED_RECORDS };
+enum loan_records_to_load { ALL_RECORDS, COSIGNED_RECORDS };
 
 static enum gz_err open_loan_request_context(const struct litigation_pages_context *p,
-                                             struct page_call *call, enum loan_records_scope wanted,
-                                             struct loan_page_request_context *out)
+                                             struct page_call                      *call,
+                                             enum loan_records_to_load              wanted,
+                                             struct loan_page_request_context      *out)
 {
     const char *why = "贷款不存在，或属于其他支行";
     int64_t     id = 0;
@@ -189,15 +190,15 @@ static enum gz_err send_loan_records_as_file(void *ctx, struct page_call *call,
                                              const char         *content_type)
 {
     DEFER(loan_request_context_fini) struct loan_page_request_context c = {0};
-    TRY(open_loan_request_context(ctx, call, PUBLISHED_RECORDS, &c));
-    const struct recovered_payments_print_input loan = {c.l, c.facts.matter_id,
-                                                        date_in_beijing(call->now)};
-    const struct record_export_request          p = {c.l->bank,
-                                                     c.l->db,
-                                                     c.l->fonts,
-                                                     &c.facts,
-                                                     json_member_bytes(call->body, "records"),
-                                                     make_recovered_payments_section(&loan)};
+    TRY(open_loan_request_context(ctx, call, COSIGNED_RECORDS, &c));
+    const struct loan_to_print_recovered_payments_for loan = {c.l, c.facts.matter_id,
+                                                              date_in_beijing(call->now)};
+    const struct record_export_request                p = {c.l->bank,
+                                                           c.l->db,
+                                                           c.l->fonts,
+                                                           &c.facts,
+                                                           json_member_bytes(call->body, "records"),
+                                                           make_recovered_payments_section(&loan)};
     TRY(write_file(&p, &call->reply->body, &call->why));
     call->reply->content_type = content_type;
     call->reply->status = 200;

@@ -144,8 +144,8 @@ static enum gz_err get_scanned_documents(void *ctx, struct page_call *call, json
     struct scan_request_context done = {l, call, list, json_array_size(list)};
     TRY(contract_no != NULL
             ? list_scans_of_loan(&done, contract_no)
-            : scanned_document_list_decided(l->db, since_ms, list_row_limit(call, SCAN_PAGE_ROWS),
-                                            add_scan_list_row, &done));
+            : scanned_document_list_finished_since(
+                  l->db, since_ms, list_row_limit(call, SCAN_PAGE_ROWS), add_scan_list_row, &done));
     *answer = json_pack("{s:I, s:I, s:o, s:O}", "open", (json_int_t)open.visible_count, "reading",
                         (json_int_t)unread.visible_count, "halt",
                         ocr_stall_reason_json(&page->ocr_stall), "recognitions", list);
@@ -159,7 +159,7 @@ struct next_scan_search {
     int64_t                     skipped_id, found_id;
 };
 
-static enum gz_err match_next_accessible_scan(void *ctx, const struct scanned_document_row *p)
+static enum gz_err select_scan_if_first_accessible(void *ctx, const struct scanned_document_row *p)
 {
     struct next_scan_search *s = ctx;
     if (s->found_id != 0 || p->id == s->skipped_id) return GZ_OK;
@@ -173,7 +173,7 @@ static enum gz_err set_next_unconfirmed_scan_id(const struct scan_request_contex
 {
     struct next_scan_search s = {*v, skipped_scan_id, 0};
     TRY(scanned_document_list_in_state(v->l->db, SCANNED_OPEN, SCAN_PAGE_ROWS,
-                                       match_next_accessible_scan, &s));
+                                       select_scan_if_first_accessible, &s));
     json_object_set_new(answer, "next", s.found_id == 0 ? json_null() : json_integer(s.found_id));
     return GZ_OK;
 }

@@ -19,13 +19,14 @@ enum settlement_worklist_group {
     GROUPS_N
 };
 
-struct settlement_caption {
+struct settlement_status_texts {
     const char *state, *tone, *next_step;
 };
 
-static struct settlement_caption describe_settlement(const struct repayment_settlement *s)
+static struct settlement_status_texts settlement_status_texts_of(
+    const struct repayment_settlement *s)
 {
-    static const struct settlement_caption by_state[] = {
+    static const struct settlement_status_texts by_state[] = {
         [SETTLEMENT_NONE] = {"暂无方案", "wait", "经办人或借款人均可提出还款方案。"},
         [SETTLEMENT_REFUSED] = {"未达成", "wait", "可以重新提出方案；诉讼不受影响。"},
         [SETTLEMENT_AGREED] = {"履行中", "info", "履行期间不能起诉。任何一期未还足即为违约。"},
@@ -33,32 +34,34 @@ static struct settlement_caption describe_settlement(const struct repayment_sett
         [SETTLEMENT_BROKEN] = {"已违约", "bad", "可以起诉、继续诉讼，或重新提出方案。"}};
     const struct settlement_offer *o = &s->state_machine.newest_offer;
     if (settlement_has_open_offer(s) && o->has_bank_agreed)
-        return (struct settlement_caption){"待借款人答复", "wait", "借款人在手机上同意后即达成。"};
+        return (struct settlement_status_texts){"待借款人答复", "wait",
+                                                "借款人在手机上同意后即达成。"};
     if (settlement_has_open_offer(s))
-        return (struct settlement_caption){
+        return (struct settlement_status_texts){
             money_cmp(o->sum, o->owed) < 0 ? "待负责人审批" : "待复核人审批", "warn",
             o->has_customer_agreed ? "借款人已同意，本行同意后即达成。"
                                    : "本行和借款人均同意后达成。"};
     if (s->is_mediated && settlement_plan_is_in_force(s->state_machine.state))
-        return (struct settlement_caption){"已出调解书", "info",
-                                           s->remainder_to_waive > 0
-                                               ? "调解书已履行完毕：请在核心系统减免余额。"
-                                               : "各期还款以调解书为准，见案件进展。"};
+        return (struct settlement_status_texts){"已出调解书", "info",
+                                                s->remainder_to_waive > 0
+                                                    ? "调解书已履行完毕：请在核心系统减免余额。"
+                                                    : "各期还款以调解书为准，见案件进展。"};
     if (s->misjudged.was_acted_on)
-        return (struct settlement_caption){
+        return (struct settlement_status_texts){
             by_state[s->state_machine.state].state, "warn",
             s->misjudged.assumed_state == INSTALMENT_PLAN_BREACHED
                 ? "还款记录迟到，借款人并未违约。期间已发出通知或向法院提交材料：请撤回或更正。"
                 : "还款被冲正，方案并未履行完毕：请冲正已入账的减免，撤回已向法院提交的申请。"};
     if (s->remainder_to_waive > 0)
-        return (struct settlement_caption){
+        return (struct settlement_status_texts){
             "已履行", "ok", "借款人和保证人均无欠款：请在核心系统减免余额；案件未结的，申请撤诉。"};
     if (settlement_plan_is_running(s) && s->progress.total > money_fen(s->agreed.sum))
-        return (struct settlement_caption){
+        return (struct settlement_status_texts){
             "履行中", "warn",
             "方案已扣除的一笔还款被冲正，该金额并入末期：请告知借款人，或提出新方案。"};
     if (s->needs_confirmation_motion)
-        return (struct settlement_caption){"履行中", "info", "案件在审理中：请向法院申请调解书。"};
+        return (struct settlement_status_texts){"履行中", "info",
+                                                "案件在审理中：请向法院申请调解书。"};
     return by_state[s->state_machine.state];
 }
 
@@ -76,9 +79,9 @@ static void append_settlement_history_row(json_t *list, const struct settlement_
     json_array_insert_new(list, 0, one);
 }
 
-/* Returns the settlement's history, newest first. The line that says that the repayment plan was
- * fulfilled or broken is calculated. Earlier program versions stored an event for it, which is
- * skipped. */
+/* Returns the settlement's history, newest first. Whether the repayment plan was fulfilled or
+ * broken is calculated here. So the events that earlier program versions stored for that outcome
+ * are skipped. */
 static json_t *settlement_history_json(const struct repayment_settlement *s)
 {
     const int64_t                   since = s->progress.since;
@@ -101,8 +104,8 @@ static json_t *settlement_history_json(const struct repayment_settlement *s)
     return list;
 }
 
-static void offer_settlement_action(const struct repayment_settlement *s,
-                                    struct ui_action_button act, json_t *actions)
+static void add_button_to_settlement_actions(const struct repayment_settlement *s,
+                                             struct ui_action_button act, json_t *actions)
 {
     const bool binds = strcmp(act.key, "propose") == 0 || strcmp(act.key, "agree") == 0;
     DEFER(json_unref)
@@ -113,7 +116,8 @@ static void offer_settlement_action(const struct repayment_settlement *s,
     json_array_append_new(actions, ui_action_button_json(&act));
 }
 
-static void offer_settlement_link(const char *key, const char *label, json_t *path, json_t *actions)
+static void add_link_to_settlement_actions(const char *key, const char *label, json_t *path,
+                                           json_t *actions)
 {
     json_array_append_new(actions,
                           json_pack("{s:s, s:s, s:o}", "key", key, "name", label, "to", path));
@@ -133,23 +137,24 @@ static json_t *settlement_actions_json(const struct repayment_settlement *s,
         .key = "note", .name = "标记已知悉", .success_text = "已移出待办事项。"};
     json_t *actions = json_array();
     if (settlement_check_event_allowed(s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED)
-        offer_settlement_action(s, agree, actions);
+        add_button_to_settlement_actions(s, agree, actions);
     if (settlement_check_event_allowed(s, who, SETTLEMENT_REFUSE) == STEP_ACCEPTED)
-        offer_settlement_action(
+        add_button_to_settlement_actions(
             s,
             (struct ui_action_button){"refuse", .name = "拒绝方案", .success_text = "已拒绝方案。",
                                       .fields = FORM_FIELDS(settlement_reason_field)},
             actions);
     if (!account_role_allows(who, ACT_SETTLEMENT_PROPOSE)) return actions;
     if (s->needs_confirmation_motion)
-        offer_settlement_link("request", "申请调解书",
-                              json_sprintf("/suits/%s?motion=settlement", s->suit), actions);
+        add_link_to_settlement_actions(
+            "request", "申请调解书", json_sprintf("/suits/%s?motion=settlement", s->suit), actions);
     if (s->has_unacknowledged_outcome || s->misjudged.was_acted_on)
-        offer_settlement_action(s, note, actions);
+        add_button_to_settlement_actions(s, note, actions);
     return actions;
 }
 
-static void offer_propose_plan_action(const struct refreshed_settlement *c, json_t *actions)
+static void add_button_to_propose_repayment_plan(const struct settlement_being_updated *c,
+                                                 json_t                                *actions)
 {
     DEFER(form_fini) struct form form = {.today = c->today};
     settlement_plan_define_form(&form, money_of_fen(c->debt.sums.total));
@@ -163,14 +168,15 @@ static void offer_propose_plan_action(const struct refreshed_settlement *c, json
         .disabled_reason = settlement_why_no_offer_is_possible(c, false),
         .has_preview = true,
         .fields_json = json_incref(form.fields)};
-    offer_settlement_action(&c->settlement, propose, actions);
+    add_button_to_settlement_actions(&c->settlement, propose, actions);
 }
 
-json_t *settlement_panel_json(const struct refreshed_settlement *c, const struct account *who)
+json_t *settlement_panel_json(const struct settlement_being_updated *c, const struct account *who)
 {
-    const struct settlement_caption caption = describe_settlement(&c->settlement);
-    json_t                         *actions = settlement_actions_json(&c->settlement, who);
-    if (account_role_allows(who, ACT_SETTLEMENT_PROPOSE)) offer_propose_plan_action(c, actions);
+    const struct settlement_status_texts caption = settlement_status_texts_of(&c->settlement);
+    json_t                              *actions = settlement_actions_json(&c->settlement, who);
+    if (account_role_allows(who, ACT_SETTLEMENT_PROPOSE))
+        add_button_to_propose_repayment_plan(c, actions);
     return JSON_OBJECT_OF(PUT("terms", settlement_encode_for_web_ui(&c->settlement)),
                           PUT("state", caption.state), PUT("tone", caption.tone),
                           PUT("next", caption.next_step),
@@ -210,27 +216,30 @@ static json_t *repayment_plan_description_json(const struct settlement_offer *o)
     return settlement_plan_describe(o, &text) == GZ_OK ? json_pack("s%", text.p, text.n) : NULL;
 }
 
-static void add_settlement_fact(json_t *facts, const char *name, json_t *text)
+static void add_labelled_settlement_detail(json_t *facts, const char *name, json_t *text)
 {
     json_array_append_new(facts, json_pack("{s:s, s:o}", "name", name, "says", text));
 }
 
-static json_t *settlement_facts_json(const struct repayment_settlement *s)
+static json_t *settlement_detail_rows_json(const struct repayment_settlement *s)
 {
     json_t *facts = json_array();
     if (s->state_machine.newest_offer.number != s->agreed.number) {
-        add_settlement_fact(facts, settlement_has_open_offer(s) ? "待答复方案" : "未达成方案",
-                            repayment_plan_description_json(&s->state_machine.newest_offer));
-        add_settlement_fact(facts, "提出时欠款",
-                            format_yuan_sum("", s->state_machine.newest_offer.owed));
+        add_labelled_settlement_detail(
+            facts, settlement_has_open_offer(s) ? "待答复方案" : "未达成方案",
+            repayment_plan_description_json(&s->state_machine.newest_offer));
+        add_labelled_settlement_detail(facts, "提出时欠款",
+                                       format_yuan_sum("", s->state_machine.newest_offer.owed));
     }
     if (s->agreed.number != 0) {
-        add_settlement_fact(facts, "已达成方案", repayment_plan_description_json(&s->agreed));
-        add_settlement_fact(facts, "已还金额", format_yuan_sum("", money_of_fen(s->progress.paid)));
+        add_labelled_settlement_detail(facts, "已达成方案",
+                                       repayment_plan_description_json(&s->agreed));
+        add_labelled_settlement_detail(facts, "已还金额",
+                                       format_yuan_sum("", money_of_fen(s->progress.paid)));
     }
     if (s->remainder_to_waive > 0)
-        add_settlement_fact(facts, "待减免金额",
-                            format_yuan_sum("", money_of_fen(s->remainder_to_waive)));
+        add_labelled_settlement_detail(facts, "待减免金额",
+                                       format_yuan_sum("", money_of_fen(s->remainder_to_waive)));
     return facts;
 }
 
@@ -249,11 +258,11 @@ static enum settlement_worklist_group worklist_group_of_settlement(
 static enum gz_err add_settlement_to_listing(void *ctx, const struct repayment_settlement *s,
                                              const struct loan_branch *lent_by)
 {
-    struct settlement_list_builder *x = ctx;
-    const struct settlement_caption caption = describe_settlement(s);
-    const struct dated_sum          next = s->progress.next_instalment;
-    json_t                         *actions = settlement_actions_json(s, x->who), *summary = NULL;
-    int64_t                         day = 0;
+    struct settlement_list_builder      *x = ctx;
+    const struct settlement_status_texts caption = settlement_status_texts_of(s);
+    const struct dated_sum               next = s->progress.next_instalment;
+    json_t *actions = settlement_actions_json(s, x->who), *summary = NULL;
+    int64_t day = 0;
     (void)lent_by;
     if (settlement_has_open_offer(s)) {
         day = date_to_days(settlement_offer_deadline(&s->state_machine.newest_offer));
@@ -264,14 +273,14 @@ static enum gz_err add_settlement_to_listing(void *ctx, const struct repayment_s
     }
     x->running_count += settlement_plan_is_running(s);
     if (settlement_plan_is_running(s)) x->outstanding_fen += s->progress.total - s->progress.paid;
-    offer_settlement_link(
+    add_link_to_settlement_actions(
         "open", "查看详情",
         json_sprintf("/suits/%s?view=settlement", s->suit[0] != 0 ? s->suit : s->handle), actions);
     json_t *item = JSON_OBJECT_OF(
         PUT("key", s->handle), PUT("number", s->contract_no), PUT("title", s->borrower),
         PUT("state", caption.state), PUT("tone", caption.tone),
         PUT_IF(day != 0, "due", date_of_days(day)), PUT_IF_ANY("says", summary),
-        PUT("next", caption.next_step), PUT("facts", settlement_facts_json(s)),
+        PUT("next", caption.next_step), PUT("facts", settlement_detail_rows_json(s)),
         PUT("acts", actions), PUT("story", settlement_history_json(s)));
     const struct listed_settlement listed = {worklist_group_of_settlement(s, x->who), day,
                                              s->loan_id, item};

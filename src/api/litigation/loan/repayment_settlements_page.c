@@ -39,9 +39,9 @@ static enum gz_err list_settlements(void *ctx, struct page_call *call, json_t **
 
 static enum gz_err get_settlement(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
-    int64_t                                                      loan_id;
+    DEFER(litigation_context_release) struct litigation_context         *l = NULL;
+    DEFER(settlement_being_updated_fini) struct settlement_being_updated c = {0};
+    int64_t                                                              loan_id;
     TRY(require_staff_and_get_litigation_context(ctx, call, &l));
     TRY(find_loan_with_access_check(l, call, &loan_id));
     TRY(settlement_load_and_update(l, loan_id, &c));

@@ -20,9 +20,9 @@ static const struct deadline *find_bank_deadline(const struct post_judgment_cont
     return NULL;
 }
 
-/* Finds the suit's latest event of this kind for the given party or, for a waiver, the given
- * deadline code. An appeal dated before the judgment is ignored, because it was against a
- * procedural ruling. */
+/* Finds the suit's latest event of this kind. The last parameter selects the event's party or, for
+ * a waiver, the waived deadline. Appeals dated before the judgment are ignored, because they were
+ * against a procedural ruling. */
 static const struct loan_event *find_suit_event(const struct post_judgment_context *o,
                                                 enum loan_event_kind                kind,
                                                 const char *party_or_deadline_code)
@@ -39,8 +39,9 @@ static const struct loan_event *find_suit_event(const struct post_judgment_conte
     return last;
 }
 
-static void offer_motion_action(const struct post_judgment_context *o, const char *kind,
-                                struct ui_action_button act, struct post_judgment_stage *stage)
+static void add_link_to_draft_a_motion(const struct post_judgment_context *o, const char *kind,
+                                       struct ui_action_button     act,
+                                       struct post_judgment_stage *stage)
 {
     DEFER(json_unref) json_t *to = json_sprintf("/suits/%s?motion=%s", o->suit.reference, kind);
     act.key = kind;
@@ -74,7 +75,7 @@ static void add_appeal_decision_prompt(const struct post_judgment_context *o,
     if (!is_waiting)
         post_judgment_stage_add_text(stage, json_string("决定不上诉的也请登记，以停止每日提醒。"));
     offer_deadline_waiver_action(o, row, stage);
-    offer_motion_action(o, "appeal", (struct ui_action_button){.name = "上诉"}, stage);
+    add_link_to_draft_a_motion(o, "appeal", (struct ui_action_button){.name = "上诉"}, stage);
 }
 
 void post_judgment_fill_appeal_stage(const struct post_judgment_context *o,
@@ -119,7 +120,7 @@ static void add_debtor_asset_leads_to_stage(const struct post_judgment_context *
     }
     post_judgment_add_action_button(
         o, stage->actions, add,
-        judgment_form_fields_json(judgment_form_define_tip_on_debtor_assets, &o->suit));
+        judgment_form_fields_json(define_tip_on_debtor_assets_form, &o->suit));
 }
 
 static void add_enforcement_dates(const struct post_judgment_context *o,
@@ -129,13 +130,13 @@ static void add_enforcement_dates(const struct post_judgment_context *o,
     const struct judgment_debt_summary *debt = o->suit.debt;
     const bool                          is_sure = debt->calculated.is_in_force;
     if (is_sure)
-        post_judgment_stage_add_fact(
+        post_judgment_stage_add_labelled_row(
             stage, "生效", sentence_with_date_json("", debt->calculated.effective_on, ""));
-    post_judgment_stage_add_fact(
+    post_judgment_stage_add_labelled_row(
         stage, "最早申请日",
         sentence_with_date_json("", debt->enforce_from,
                                 is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
-    post_judgment_stage_add_fact(
+    post_judgment_stage_add_labelled_row(
         stage, "截止日期",
         sentence_with_date_json("", application_deadline, "，逾期对方可提出异议"));
 }
@@ -175,9 +176,9 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
             stage,
             json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
     if (debt->operative_part != NULL)
-        offer_motion_action(o, "enforcement",
-                            (struct ui_action_button){.name = "申请执行", .is_primary = !is_waived},
-                            stage);
+        add_link_to_draft_a_motion(
+            o, "enforcement",
+            (struct ui_action_button){.name = "申请执行", .is_primary = !is_waived}, stage);
     else post_judgment_stage_add_text(stage, json_string("登记判项后方可起草申请书。"));
     if (row != NULL && step == NULL) offer_deadline_waiver_action(o, row, stage);
 }
@@ -190,7 +191,8 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
                    o->suit.history, o->suit.reference, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     const bool  is_running = loan_event_kind_is_in(step, ON(ENFORCEMENT));
     const char *number = enforcement_case_number(o->suit.history, o->suit.reference);
-    if (number[0] != 0) post_judgment_stage_add_fact(stage, "执行案号", json_string(number));
+    if (number[0] != 0)
+        post_judgment_stage_add_labelled_row(stage, "执行案号", json_string(number));
     if (debt->is_paid) {
         if (is_running)
             post_judgment_stage_add_text(stage,

@@ -16,12 +16,14 @@
 #include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
 
-/* The ways to deal with each kind of deadline. `events` names the events that meet or extend the
- * deadline, and `letter_kind` the letter that does so. `waiver_label` is the label of the button
- * that waives it; NULL if none is offered. */
+/* The ways to deal with each kind of deadline:
+ * - `events`: the events that meet or extend it, such as "fee_paid".
+ * - `letter_kind`: the kind of letter to a debtor that meets or extends it.
+ * - `waiver_label`: the label of the button that waives it; NULL if there is none. */
 static const struct options_for_meeting_deadline {
     const char *events, *letter_kind, *waiver_label;
-    /* True if the events that meet this deadline name the bank as their party. */
+    /* True if such an event is an act of the bank itself, like its own appeal, so that the event's
+     * party is the bank. */
     bool        is_party_bank;
 } remedies_by_deadline[LAST_DAY_CODES] = {
     [LAST_DAY_ACCEPT] = {.events = "accepted supplement_due"},
@@ -124,8 +126,8 @@ static const char *form_field_hint(const struct manual_form_field_spec *field)
                : NULL;
 }
 
-/* Returns whether a field can be left out of the form for entering an event, because there is
- * nothing to choose or delete and the server can infer the value. */
+/* Returns whether the form for entering an event can omit this field. It can if the user would have
+ * no real choice, for example between the parties of a loan that has only one. */
 static bool can_omit_event_form_field(const struct deadline_action_context *o,
                                       const struct manual_form_field_spec  *field,
                                       const json_t                         *choices)
@@ -160,9 +162,9 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
         .initial_value = json_string_value(known), .hint = form_field_hint(field)});
 }
 
-/* Returns the value of a prefilled field, which the page sends back with the action. An asset is
- * identified by its key, because two assets may share a name. A party is identified by name, so
- * that its identity number stays on the server. */
+/* Returns the value of a prefilled form field, as the browser will send it back. For an asset this
+ * is its ID, because two assets may share a name. For a party it is the name, so that the identity
+ * number stays on the server. */
 static json_t *prefilled_value_of_form_field(const struct loan_history       *history,
                                              const json_t                    *initial_values,
                                              const struct manual_entry_field *m)
@@ -173,9 +175,9 @@ static json_t *prefilled_value_of_form_field(const struct loan_history       *hi
                : manual_entry_value_text(history, initial_values, m);
 }
 
-/* Returns whether the form for entering an event has a field for an overpaid court fee. The field
- * appears only after a fee was paid. It is left out of a form opened from a deadline
- * (`initial_values` is set), which is about a new payment. */
+/* Returns whether the form for entering an event asks for an overpaid court fee. It does so only
+ * once a fee has been paid. A form opened from a deadline (`initial_values` is set) never asks,
+ * because it records a new payment. */
 static bool form_asks_for_overpaid_amount(const struct deadline_action_context *o,
                                           const json_t                         *initial_values,
                                           const struct manual_entry            *corrected)
@@ -189,10 +191,10 @@ static bool form_asks_for_overpaid_amount(const struct deadline_action_context *
 
 /* Builds the action that enters an event. The fields in `initial_values` are prefilled and not
  * asked for. Returns NULL if a choice field has no options for this loan. */
-static json_t *event_entry_form_action(const struct deadline_action_context *o,
-                                       const struct manual_entry_form       *form,
-                                       const json_t                         *initial_values,
-                                       const struct manual_entry            *corrected)
+static json_t *button_to_enter_event_json(const struct deadline_action_context *o,
+                                          const struct manual_entry_form       *form,
+                                          const json_t                         *initial_values,
+                                          const struct manual_entry            *corrected)
 {
     const json_t *old = corrected == NULL ? NULL : corrected->field_values;
     DEFER(json_unref)
@@ -239,7 +241,7 @@ json_t *buttons_to_enter_named_events_json(const struct deadline_action_context 
          event_names += n) {
         const json_t *own = strcmp(word, "filed") == 0 ? NULL : initial_values;
         json_array_append_new(
-            actions, event_entry_form_action(o, manual_entry_form_of_event(word), own, NULL));
+            actions, button_to_enter_event_json(o, manual_entry_form_of_event(word), own, NULL));
     }
     return actions;
 }
@@ -250,7 +252,7 @@ json_t *buttons_to_enter_all_loan_events_json(const struct deadline_action_conte
     json_t *actions = json_array();
     for (size_t i = 0; account_role_allows(o->who, ACT_SUIT_ENTER) && i < entered_forms_n; i++) {
         const struct manual_entry_form *form = &entered_forms[i];
-        if (json_array_append_new(actions, event_entry_form_action(o, form, NULL, NULL)) == 0 &&
+        if (json_array_append_new(actions, button_to_enter_event_json(o, form, NULL, NULL)) == 0 &&
             spaced_list_contains_word(wanted_events, bytes_str(form->event)))
             json_array_append_new(wanted_keys, json_string(form->event));
     }
@@ -266,9 +268,9 @@ static json_t *request_fields_identifying_deadline(const struct loan_history *hi
     return with;
 }
 
-static void add_write_letter_link(const struct deadline_action_context      *o,
-                                  const struct options_for_meeting_deadline *remedies,
-                                  json_t                                    *actions)
+static void add_link_to_write_debtor_letter(const struct deadline_action_context      *o,
+                                            const struct options_for_meeting_deadline *remedies,
+                                            json_t                                    *actions)
 {
     const char *loan = o->loan->facts.matter;
     DEFER(json_unref)
@@ -283,8 +285,8 @@ static void add_write_letter_link(const struct deadline_action_context      *o,
     json_array_insert_new(actions, 0, ui_action_button_json(&a));
 }
 
-json_t *link_to_motion_meeting_deadline_json(const struct deadline_action_context *o,
-                                             const struct deadline                *row)
+json_t *link_to_motion_for_deadline_json(const struct deadline_action_context *o,
+                                         const struct deadline                *row)
 {
     const struct motion_to_meet_deadline *m = motion_that_meets_deadline(o->loan->history, row);
     if (m == NULL || !account_role_allows(o->who, ACT_SUIT_DRAFT)) return NULL;
@@ -345,9 +347,10 @@ json_t *deadline_waiver_action(const struct deadline_action_context *o, const st
     return ui_action_button_json(&a);
 }
 
-/* Returns the names of the events that staff may enter by hand to meet a deadline. If a suit has
- * suspended the deadline, only "served" or "enforcement_ended" is allowed. If a demand letter could
- * meet the deadline but a suit is already drafted, only "filed" is allowed. */
+/* Returns the names of the events that staff may enter by hand to meet a deadline. They normally
+ * depend only on the kind of deadline, with two exceptions:
+ * - A deadline that a suit has suspended takes only "served" or "enforcement_ended".
+ * - A deadline that a letter could meet takes only "filed" once a suit is drafted. */
 static const char *event_names_allowed_for_deadline(const struct deadline_action_context *o,
                                                     const struct deadline                *row)
 {
@@ -375,9 +378,8 @@ const char *event_names_that_satisfy_deadline(const struct deadline_action_conte
                : event_names_allowed_for_deadline(o, row);
 }
 
-/* Returns the action with which staff enter the court's receipt for a paid fee. The array is empty
- * if the fee appears in the court's status reports, because the court then confirms the payment
- * there. */
+/* Returns an array with the button for entering the court's receipt for a paid fee. The array is
+ * empty if the court confirms the payment itself, in its electronic status reports. */
 static json_t *actions_to_enter_court_fee_receipt(const struct deadline_action_context *o,
                                                   const struct deadline                *row,
                                                   const json_t *initial_values)
@@ -406,14 +408,14 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
      * removed. */
     if (is_serving_defendants_no_longer_needed(o, row))
         json_object_set_new(json_array_get(actions, 0), "is_past", json_true());
-    /* A letter to the guarantor does not preserve a general guarantee. Only a suit against the
-     * borrower does. */
+    /* Under a general (not joint) guarantee, the bank keeps its claim on the guarantor only by
+     * suing the borrower in time. A letter to the guarantor is not enough, so none is offered. */
     const bool is_general =
         row->code == LAST_DAY_GUARANTEE &&
         loan_history_party_by_key(o->loan->history, row->party)->mode == GUARANTEE_MODE_GENERAL;
     if (remedies->letter_kind != NULL && account_role_allows(o->who, ACT_SUIT_DRAFT) && !is_general)
-        add_write_letter_link(o, remedies, actions);
-    json_array_insert_new(actions, 0, link_to_motion_meeting_deadline_json(o, row));
+        add_link_to_write_debtor_letter(o, remedies, actions);
+    json_array_insert_new(actions, 0, link_to_motion_for_deadline_json(o, row));
     if (row->code == LAST_DAY_HEARING) add_hearing_link(o, row, actions);
     if (row->who == DEADLINE_OF_COURT && row->state != DEADLINE_RUNNING &&
         row->rests_until.year == 0 && account_role_allows(o->who, ACT_SUIT_ENTER))
@@ -456,7 +458,7 @@ json_t *actions_on_manually_entered_event_json(const struct deadline_action_cont
     if (!account_role_allows(o->who, ACT_SUIT_ENTER)) return actions;
     DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", entry->suit);
     if (event_kind_may_be_entered_by_hand(entry->kind))
-        json_array_append_new(actions, event_entry_form_action(o, entry->form, known, entry));
+        json_array_append_new(actions, button_to_enter_event_json(o, entry->form, known, entry));
     add_button_for_manually_entered_event(undo, entry, actions);
     return actions;
 }

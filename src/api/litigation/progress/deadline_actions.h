@@ -8,7 +8,7 @@
 struct deadline_action_context {
     const struct loan_deadlines *loan;
     const struct account        *who;
-    /* The reference of the loan's unfiled suit; NULL if none. */
+    /* The reference number of the loan's suit that is drafted but not yet filed; NULL if none. */
     const json_t                *unfiled_suit_reference;
 };
 /* Returns the actions that meet or extend a deadline, prefilled from the deadline. */
@@ -16,8 +16,8 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
                                            const struct deadline                *row);
 /* Returns the link to the motion that meets the deadline. NULL: there is no such motion, or the
  * user may not draft motions. */
-json_t *link_to_motion_meeting_deadline_json(const struct deadline_action_context *o,
-                                             const struct deadline                *row);
+json_t *link_to_motion_for_deadline_json(const struct deadline_action_context *o,
+                                         const struct deadline                *row);
 /* Returns the action that waives the deadline. NULL: it cannot be waived, or not by this user. */
 json_t *deadline_waiver_action(const struct deadline_action_context *o, const struct deadline *row);
 /* Returns the space-separated names of the events that can still meet or extend the deadline. */
@@ -27,8 +27,8 @@ const char *event_names_that_satisfy_deadline(const struct deadline_action_conte
  * prefilled fields, such as the suit or asset. */
 json_t     *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
                                                const char *event_names, const json_t *initial_values);
-/* Returns an action for each event that staff can enter for the loan. For each of these events that
- * `wanted_events` names, the action's key is also appended to `wanted_keys`. */
+/* Returns a button for each kind of event that staff can enter for the loan. It also appends to
+ * `wanted_keys` the keys of the buttons whose events are in the space-separated `wanted_events`. */
 json_t     *buttons_to_enter_all_loan_events_json(const struct deadline_action_context *o,
                                                   struct bytes wanted_events, json_t *wanted_keys);
 /* Returns the actions on a manual entry: correcting and revoking it or, for a pending waiver, the

@@ -41,8 +41,8 @@ static enum gz_err load_requested_deadlines(const struct litigation_pages_contex
     int64_t     matter_id = out->suit.matter_id;
     if (e == GZ_MISSING) e = search_matter(out->l->db, call->path_values[0], &matter_id);
     if (e == GZ_OK)
-        e = loan_deadlines_read_with_suit(out->l, &call->permit, matter_id, &out->loaded,
-                                          date_in_beijing(call->now), &out->loan);
+        e = loan_deadlines_read_using_loaded_suit(out->l, &call->permit, matter_id, &out->loaded,
+                                                  date_in_beijing(call->now), &out->loan);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "贷款或案件不存在，或属于其他支行");
     return e;
 }
@@ -68,7 +68,7 @@ static const struct deadline_action_handler {
     /* `success_message` is shown after the action succeeds. `loan_status_message` replaces it if
      * the action concerns a loan's sale or write-off. */
     const char *action_name, *success_message, *loan_status_message;
-    enum gz_err (*run)(struct staff_action_on_deadline_request *x);
+    enum gz_err (*run)(struct deadline_action_request *x);
 } days_steps[] = {
     {"enter", "已登记，期限已重新计算。", NULL, enter_manual_loan_event},
     {"take_back", "已撤销，期限已重新计算。", "已撤销。", revoke_manual_loan_event},
@@ -97,8 +97,8 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
                       "name_party、prefer、verify、difference");
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request x = {
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
         .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
         .deadlines = &c.loan,
         .input = call->body,
@@ -107,7 +107,7 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
     const struct manual_entry_form *form =
         manual_entry_form_of_event(json_member_str(call->body, "event"));
     if (step->run == enter_manual_loan_event && form != NULL)
-        audit_note_set_label_of_handled_item(form->title);
+        audit_note_set_item_description(form->title);
     TRY(step->run(&x));
     c.l->on_new_records(c.l->ctx);
     const struct manual_entry *about =

@@ -36,8 +36,8 @@ static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
     out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     if (e == GZ_OK)
-        e = loan_deadlines_read_with_suit(out->l, &call->permit, out->suit.matter_id, &out->loaded,
-                                          today, &out->loan);
+        e = loan_deadlines_read_using_loaded_suit(out->l, &call->permit, out->suit.matter_id,
+                                                  &out->loaded, today, &out->loan);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
     e = judgment_debt_summary_read(out->l, &out->loaded, out->loan.history, today, &out->debt);

@@ -47,7 +47,7 @@ static enum gz_err add_objections_from_defence_to_list(const struct statement_of
 
 /* Summarises a defendant's statement of defence. If it cannot be decoded it is skipped, since staff
  * can still open the document itself. */
-static enum gz_err add_defence_answer_fields(const json_t *answer, json_t *list)
+static enum gz_err add_defence_summary_to_list(const json_t *answer, json_t *list)
 {
     DEFER(defence_fini) struct statement_of_defence d = {0};
     if (answer == NULL || defence_decode(answer, &d) != GZ_OK) return GZ_OK;
@@ -90,13 +90,13 @@ static enum gz_err add_defendant_document_fields(const json_t *content, json_t *
                                     n > 0 ? text_of_u64((uint64_t)n, digits)
                                           : json_string_value(value));
     }
-    return add_defence_answer_fields(json_object_get(content, "answer"), list);
+    return add_defence_summary_to_list(json_object_get(content, "answer"), list);
 }
 
 /* Returns a new object that says which kind of response the bank can give to a defendant's
  * document, and whether it has done so. NULL if no response was given and none is possible now. */
-static json_t *bank_response_status_json(struct defendant_document_docket_entry f,
-                                         const json_t                          *given_responses)
+static json_t *response_to_defendant_document_json(struct defendant_document_docket_entry f,
+                                                   const json_t *given_responses)
 {
     const enum plaintiff_response_kind kind = plaintiff_response_kind_for_document(f);
     const bool                         is_given =
@@ -107,7 +107,7 @@ static json_t *bank_response_status_json(struct defendant_document_docket_entry 
                      is_given);
 }
 
-static enum gz_err add_filing_todo_to_bitmask(void *tasks, const struct filing_todo *t)
+static enum gz_err add_task_kind_to_bitmask(void *tasks, const struct filing_todo *t)
 {
     *(uint32_t *)tasks |= 1u << t->task;
     return GZ_OK;
@@ -152,12 +152,12 @@ enum gz_err defendant_documents_json(const struct litigation_context *l, const s
         json_t *paper = json_pack(
             "{s:o, s:b, s:O, s:o*}", "step", suit_progress_step_json(s, e), "is_late",
             is_defendant_document_late(s, e, stored), "statements", statements, "response",
-            bank_response_status_json(
+            response_to_defendant_document_json(
                 (struct defendant_document_docket_entry){status, &s->docket, e}, given));
         if (json_array_insert_new(list, 0, paper) != 0) return GZ_MEMORY;
     }
     if (f.id == 0) return GZ_OK;
-    TRY(filing_todo_list(l->db, f.id, add_filing_todo_to_bitmask, &tasks));
+    TRY(filing_todo_list(l->db, f.id, add_task_kind_to_bitmask, &tasks));
     *out = json_pack("{s:b, s:b, s:b, s:O}", "is_settlement_declined",
                      (tasks >> FILING_TASK_SETTLEMENT_DECLINED & 1) != 0, "is_unread",
                      (tasks >> FILING_TASK_PARTY_PAPER & 1) != 0, "is_response_due",

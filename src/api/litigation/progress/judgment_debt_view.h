@@ -1,5 +1,5 @@
-/* Encodes a judgment debt as the `debt` of GET /api/suits/{id}/judged
- * (data/api/pages/bank/judged.json). */
+/* Encodes as JSON what the defendants still owe under a judgment, for the page of a decided suit
+ * (the field `debt` in data/api/pages/bank/judged.json). */
 #pragma once
 #include "app/litigation/judged/judgment_debt_summary.h"
 

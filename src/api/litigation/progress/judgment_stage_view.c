@@ -52,9 +52,9 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
     return rows;
 }
 
-static void add_liability_facts(const struct decided_suit_context *s,
-                                const struct operative_part       *part,
-                                struct post_judgment_stage        *stage)
+static void add_rows_for_liable_parties(const struct decided_suit_context *s,
+                                        const struct operative_part       *part,
+                                        struct post_judgment_stage        *stage)
 {
     POOL_EACH(as, part->liable) {
         DEFER(json_unref)
@@ -82,8 +82,9 @@ static enum gz_err describe_continuing_interest(const struct operative_part *par
     return describe_interest_end_date(part, out);
 }
 
-static void add_interest_facts(const struct filed_claim *asked, const struct operative_part *part,
-                               struct post_judgment_stage *stage)
+static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
+                                          const struct operative_part *part,
+                                          struct post_judgment_stage  *stage)
 {
     DEFER(buf_fini) struct buf description = {0};
     if (describe_continuing_interest(part, &description) == GZ_OK)
@@ -94,18 +95,17 @@ static void add_interest_facts(const struct filed_claim *asked, const struct ope
     for (size_t i = 0; i < part->terms.bases_n; i++) {
         const struct dated_sum base = part->terms.bases[i];
         DEFER(json_unref) json_t *sum = sentence_with_yuan_json("，按本金 ", base.amount, "计息");
-        post_judgment_stage_add_fact(
+        post_judgment_stage_add_labelled_row(
             stage, "分段计息",
             sentence_with_date_json("至", date_of_days(base.day), json_string_value(sum)));
     }
 }
 
-/* Adds a line for each instalment that the judgment orders. The lines show what has been paid only
- * if staff have entered the judgment's terms, not while terms sent by the court await
- * acceptance. */
-static void add_instalment_facts(const struct decided_suit_context *s,
-                                 const struct operative_part       *part,
-                                 struct post_judgment_stage        *stage)
+/* Adds a line for each instalment that the judgment orders. A line also says whether the instalment
+ * is paid, but only once staff have entered or accepted the judgment's terms. */
+static void add_rows_for_ordered_instalments(const struct decided_suit_context *s,
+                                             const struct operative_part       *part,
+                                             struct post_judgment_stage        *stage)
 {
     static const char *const states[] = {[INSTALMENT_OPEN] = "",
                                          [INSTALMENT_PAID] = "，已付",
@@ -119,15 +119,15 @@ static void add_instalment_facts(const struct decided_suit_context *s,
         DEFER(json_unref) json_t *name = json_sprintf("第 %zu 期", i + 1);
         DEFER(json_unref)
         json_t *sum = sentence_with_yuan_json("前支付 ", due.amount, states[each[i].state]);
-        post_judgment_stage_add_fact(
+        post_judgment_stage_add_labelled_row(
             stage, json_string_value(name),
             sentence_with_date_json("", date_of_days(due.day), json_string_value(sum)));
     }
 }
 
-static void add_operative_part_facts(const struct decided_suit_context *s,
-                                     const struct operative_part       *part,
-                                     struct post_judgment_stage        *stage)
+static void add_rows_for_judgment_orders(const struct decided_suit_context *s,
+                                         const struct operative_part       *part,
+                                         struct post_judgment_stage        *stage)
 {
     const struct late_payment_penalty *late = &part->terms.late;
     const char *const texts[][2] = {{"任一期未付", part->missed_instalment_effect},
@@ -135,18 +135,18 @@ static void add_operative_part_facts(const struct decided_suit_context *s,
                                     {"逾期利率", part->late_rate},
                                     {"其他判项", part->other_orders},
                                     {"裁判理由", part->grounds}};
-    add_interest_facts(&s->debt->claim, part, stage);
-    add_liability_facts(s, part, stage);
-    add_instalment_facts(s, part, stage);
+    add_rows_for_awarded_interest(&s->debt->claim, part, stage);
+    add_rows_for_liable_parties(s, part, stage);
+    add_rows_for_ordered_instalments(s, part, stage);
     if (part->has_late_penalty)
-        post_judgment_stage_add_fact(stage, "逾期违约金",
-                                     sentence_with_yuan_json("", late->fixed_amount, ""));
+        post_judgment_stage_add_labelled_row(stage, "逾期违约金",
+                                             sentence_with_yuan_json("", late->fixed_amount, ""));
     if (late->from != 0)
-        post_judgment_stage_add_fact(stage, "逾期利息起算日",
-                                     sentence_with_date_json("", date_of_days(late->from), ""));
+        post_judgment_stage_add_labelled_row(
+            stage, "逾期利息起算日", sentence_with_date_json("", date_of_days(late->from), ""));
     for (size_t i = 0; i < COUNT_OF(texts); i++)
-        post_judgment_stage_add_fact(stage, texts[i][0],
-                                     json_of_bytes_unless_empty(bytes_str(texts[i][1])));
+        post_judgment_stage_add_labelled_row(stage, texts[i][0],
+                                             json_of_bytes_unless_empty(bytes_str(texts[i][1])));
 }
 
 static json_t *judgment_history_row_json(const struct post_judgment_context     *o,
@@ -159,7 +159,7 @@ static json_t *judgment_history_row_json(const struct post_judgment_context     
     return JSON_OBJECT_OF(
         PUT("at", minute),
         PUT("what", json_sprintf("%s%s", court_instance_labels[part->instance], s->title)),
-        PUT("by", post_judgment_account_holder_name(o, s->account)),
+        PUT("by", post_judgment_staff_name_json(o, s->account)),
         PUT_IF(s->reason[0] != 0, "says", s->reason));
 }
 
@@ -177,9 +177,9 @@ static void add_edit_history_of_judgment_orders(const struct post_judgment_conte
     json_object_set_new(stage->json, "story", story);
 }
 
-static void offer_operative_part_form(const struct post_judgment_context *o,
-                                      enum decision_document_kind document_kind, bool is_main,
-                                      struct post_judgment_stage *stage)
+static void add_button_to_enter_judgment_orders(const struct post_judgment_context *o,
+                                                enum decision_document_kind         document_kind,
+                                                bool is_main, struct post_judgment_stage *stage)
 {
     const struct judgment_entry *old =
         judgment_current_operative_part(o->suit.history, o->suit.reference);
@@ -198,7 +198,7 @@ static void offer_operative_part_form(const struct post_judgment_context *o,
     act.extra_body_fields = JSON_OBJECT_OF(PUT_IF(old != NULL, "replaces", old->record),
                                            PUT("operative", court_operative_part_digest(suit)));
     judgment_form_builder *ask =
-        is_agreed ? judgment_form_define_settlement : judgment_form_define_judgment;
+        is_agreed ? define_court_settlement_form : define_judgment_orders_form;
     post_judgment_add_action_button(o, stage->actions, act,
                                     judgment_form_fields_json(ask, &o->suit));
 }
@@ -216,13 +216,13 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
     const struct suit_decision_summary j =
         suit_summarise_decision(o->suit.history, o->suit.reference);
     const bool is_agreed = j.document_kind == DECIDED_BY_SETTLEMENT;
-    if (!is_agreed) offer_operative_part_form(o, DECIDED_BY_JUDGMENT, true, stage);
+    if (!is_agreed) add_button_to_enter_judgment_orders(o, DECIDED_BY_JUDGMENT, true, stage);
     if (may_enter_judgment_granting_full_claim(&o->suit))
         post_judgment_add_action_button(o, stage->actions, in_full, NULL);
     if (may_enter_judgment_upheld_on_appeal(&o->suit))
         post_judgment_add_action_button(o, stage->actions, upheld, NULL);
     if (is_agreed || j.document_kind == DECIDED_BY_UNKNOWN || j.is_decided_on_appeal)
-        offer_operative_part_form(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
+        add_button_to_enter_judgment_orders(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
 }
 
 static const char *judgment_outcome_label(const struct judgment_debt_summary *debt)
@@ -235,7 +235,7 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
 /* Returns whether the court has refunded a fee that the entered judgment still charges to the
  * defendants. Refunds are recorded without an amount, so staff must deduct the fee by hand. Refunds
  * of an overpayment, and refunds before the judgment, do not count. */
-static bool is_fee_claimed_twice(const struct post_judgment_context *o)
+static bool is_refunded_fee_charged_to_defendants(const struct post_judgment_context *o)
 {
     const struct loan_history *h = o->suit.history;
     const int64_t              given = o->suit.debt->operative_part->sums.fee;
@@ -249,16 +249,16 @@ static bool is_fee_claimed_twice(const struct post_judgment_context *o)
 
 /* --- the judgment's terms as sent by the court ------------------------------------------------ */
 
-struct document_hash_search {
+struct find_document_by_hash_state {
     struct hash wanted_hash;
     /* `seen` counts the filing's court documents visited so far. `number` is the 1-based position
      * of the wanted document, or 0 if the bank has not downloaded it yet. */
     size_t      seen, number;
 };
 
-static enum gz_err match_document_hash(void *ctx, const struct court_document *p)
+static enum gz_err note_position_if_hash_matches(void *ctx, const struct court_document *p)
 {
-    struct document_hash_search *s = ctx;
+    struct find_document_by_hash_state *s = ctx;
     s->seen++;
     if (hash_eq(p->sm3, s->wanted_hash)) s->number = s->seen;
     return GZ_OK;
@@ -268,18 +268,18 @@ static void add_judgment_document_link(const struct post_judgment_context *o,
                                        const struct court_operative_part  *court_terms,
                                        struct post_judgment_stage         *stage)
 {
-    struct document_hash_search s = {0};
+    struct find_document_by_hash_state s = {0};
     if (text_from_hex(bytes_str(court_terms->decision_digest), s.wanted_hash.b,
                       sizeof s.wanted_hash.b) == GZ_OK &&
-        court_document_list_metadata(o->db, court_terms->filing_id, match_document_hash, &s) ==
-            GZ_OK &&
+        court_document_list_metadata(o->db, court_terms->filing_id, note_position_if_hash_matches,
+                                     &s) == GZ_OK &&
         s.number > 0)
         json_object_set_new(
             stage->json, "paper",
             json_sprintf("/api/filings/papers/%s/%zu", o->suit.reference, s.number));
 }
 
-static void offer_to_adopt_orders_sent_by_court(const struct post_judgment_context *o,
+static void offer_to_adopt_court_judgment_terms(const struct post_judgment_context *o,
                                                 const struct court_operative_part  *court_terms,
                                                 struct post_judgment_stage         *stage)
 {
@@ -301,13 +301,13 @@ static void offer_to_adopt_orders_sent_by_court(const struct post_judgment_conte
                                     ? "未说明"
                                     : court_terms->confirmation_reason));
     json_object_set_new(stage->json, "sums", claimed_vs_awarded_json(debt, &court_terms->part));
-    add_operative_part_facts(&o->suit, &court_terms->part, stage);
+    add_rows_for_judgment_orders(&o->suit, &court_terms->part, stage);
     if (court_terms->fee_payable_to_court > 0)
-        post_judgment_stage_add_fact(
+        post_judgment_stage_add_labelled_row(
             stage, "诉讼费",
             sentence_with_yuan_json("被告负担的 ", court_terms->fee_payable_to_court,
                                     "向法院交纳，不计入欠款；本行预交的部分由法院退还"));
-    offer_operative_part_form(o, court_terms->part.document_kind, true, stage);
+    add_button_to_enter_judgment_orders(o, court_terms->part.document_kind, true, stage);
 }
 
 /* Returns the text that tells staff why the form for the judgment's operative part is not prefilled
@@ -332,7 +332,7 @@ static void fill_stage_with_entered_judgment_orders(const struct post_judgment_c
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct court_operative_part  *court_terms = debt->suit->court_part;
     const bool is_less = debt->decision_kind != DECIDED_BY_SETTLEMENT && debt->is_less_than_claimed;
-    const bool is_twice = is_fee_claimed_twice(o);
+    const bool is_twice = is_refunded_fee_charged_to_defendants(o);
     const bool is_due = debt->suit->part_due_on.year != 0;
     const bool differs = court_terms != NULL && court_terms->differences[0] != 0;
     post_judgment_stage_set_status(stage, is_less || is_twice || is_due || differs ? "warn" : "ok",
@@ -344,9 +344,9 @@ static void fill_stage_with_entered_judgment_orders(const struct post_judgment_c
         post_judgment_stage_add_text(
             stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
                                "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
-    add_operative_part_facts(&o->suit, debt->operative_part, stage);
+    add_rows_for_judgment_orders(&o->suit, debt->operative_part, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
-    offer_operative_part_form(o, debt->decision_kind, is_due, stage);
+    add_button_to_enter_judgment_orders(o, debt->decision_kind, is_due, stage);
     post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);
 }
 
@@ -373,7 +373,7 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
             json_string(
                 "此后曾提交变更诉讼请求申请，系统未记录其金额：所列请求金额为变更前的金额。"));
     if (court_terms != NULL) {
-        offer_to_adopt_orders_sent_by_court(o, court_terms, stage);
+        offer_to_adopt_court_judgment_terms(o, court_terms, stage);
     } else if (entry != NULL) {
         fill_stage_with_entered_judgment_orders(o, entry, stage);
     } else {

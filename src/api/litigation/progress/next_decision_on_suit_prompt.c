@@ -115,8 +115,8 @@ static json_t *prompt_for_approaching_deadline_json(const struct next_decision_c
                      row->wording->required_action, "row", place);
 }
 
-static json_t *enter_judgment_prompt_json(const struct next_decision_context *x,
-                                          const struct suit_in_history       *suit)
+static json_t *prompt_to_enter_judgment_json(const struct next_decision_context *x,
+                                             const struct suit_in_history       *suit)
 {
     DEFER(json_unref)
     json_t *to = json_sprintf("/suits/%s?view=course&enter=judgment", x->suit->row->reference);
@@ -142,7 +142,7 @@ static json_t *choose_next_decision_prompt(const struct next_decision_context *x
         loan_history_suit_by_reference(x->action_context->loan->history, x->suit->row->reference);
     const struct pending_bank_deadlines open = find_pending_bank_deadlines(x);
     if (open.urgent != NULL) return prompt_for_approaching_deadline_json(x, open.urgent);
-    if (suit->part_due_on.year != 0) return enter_judgment_prompt_json(x, suit);
+    if (suit->part_due_on.year != 0) return prompt_to_enter_judgment_json(x, suit);
     if (stage == STAGE_ENFORCEABLE && suit->enforce_from.year != 0 && open.enforcement != NULL)
         return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
                          "对方未付清。申请越晚，查找财产越困难。", "row",
@@ -183,9 +183,9 @@ enum gz_err append_possible_event_names(const struct deadline_action_context *o,
         TRY(buf_add_all(names, " ", event_names_that_satisfy_deadline(o, row)));
     POOL_EACH(suit, loan->history->suits) {
         struct case_status_known_to_bank facts;
-        TRY(suit_stage_inputs_from_history(loan->history, suit->reference, loan->today, &facts));
+        TRY(suit_stage_facts_from_history(loan->history, suit->reference, loan->today, &facts));
         const enum suit_stage stage =
-            suit_stage_from_facts(facts, SUIT_APPROVED, (struct filing_progress_flags){0},
+            suit_stage_from_facts(facts, SUIT_APPROVED, (struct filing_steps_not_yet_in_docket){0},
                                   loan->today)
                 .stage;
         if (outlooks[stage].possible_events != NULL)

@@ -71,8 +71,8 @@ static const char *format_with_defendant_name(const struct suit_question_builder
     return pool_copy_string(x->pool, buf_bytes(&text));
 }
 
-/* Asks about gaps in the docket that prevent calculating a deadline: a supplement without a due
- * date, or unrecognised entries. */
+/* Adds questions for staff about gaps in the docket that prevent calculating a deadline. One gap is
+ * a court's request for more material without a due date; another is an unrecognised entry. */
 static void add_questions_about_incomplete_docket(struct suit_question_builder *x)
 {
     const char              *reference = x->suit->reference;
@@ -199,8 +199,8 @@ static json_t *suit_page_link_action(const char *reference, const char *label, c
         .key = query, .name = label, .link_path = json_string_value(to)});
 }
 
-static json_t *identify_party_action(const struct deadline_action_context *o,
-                                     const struct ambiguous_party_record  *r)
+static json_t *button_to_resolve_ambiguous_party(const struct deadline_action_context *o,
+                                                 const struct ambiguous_party_record  *r)
 {
     DEFER(json_unref)
     json_t *parties = list_party_note_or_asset_names(o->loan->history, ENTERED_PARTY);
@@ -225,7 +225,7 @@ json_t *question_to_staff_about_suit_json(const struct deadline_action_context  
                        : buttons_to_enter_named_events_json(o, q->answering_events, known);
     if (q->ambiguous_record != NULL && !q->ambiguous_record->is_transfer &&
         account_role_allows(o->who, ACT_SUIT_ENTER))
-        json_array_append_new(acts, identify_party_action(o, q->ambiguous_record));
+        json_array_append_new(acts, button_to_resolve_ambiguous_party(o, q->ambiguous_record));
     if (q->unserved_party_key != NULL && account_role_allows(o->who, ACT_SUIT_AMEND)) {
         json_array_insert_new(acts, 0, suit_page_link_action(q->suit, "更正地址", "view=parties"));
         json_array_insert_new(acts, 1,

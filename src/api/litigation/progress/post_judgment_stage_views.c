@@ -52,8 +52,8 @@ void post_judgment_stage_add_text(struct post_judgment_stage *stage, json_t *tex
     json_array_append_new(stage->texts, text);
 }
 
-void post_judgment_stage_add_fact(struct post_judgment_stage *stage, const char *label,
-                                  json_t *text)
+void post_judgment_stage_add_labelled_row(struct post_judgment_stage *stage, const char *label,
+                                          json_t *text)
 {
     json_array_append_new(stage->facts, json_pack("{s:s, s:o}", "name", label, "says", text));
 }
@@ -75,8 +75,8 @@ void post_judgment_add_button_to_revoke_entry(const struct post_judgment_context
                                              json_pack("{s:s}", "record", record_id),
                                          .name = button_label,
                                          .says = "原记录保留，不再计入。"};
-    post_judgment_add_action_button(
-        o, actions, act, judgment_form_fields_json(judgment_form_define_reason_field, &o->suit));
+    post_judgment_add_action_button(o, actions, act,
+                                    judgment_form_fields_json(define_reason_only_form, &o->suit));
 }
 
 json_t *sentence_with_yuan_json(const char *before, int64_t amount_fen, const char *after)
@@ -92,8 +92,7 @@ json_t *sentence_with_date_json(const char *before, struct date d, const char *a
     return json_sprintf("%s%s%s", before, date_in_chinese(d).text, after);
 }
 
-json_t *post_judgment_account_holder_name(const struct post_judgment_context *o,
-                                          const char                         *account)
+json_t *post_judgment_staff_name_json(const struct post_judgment_context *o, const char *account)
 {
     struct account a;
     return json_string(account_get(o->db, bytes_str(account), &a) == GZ_OK ? a.person : account);

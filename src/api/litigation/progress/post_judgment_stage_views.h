@@ -19,8 +19,8 @@ struct post_judgment_stage {
     json_t *json, *texts, *facts, *items, *actions; /* `json` owns the four arrays. */
     bool    has_state;
 };
-/* Each function fills the section of a decided suit's page for one stage, such as appeal. `stage`
- * arrives with its key, its name and empty arrays. A stage is shown only if its status gets set. */
+/* Each function fills one section, such as appeal, of a decided suit's page. The caller sets the
+ * section's key and name. The section is shown only if the function gives it a status. */
 void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
@@ -40,10 +40,10 @@ void    post_judgment_stage_set_status(struct post_judgment_stage *stage, const 
 /* These add a sentence, or a line with a label and value, to one stage on a decided suit's page.
  * Both take ownership of `text`, and add nothing if it is NULL. */
 void    post_judgment_stage_add_text(struct post_judgment_stage *stage, json_t *text);
-void    post_judgment_stage_add_fact(struct post_judgment_stage *stage, const char *label,
-                                     json_t *text);
-/* These two functions append an action to `actions` if the user may enter events by hand. The first
- * takes ownership of `form`, which is NULL for an action without a form. */
+void    post_judgment_stage_add_labelled_row(struct post_judgment_stage *stage, const char *label,
+                                             json_t *text);
+/* These two functions append a button to `actions`, provided that the user may enter a suit's
+ * events by hand. The first takes ownership of `form`, the button's form fields (may be NULL). */
 void    post_judgment_add_action_button(const struct post_judgment_context *o, json_t *actions,
                                         struct ui_action_button act, json_t *form);
 void    post_judgment_add_button_to_revoke_entry(const struct post_judgment_context *o,
@@ -55,5 +55,4 @@ void    post_judgment_add_button_to_revoke_entry(const struct post_judgment_cont
 json_t *sentence_with_yuan_json(const char *before, int64_t amount_fen, const char *after);
 json_t *sentence_with_date_json(const char *before, struct date day, const char *after);
 /* Returns the name of an account's holder, as a new string. */
-json_t *post_judgment_account_holder_name(const struct post_judgment_context *o,
-                                          const char                         *account);
+json_t *post_judgment_staff_name_json(const struct post_judgment_context *o, const char *account);

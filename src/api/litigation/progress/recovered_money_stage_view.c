@@ -13,9 +13,9 @@ static json_t *payment_item_json(const struct received_payment *m, json_t *descr
                           PUT("acts", actions), PUT_IF(m->has_scan, "scan", m->record));
 }
 
-static void list_repayments_matching_court_transfer(const struct post_judgment_context *o,
-                                                    const struct received_payment      *transfer,
-                                                    json_t                             *items)
+static void list_repayments_duplicating_court_payout(const struct post_judgment_context *o,
+                                                     const struct received_payment      *transfer,
+                                                     json_t                             *items)
 {
     POOL_EACH(share, transfer->matching_repayments) {
         json_t                       *actions = json_array();
@@ -52,7 +52,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
             post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
                                                      m->not_duplicate_record);
         json_array_append_new(items, payment_item_json(m, description, actions));
-        list_repayments_matching_court_transfer(o, m, items);
+        list_repayments_duplicating_court_payout(o, m, items);
     }
 }
 
@@ -78,8 +78,8 @@ static void add_outstanding_amount_rows(const struct judgment_debt_amounts *owed
     json_object_set_new(stage->json, "owed", rows);
 }
 
-static void add_yuan_sentence_to_stage(struct post_judgment_stage *stage, const char *before,
-                                       int64_t amount_fen, const char *after)
+static void add_sentence_with_amount_to_stage(struct post_judgment_stage *stage, const char *before,
+                                              int64_t amount_fen, const char *after)
 {
     if (amount_fen > 0)
         post_judgment_stage_add_text(stage, sentence_with_yuan_json(before, amount_fen, after));
@@ -157,16 +157,16 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         add_notes_on_bankrupt_or_defunct_debtors(debt, stage);
         add_warnings_on_uncertain_debt_amount(debt, stage);
     }
-    add_yuan_sentence_to_stage(stage, "回款超出判决金额 ", debt->owed.overpaid,
-                               "：请核对，多收部分应予退还。");
-    add_yuan_sentence_to_stage(stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
-                               debt->is_paid
-                                   ? "未到账，已经复核确认。此后到账的，仍请登记。"
-                                   : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
-    add_yuan_sentence_to_stage(stage, "另有减免 ", debt->suit->waived_fen,
-                               "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
+    add_sentence_with_amount_to_stage(stage, "回款超出判决金额 ", debt->owed.overpaid,
+                                      "：请核对，多收部分应予退还。");
+    add_sentence_with_amount_to_stage(
+        stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
+        debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
+                      : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
+    add_sentence_with_amount_to_stage(stage, "另有减免 ", debt->suit->waived_fen,
+                                      "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
     add_received_payment_items(o, stage->items);
     post_judgment_add_action_button(
         o, stage->actions, transfer,
-        judgment_form_fields_json(judgment_form_define_money_received, &o->suit));
+        judgment_form_fields_json(define_money_received_form, &o->suit));
 }

@@ -25,8 +25,8 @@ static enum gz_err load_suit_by_reference(struct suit_progress_request *c,
     c->reference = e == GZ_OK ? c->suit.reference : suit;
     if (e == GZ_MISSING && suit != NULL) e = search_matter(db, call->path_values[0], &matter_id);
     TRY(e);
-    TRY(loan_deadlines_read_with_suit(c->l, &call->permit, matter_id, &c->loaded,
-                                      date_in_beijing(call->now), &c->loan));
+    TRY(loan_deadlines_read_using_loaded_suit(c->l, &call->permit, matter_id, &c->loaded,
+                                              date_in_beijing(call->now), &c->loan));
     if (c->suit.id != 0) return GZ_OK;
     if (loan_history_suit_by_reference(c->loan.history, suit)->reference[0] == 0) return GZ_MISSING;
     e = suit_get(db, bytes_str(suit), &c->suit);

@@ -10,7 +10,8 @@ struct suit_progress_request {
     struct litigation_context *l;
     struct loan_deadlines      loan;
     const char                *reference;
-    /* Its id is 0 if staff only entered the suit's events by hand. */
+    /* The suit's database row. Its id is 0 if the suit is known only from manually entered
+     * events. */
     struct suit                suit;
     struct loaded_suit         loaded;
     /* The next hearing. If there is none, hearing.suit is NULL, and the list of hearings and the

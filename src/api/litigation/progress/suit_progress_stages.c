@@ -154,8 +154,8 @@ static void fill_court_fee_stage(struct suit_stage_builder *g)
 
 /* Returns the latest docket entry about a failed attempt to serve documents on this party or on an
  * unnamed party. NULL if there is none. */
-static const struct docket_entry *find_failed_service(const struct suit_stage_builder *g,
-                                                      const char                      *party)
+static const struct docket_entry *find_last_failed_service_on_party(
+    const struct suit_stage_builder *g, const char *party)
 {
     const struct docket_entry *last = NULL;
     DOCKET_EACH(e, &g->source->docket)
@@ -185,8 +185,9 @@ static void add_service_status_of_defendant(struct suit_stage_builder *g,
 {
     DEFER(json_unref) json_t  *name = manual_entry_party_label(g->history, party);
     const char                *on = json_member_str(service_dates, party);
-    const struct docket_entry *failure = on[0] == 0 ? find_failed_service(g, party) : NULL;
-    struct date                day = json_member_date(service_dates, party);
+    const struct docket_entry *failure =
+        on[0] == 0 ? find_last_failed_service_on_party(g, party) : NULL;
+    struct date day = json_member_date(service_dates, party);
     if (failure != NULL && failure->on.year != 0) {
         tally->failed++;
         const bool is_named = failure->party != 0;
@@ -262,7 +263,7 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
     set_stage_state(g, is_near ? "warn" : "ok", json_string_value(state), "");
     set_stage_message(g, json_string_value(text));
     json_array_append_new(g->actions,
-                          link_to_motion_meeting_deadline_json(&g->source->action_context, first));
+                          link_to_motion_for_deadline_json(&g->source->action_context, first));
 }
 
 static void fill_upcoming_hearing(struct suit_stage_builder          *g,
@@ -315,7 +316,7 @@ static void fill_hearing_stage(struct suit_stage_builder *g)
     add_labelled_text_to_suit_stage(g, "举证期限", format_day_phrase(g, "至", proof->last, ""),
                                     NULL);
     json_array_append_new(g->actions,
-                          link_to_motion_meeting_deadline_json(&g->source->action_context, proof));
+                          link_to_motion_for_deadline_json(&g->source->action_context, proof));
 }
 
 static void fill_suit_ended_stage(struct suit_stage_builder *g)
@@ -328,11 +329,11 @@ static void fill_suit_ended_stage(struct suit_stage_builder *g)
     const struct deadline *refusal = find_suit_deadline(g, LAST_DAY_REFUSAL, NULL);
     if (refusal != NULL)
         json_array_append_new(
-            g->actions, link_to_motion_meeting_deadline_json(&g->source->action_context, refusal));
+            g->actions, link_to_motion_for_deadline_json(&g->source->action_context, refusal));
 }
 
-/* The stages of a suit, each with the function that sets its status. For a stage without a
- * function, only the steps are listed here, and post_judgment_stage_views.h supplies the status. */
+/* The stages of a suit, each with the function that sets its displayed status. Judgment, appeal and
+ * enforcement have no function here, because the page of a decided suit computes their status. */
 static const struct {
     const char *key, *name;
     void (*compose)(struct suit_stage_builder *g);

@@ -3,6 +3,6 @@
 #pragma once
 #include "api/litigation/progress/suit_progress_steps.h"
 
-/* Returns a new array of CourseStage (data/api/pages/bank/course.json), latest stage first. Stages
- * that have not begun are left out. NULL: out of memory. */
+/* Returns a new JSON array of the suit's stages that have begun, latest first (schema CourseStage
+ * in data/api/pages/bank/course.json). NULL: out of memory. */
 json_t *suit_progress_stages_json(const struct suit_progress_inputs *s);

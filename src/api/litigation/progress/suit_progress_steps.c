@@ -156,8 +156,8 @@ json_t *suit_progress_step_json(const struct suit_progress_inputs *s,
     return step;
 }
 
-static void add_manually_entered_step(const struct suit_progress_inputs *s,
-                                      const struct manual_entry *entry, json_t *stages)
+static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
+                                           const struct manual_entry *entry, json_t *stages)
 {
     DEFER(wiped_buf_fini) struct buf description = {0};
     const struct loan_deadlines     *loan = s->action_context.loan;
@@ -188,6 +188,6 @@ json_t *suit_progress_steps_json(const struct suit_progress_inputs *s)
         insert_step_by_date(stages, suit_stage_of_docket_entry(s, e),
                             suit_progress_step_json(s, e));
     POOL_EACH(entry, s->action_context.loan->manual_entries)
-        add_manually_entered_step(s, entry, stages);
+        add_manual_event_to_suit_steps(s, entry, stages);
     return stages;
 }

@@ -23,15 +23,15 @@ struct suit_progress_inputs {
     const struct hearing_goer *attendee; /* The hearing's attendee, even if the hearing is past. */
 };
 
-/* Returns a new object that maps each stage's key to its array of CourseStep
- * (data/api/pages/bank/course.json), newest step first. */
+/* Returns a new JSON object that maps each stage of the suit to its steps, newest first (schema
+ * CourseStep in data/api/pages/bank/course.json). */
 json_t     *suit_progress_steps_json(const struct suit_progress_inputs *s);
 /* Encodes one docket entry as a step of the suit's progress (API schema CourseStep), as a new
  * reference. */
 json_t     *suit_progress_step_json(const struct suit_progress_inputs *s,
                                     const struct docket_entry         *entry);
-/* Returns the key under which the loan's history knows the party that a docket entry names, or ""
- * if it names none. The result is borrowed. */
+/* Returns the ID of the party that a docket entry names, as the loan's history uses it, or "" if
+ * the entry names none. The result is borrowed. */
 const char *docket_entry_party_key(const struct suit_progress_inputs *s,
                                    const struct docket_entry         *entry);
 

@@ -14,7 +14,7 @@
 
 enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2 };
 
-static bool has_open_fee(const void *ctx, const struct suit_figures *f)
+static bool has_fee_payment_or_refund_due(const void *ctx, const struct suit_figures *f)
 {
     (void)ctx;
     return f->fee.pay_by.year != 0 || f->fee.refund_by.year != 0;
@@ -125,7 +125,8 @@ static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t
     (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
-                                                              today, has_open_fee, .ctx = NULL},
+                                                              today, has_fee_payment_or_refund_due,
+                                                              .ctx = NULL},
                                   &suits));
     for (size_t i = 0; i < suits.n; i++) {
         TRY(add_suit_to_due_and_in_transit_fees(suits.all[i], today, &sheet));

@@ -19,8 +19,9 @@ static enum gz_err parse_period_date_parameter(struct page_call *call, const cha
                         "统计期间的日期无效：请填写 1990 年以后的日期，如 2026-01-31");
 }
 
-enum gz_err report_query_parse_period(struct page_call *call, enum default_period_start start,
-                                      struct report_period *out)
+enum gz_err report_query_parse_period(struct page_call                *call,
+                                      enum default_report_period_start start,
+                                      struct report_period            *out)
 {
     struct date to = date_in_beijing(call->now);
     TRY(parse_period_date_parameter(call, "to", &to));

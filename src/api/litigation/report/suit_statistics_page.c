@@ -94,8 +94,8 @@ static int compare_suits_by_figure(const void *a, const void *b, void *ctx)
     return own != other ? (own > other ? -1 : 1) : strcmp(y->reference, x->reference);
 }
 
-static enum gz_err filter_suits_to_report_cell(struct page_call            *call,
-                                               struct suit_report_snapshot *suits)
+static enum gz_err keep_suits_counted_in_report_cell(struct page_call            *call,
+                                                     struct suit_report_snapshot *suits)
 {
     const char *by = report_query_parameter(call, "by"), *key = report_query_parameter(call, "key");
     const char *name = report_query_parameter(call, "figure");
@@ -126,7 +126,7 @@ static enum gz_err get_suits_behind_report_figure(void *ctx, struct page_call *c
     struct report_period       period;
     struct report_group_totals total;
     TRY(read_suits_filed_in_period(ctx, call, &period, &suits));
-    TRY(filter_suits_to_report_cell(call, &suits));
+    TRY(keep_suits_counted_in_report_cell(call, &suits));
     TRY(report_sum_figures_of_all_suits(&suits, &total));
     for (size_t i = 0; i < suits.n && i < rows_max; i++) {
         const struct suit_report_entry *s = suits.all[i];

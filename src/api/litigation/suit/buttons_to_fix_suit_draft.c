@@ -71,8 +71,8 @@ static bool offer_links_to_loan_records(const struct draft_problem_context *p,
     return remedy_argument[0] == 0;
 }
 
-static bool offer_contract_link(const struct draft_problem_context *p, const char *field,
-                                json_t *actions)
+static bool offer_link_to_loan_contract(const struct draft_problem_context *p, const char *field,
+                                        json_t *actions)
 {
     const struct voucher_record *contract = loan_first_contract(p->facts);
     char                         query[192] = "";
@@ -85,8 +85,8 @@ static bool offer_contract_link(const struct draft_problem_context *p, const cha
     return true;
 }
 
-static bool offer_add_record_link(const struct draft_problem_context *p, const char *kind,
-                                  json_t *actions)
+static bool offer_link_to_add_loan_record(const struct draft_problem_context *p, const char *kind,
+                                          json_t *actions)
 {
     static const struct fix_button_label names[] = {
         {"loan.contract", "补录借款合同"}, {"loan.drawdown", "补录放款"},
@@ -101,8 +101,8 @@ static bool offer_add_record_link(const struct draft_problem_context *p, const c
     return name != NULL;
 }
 
-static bool offer_draft_demand_letter_link(const struct draft_problem_context *p,
-                                           const char *letter_kind, json_t *actions)
+static bool offer_link_to_write_demand_letter(const struct draft_problem_context *p,
+                                              const char *letter_kind, json_t *actions)
 {
     static const struct fix_button_label names[] = {{"call", "起草提前到期通知"},
                                                     {"demand", "起草催收函"},
@@ -118,8 +118,8 @@ static bool offer_draft_demand_letter_link(const struct draft_problem_context *p
     return name != NULL;
 }
 
-static bool offer_settings_form_link(const struct draft_problem_context *p, const char *form,
-                                     json_t *actions)
+static bool offer_link_to_settings_form(const struct draft_problem_context *p, const char *form,
+                                        json_t *actions)
 {
     static const struct fix_button_label names[] = {
         {"lender", "修改原告"},    {"service", "修改原告送达地址"}, {"agents", "修改代理人"},
@@ -174,16 +174,16 @@ static bool offer_correction_form_or_record_link(const struct draft_problem_cont
            offer_links_to_loan_records(p, remedy_argument, actions);
 }
 
-static bool offer_party_detail_forms(const struct draft_problem_context *p,
-                                     const char *remedy_argument, json_t *actions)
+static bool offer_to_correct_defendant_details(const struct draft_problem_context *p,
+                                               const char *remedy_argument, json_t *actions)
 {
     if (p->next_draft != NULL)
         correction_add_defendant_detail_buttons(p->next_draft, remedy_argument, actions);
     return true;
 }
 
-static bool offer_add_evidence(const struct draft_problem_context *p, const char *kind,
-                               json_t *actions)
+static bool offer_button_to_add_evidence(const struct draft_problem_context *p, const char *kind,
+                                         json_t *actions)
 {
     if (p->next_draft != NULL) correction_add_new_evidence_button(p->next_draft, kind, "", actions);
     return true;
@@ -197,8 +197,8 @@ static bool offer_editing_of_complaint_text(const struct draft_problem_context *
     return true;
 }
 
-static bool offer_new_draft(const struct draft_problem_context *p, const char *remedy_argument,
-                            json_t *actions)
+static bool offer_button_to_redraft_suit(const struct draft_problem_context *p,
+                                         const char *remedy_argument, json_t *actions)
 {
     if (p->reference[0] != 0)
         append_action_json(actions,
@@ -217,8 +217,8 @@ static bool offer_undo_decision_not_to_sue(const struct draft_problem_context *p
     return remedy_argument[0] == 0;
 }
 
-static bool offer_no_action_for_wait_keyword(const struct draft_problem_context *p,
-                                             const char *remedy_argument, json_t *actions)
+static bool offer_no_button(const struct draft_problem_context *p, const char *remedy_argument,
+                            json_t *actions)
 {
     (void)p, (void)actions;
     return remedy_argument[0] == 0;
@@ -248,7 +248,7 @@ static const struct resend_or_not_sue_option *find_resend_or_not_sue_option(stru
     return NULL;
 }
 
-const char *text_confirming_resend_or_not_sue(struct bytes keyword)
+const char *success_message_of_resend_or_not_sue(struct bytes keyword)
 {
     const struct resend_or_not_sue_option *w = find_resend_or_not_sue_option(keyword);
     return w == NULL ? NULL : w->completion_message;
@@ -265,9 +265,9 @@ void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actio
                                                   .fields = why});
 }
 
-/* Offers to send a document to the court again, or to decide not to sue on the loan in this system.
- * If a suit is already drafted, it must be abandoned before that decision, so abandoning is offered
- * instead. */
+/* Adds one of two buttons: send a document to the court again, or decide not to sue through this
+ * system. If a suit is already drafted, the second is replaced by a button to abandon that suit,
+ * which must happen first. */
 static void add_button_to_resend_or_not_sue(const struct draft_problem_context    *p,
                                             const struct resend_or_not_sue_option *remedy,
                                             json_t                                *actions)
@@ -308,19 +308,19 @@ static bool add_fix_buttons_for_keyword(const struct draft_problem_context *p, s
         const char *word;
         bool (*offer)(const struct draft_problem_context *p, const char *about, json_t *acts);
     } handlers[] = {{"mend", offer_correction_form_or_record_link},
-                    {"party", offer_party_detail_forms},
-                    {"evidence", offer_add_evidence},
+                    {"party", offer_to_correct_defendant_details},
+                    {"evidence", offer_button_to_add_evidence},
                     {"own", offer_editing_of_complaint_text},
                     {"record", offer_links_to_loan_records},
-                    {"contract", offer_contract_link},
-                    {"add", offer_add_record_link},
-                    {"settings", offer_settings_form_link},
+                    {"contract", offer_link_to_loan_contract},
+                    {"add", offer_link_to_add_loan_record},
+                    {"settings", offer_link_to_settings_form},
                     {"view", offer_link_to_suit_tab},
                     {"scans", offer_link_to_review_scans},
-                    {"draft", offer_new_draft},
-                    {"wait", offer_no_action_for_wait_keyword},
+                    {"draft", offer_button_to_redraft_suit},
+                    {"wait", offer_no_button},
                     {"resume", offer_undo_decision_not_to_sue},
-                    {"notice", offer_draft_demand_letter_link}};
+                    {"notice", offer_link_to_write_demand_letter}};
     const struct resend_or_not_sue_option *done = find_resend_or_not_sue_option(keyword);
     const size_t                           colon = bytes_find(keyword, ':');
     const struct bytes rest = bytes_slice(keyword, colon + (colon < keyword.n), keyword.n);
@@ -379,7 +379,7 @@ static const struct {
     {"reseal", {"盖章", "签章"}},
 };
 
-static bool text_mentions_subject_of_fix(const char *text, size_t remedy_index)
+static bool text_has_keyword_of_remedy(const char *text, size_t remedy_index)
 {
     const char *const *keywords = remedies_by_subject[remedy_index].keywords;
     for (size_t k = 0;
@@ -394,8 +394,8 @@ static json_t *filter_edits_by_request_keywords(const char *request_text, const 
     JSON_EACH(change, changes) {
         bool is_meant = false;
         for (size_t k = 0; k < COUNT_OF(remedies_by_subject); k++)
-            is_meant |= text_mentions_subject_of_fix(request_text, k) &&
-                        text_mentions_subject_of_fix(json_member_str(change, "what"), k);
+            is_meant |= text_has_keyword_of_remedy(request_text, k) &&
+                        text_has_keyword_of_remedy(json_member_str(change, "what"), k);
         if (is_meant) json_array_append(list, change);
     }
     return list;
@@ -418,8 +418,8 @@ static void add_fix_buttons_matching_request_text(const struct draft_problem_con
 {
     const bool is_courts = request->from == REQUESTED_BY_COURT;
     for (size_t i = 0; i < COUNT_OF(remedies_by_subject); i++) {
-        const bool is_mentioned = text_mentions_subject_of_fix(request->title, i) ||
-                                  text_mentions_subject_of_fix(request->detail, i);
+        const bool is_mentioned = text_has_keyword_of_remedy(request->title, i) ||
+                                  text_has_keyword_of_remedy(request->detail, i);
         if (is_mentioned && (is_courts || find_resend_or_not_sue_option(
                                               bytes_str(remedies_by_subject[i].remedies)) == NULL))
             (void)draft_problem_add_fix_buttons(p, remedies_by_subject[i].remedies, actions);

@@ -54,10 +54,10 @@ void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actio
 /* Returns the text stored when staff resolve a problem by resending a document (keyword "again"),
  * restamping and resending it ("reseal"), or deciding not to sue ("end:…"). NULL for other
  * keywords. */
-const char *text_confirming_resend_or_not_sue(struct bytes keyword);
+const char *success_message_of_resend_or_not_sue(struct bytes keyword);
 
-/* Selects the edits to a suit that answer a reviewer's or court's request for changes, as a new
- * reference. It prefers edits that answer no other request, then edits that share a keyword with
- * `request_text`. If there are none, it returns `all_edits`. */
+/* Picks the edits to a suit that most likely answer a request for changes, as a new reference.
+ * Edits not yet cited for another request are preferred. Among these, or else among all edits, it
+ * picks those that share a keyword with `request_text`, if any do. */
 json_t *select_edits_answering_request(const char *request_text, json_t *uncited_edits,
                                        json_t *all_edits);

@@ -140,8 +140,8 @@ static enum gz_err get_suits_awaiting_stamping(void *ctx, struct page_call *call
     DEFER(buf_fini) struct buf                                waiting = {0};
     struct list_cache_cursor                                  cursor = {0};
     TRY(stamping_request_begin(ctx, call, &c));
-    TRY(suit_list_cache_each(c.page->suits->board, &call->permit, &cursor,
-                             collect_suit_awaiting_stamping, &waiting));
+    TRY(suit_list_cache_for_each_suit(c.page->suits->board, &call->permit, &cursor,
+                                      collect_suit_awaiting_stamping, &waiting));
     const int64_t *ids = (const void *)waiting.p;
     const size_t n = waiting.n / sizeof *ids, rows_max = list_row_limit(call, SCAN_BATCH_SUITS_MAX);
     c.unlisted_count = n > rows_max ? n - rows_max : 0;
@@ -195,9 +195,9 @@ static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_
     return mark_reply_as_pdf(call->reply);
 }
 
-/* Adds the documents of an approved suit that still lack the bank's stamp to the print job. If only
- * this suit is printed and all its documents are stamped, they are all printed again for
- * restamping. */
+/* Adds an approved suit's unstamped documents to the print job. If the user prints just one suit
+ * and it is fully stamped already, its documents are printed again so that they can be
+ * restamped. */
 static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_request *c,
                                                    int64_t suit_id, struct pdf_join_list *print_job)
 {
@@ -298,8 +298,8 @@ static enum gz_err accept_stamped_scan_upload(struct stamping_page_request *c)
         o.files_n++;
     if (o.files_n == 0) return refuse(&c->call->why, GZ_MALFORMED, "请选择盖章后的扫描件");
     TRY(suit_get_by_id(c->l->db, c->suits[0], &s));
-    /* Whether the documents may be stamped is checked here only if the upload is for a single suit.
-     * In a bulk upload, one suit that has changed must not block the others. */
+    /* An upload for a single suit is refused at once if its documents may not be stamped. A bulk
+     * upload skips this check, so that one suit cannot block the others. */
     if (c->suit_count == 1)
         TRY(suit_check_documents_may_be_sealed(c->l, &c->call->who, &s, &c->call->why));
     return scan_batch_queue_add_upload(c->page->scan_batches, &o, &c->call->why);

@@ -40,8 +40,8 @@ struct settings_forms_builder {
 /* Returns the settings with which to prefill a form. The plaintiff is the lender, not the
  * sub-branch, so a sub-branch without plaintiff details gets those of another sub-branch of the
  * same lender. */
-static const json_t *prefilled_settings(const struct settings_forms_builder   *p,
-                                        const struct settings_form_definition *form)
+static const json_t *settings_to_prefill_form(const struct settings_forms_builder   *p,
+                                              const struct settings_form_definition *form)
 {
     const struct settings_form_field_definition *first = setting_fields;
     const json_t *lender = json_path_get(p->branch_or_template, "for/lender");
@@ -69,7 +69,7 @@ static const char *prefilled_setting_text(const struct settings_forms_builder   
                                                                                    : own;
 }
 
-static json_t *settings_form_action_json(const struct settings_forms_builder   *p,
+static json_t *settings_form_button_json(const struct settings_forms_builder   *p,
                                          const struct settings_form_definition *form,
                                          const char                            *verb)
 {
@@ -77,7 +77,7 @@ static json_t *settings_form_action_json(const struct settings_forms_builder   *
     DEFER(json_unref)
     json_t *explanation = json_sprintf(
         "%s保存后立即生效；尚未提交法院且内容因此变化的案件，须重新起草。", form->hint);
-    const json_t *row = prefilled_settings(p, form);
+    const json_t *row = settings_to_prefill_form(p, form);
     json_t       *fields = json_array();
     for (const struct settings_form_field_definition *f = setting_fields;
          f < setting_fields + setting_fields_n; f++)
@@ -109,7 +109,7 @@ static json_t *settings_form_json(const struct settings_forms_builder   *p,
     return json_pack(
         "{s:s, s:s, s:b, s:o, s:o*}", "key", form->key, "name", form->name, "is_lacking",
         is_lacking, "values", values, "act",
-        p->may_change ? settings_form_action_json(p, form, is_lacking ? "补填" : "修改") : NULL);
+        p->may_change ? settings_form_button_json(p, form, is_lacking ? "补填" : "修改") : NULL);
 }
 
 static enum gz_err add_settings_forms_to_branch_or_template(struct settings_forms_builder *p)

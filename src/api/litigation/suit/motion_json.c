@@ -117,7 +117,7 @@ static enum gz_err offer_motion_redraft_action(const struct motion_view *v)
     return json_append(v->actions, act);
 }
 
-static const char *text_on_steps_after_approval(const struct motion_view *v)
+static const char *what_happens_after_approval_text(const struct motion_view *v)
 {
     const struct litigation_context *l = v->action_context->l;
     if (v->route == MOTION_AT_COUNTER) return "批准后由经办人打印盖章，到法院窗口提交。";
@@ -131,9 +131,10 @@ static void offer_approve_and_return_actions(const struct motion_view *v)
     static const struct form_field reason[] = {{"reason", "修改意见", .type = TYPED_LONG}, {0}};
     if (motion_is_drafted_by(v->motion, v->action_context->by)) return;
     if (may_act_on_motion(v, MOTION_ACTION_APPROVE, ACT_SUIT_REVIEW) && v->outdated_reason.n == 0)
-        append_motion_action(v, (struct ui_action_button){"approve", .name = "批准",
-                                                          .says = text_on_steps_after_approval(v),
-                                                          .is_primary = true});
+        append_motion_action(v,
+                             (struct ui_action_button){"approve", .name = "批准",
+                                                       .says = what_happens_after_approval_text(v),
+                                                       .is_primary = true});
     if (may_act_on_motion(v, MOTION_ACTION_RETURN, ACT_SUIT_REVIEW))
         append_motion_action(v,
                              (struct ui_action_button){"return", .name = "退回", .fields = reason});
@@ -166,9 +167,10 @@ static enum gz_err offer_all_motion_actions(const struct motion_view *v, json_t 
 {
     static const struct form_field reason[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
     if (may_act_on_motion(v, MOTION_ACTION_SUBMIT, ACT_SUIT_DRAFT) && v->outdated_reason.n == 0)
-        append_motion_action(v, (struct ui_action_button){"submit", .name = "提交复核",
-                                                          .says = text_on_steps_after_approval(v),
-                                                          .is_primary = true});
+        append_motion_action(v,
+                             (struct ui_action_button){"submit", .name = "提交复核",
+                                                       .says = what_happens_after_approval_text(v),
+                                                       .is_primary = true});
     offer_approve_and_return_actions(v);
     if (v->outdated_reason.n == 0) json_array_extend(v->actions, sealing_actions);
     offer_motion_filing_actions(v);

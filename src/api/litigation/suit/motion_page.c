@@ -162,7 +162,7 @@ static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, js
     if (text_to_u64(call->path_values[2], seals.n, &number) != GZ_OK || number == 0)
         return refuse(c.action_context.why, GZ_MISSING, "本申请无此文书");
     struct document_seal_status *p = &seals.documents[number - 1];
-    audit_note_set_label_of_handled_item(p->title);
+    audit_note_set_item_description(p->title);
     if (p->has_scanned_pages && http_query(call->request, "scan") != NULL)
         TRY(document_scan_to_pdf(c.l, &c.suit, p->text_hash, pdf));
     else if (p->sealed_version.state != SEAL_NONE && http_query(call->request, "plain") == NULL)
@@ -264,7 +264,7 @@ static enum gz_err run_motion_action_and_reply(struct motion_request            
 {
     char    reference[FILING_REFERENCE_MAX + 1];
     json_t *shown = NULL;
-    audit_note_set_label_of_handled_item(motion_kind_title(c->action_context.motion.kind));
+    audit_note_set_item_description(motion_kind_title(c->action_context.motion.kind));
     TRY(handler->run(c));
     memcpy(reference, c->action_context.motion.row.reference, sizeof reference);
     TRY(load_motion_by_reference(c, bytes_str(reference)));

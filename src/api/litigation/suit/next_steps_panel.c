@@ -9,7 +9,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-static json_t *automatic_corrections_json(const struct next_steps_panel_state *n)
+static json_t *auto_corrected_problems_json(const struct next_steps_panel_state *n)
 {
     const struct screening_results *findings =
         n->needs_new_draft ? &n->screening_today.findings : &n->view->problems.findings;
@@ -156,8 +156,8 @@ static void add_buttons_to_file_with_court(const struct next_steps_panel_state *
                                            .key = "check", .name = "立案预检"}));
 }
 
-static void add_motion_action(const struct next_steps_panel_state *n, enum motion_kind kind,
-                              json_t *actions)
+static void add_link_to_draft_or_view_motion(const struct next_steps_panel_state *n,
+                                             enum motion_kind kind, json_t *actions)
 {
     const enum motion_state state = motion_state_if_not_yet_filed(&n->view->status.motions, kind);
     const char             *title = motion_kind_title(kind), *reference = n->view->row.reference;
@@ -188,9 +188,8 @@ static void add_button_to_substitute_plaintiff(const struct next_steps_panel_sta
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-/* Adds buttons for drafting the motions that tell the court about changes to the loan after filing.
- * A button stays until the court has received such a motion, or until staff record on the filings
- * page that they will not tell the court. */
+/* Adds buttons to draft motions that tell the court how the loan has changed since filing. A button
+ * disappears once the court has the motion, or staff have decided not to tell the court. */
 static void add_buttons_to_draft_motions(const struct next_steps_panel_state *n, json_t *actions)
 {
     bool is_wanted[MOTION_KINDS] = {0};
@@ -206,7 +205,7 @@ static void add_buttons_to_draft_motions(const struct next_steps_panel_state *n,
         (n->view->task.change_reason_bits & CHANGE_SOLD) != 0)
         add_button_to_substitute_plaintiff(n, actions);
     for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++)
-        if (is_wanted[kind]) add_motion_action(n, kind, actions);
+        if (is_wanted[kind]) add_link_to_draft_or_view_motion(n, kind, actions);
 }
 
 static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
@@ -238,8 +237,7 @@ static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
     return actions;
 }
 
-/* Returns whether the suit was filed in person at the court. The list of deadlines tracks such a
- * suit from then on. */
+/* Returns whether staff have filed the suit on paper at the court's counter. */
 static bool is_filed_in_person(const struct next_steps_panel_state *n)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -260,13 +258,13 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
     const struct change_request_answer end =
         change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
     if (next_steps_panel_has_work_left(&n) && end.is_given)
-        return json_put(page, "now", next_steps_panel_for_decision_not_to_sue(&n, &end));
+        return json_put(page, "now", next_steps_panel_json_if_not_suing(&n, &end));
     TRY(next_steps_panel_list_problems(&n));
     const struct date due = n.is_at_court ? v->task.due : v->status.status->supplement.due_by;
     json_t *now = json_pack("{s:o, s:s, s:o*, s:O, s:O, s:o, s:o}", "title", suit_panel_title(&n),
                             "says", suit_panel_message(&n), "due", json_of_date_unless_unset(due),
                             "demands", n.problems_json, "changes", n.loan_changes, "fixed",
-                            automatic_corrections_json(&n), "acts", suit_panel_actions_json(&n));
+                            auto_corrected_problems_json(&n), "acts", suit_panel_actions_json(&n));
     if (v->row.state == SUIT_APPROVED && next_steps_panel_has_work_left(&n) && !n.is_outdated &&
         (!n.needs_new_draft || court_status_asks_only_for_missing_seal(v->status.status)))
         json_object_set_new(now, "may_seal", json_true());

@@ -33,14 +33,13 @@ static void copy_check_overrides_to_new_draft(struct next_steps_panel_state *n)
     const struct screening_results *own = &n->view->problems.findings,
                                    *todays = &n->screening_today.findings;
     POOL_EACH(f, *own) {
-        /* Staff may have overridden a failed pre-suit check in the old draft. If they have since
-         * given a new reason for that check, the new draft uses that reason, so the old one is
-         * skipped. */
+        /* Copy only the failed checks that staff overrode in the old draft. Skip a check for which
+         * they have since given a new reason, because the new draft uses that one. */
         if (f->override_reason == NULL ||
             screening_find_override_reason(&n->open_items, todays, f->id).is_given)
             continue;
-        DEFER(json_unref) json_t *then = screening_joined_reasons_for_code(own, f->id);
-        DEFER(json_unref) json_t *today = screening_joined_reasons_for_code(todays, f->id);
+        DEFER(json_unref) json_t *then = screening_join_texts_of_results_with_code(own, f->id);
+        DEFER(json_unref) json_t *today = screening_join_texts_of_results_with_code(todays, f->id);
         if (json_equal(then, today))
             json_object_set_new(n->screening_overrides,
                                 screening_finding_definition_of(f->id)->code,

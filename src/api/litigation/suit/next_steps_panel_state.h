@@ -16,8 +16,8 @@ struct next_steps_panel_state {
     /* The failed pre-suit checks that staff have overridden in the existing draft, with their
      * reasons. Only checks that still fail in the same way today are included. */
     json_t                          *screening_overrides;
-    /* The changes to the loan since the suit was drafted, except those that staff have already
-     * cited in response to a requested change. */
+    /* How the loan has changed since the suit was drafted. Changes that staff have already given as
+     * their answer to a reviewer or court are left out. */
     json_t                          *loan_changes;
     /* True if the court has the suit and expects nothing from the bank. */
     bool                             is_at_court;
@@ -41,8 +41,8 @@ void next_steps_panel_fini(
 enum gz_err next_steps_panel_load(struct next_steps_panel_state *n);
 /* Returns whether the bank still has work to do on the suit's documents. */
 bool        next_steps_panel_has_work_left(const struct next_steps_panel_state *n);
-/* Counts the pre-suit checks that failed and prevent suing. An evidence record that is merely not
- * yet published on the chain does not count as a failure. */
+/* Counts the failed pre-suit checks that prevent suing. It ignores the check that fails only
+ * because evidence is still waiting to go on the chain. */
 size_t      count_blocking_screening_results(const struct screening_results *findings);
 
 /* Fills n->problems_json with the suit's problems and requested changes, and sets n->blocking_count
@@ -51,5 +51,5 @@ size_t      count_blocking_screening_results(const struct screening_results *fin
 enum gz_err next_steps_panel_list_problems(struct next_steps_panel_state *n);
 /* Returns the whole panel as JSON, for a loan on which staff have decided not to sue through this
  * system. */
-json_t     *next_steps_panel_for_decision_not_to_sue(const struct next_steps_panel_state *n,
-                                                     const struct change_request_answer  *decision);
+json_t     *next_steps_panel_json_if_not_suing(const struct next_steps_panel_state *n,
+                                               const struct change_request_answer  *decision);

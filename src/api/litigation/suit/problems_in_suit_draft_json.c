@@ -132,10 +132,10 @@ static json_t *row_key_of_failed_pre_suit_check(const struct screening_result *f
                         finding->reason);
 }
 
-/* If the pre-suit checks find that the loan is not yet due, looks for a delivered notice that
- * demanded early repayment. Returns an empty struct for any other problem, or if the debt cannot be
- * calculated. */
-static struct why_principal_is_not_due find_acceleration_notice_hint(
+/* If the failed check says that the loan is not yet due, works out why, for example from a notice
+ * that demanded early repayment. Returns an empty struct for any other check, or if the debt cannot
+ * be calculated. */
+static struct why_principal_is_not_due explain_loan_not_yet_due(
     const struct next_steps_panel_state *n, const struct screening_result *finding)
 {
     const struct loan_facts        *f = &n->view->facts;
@@ -179,7 +179,7 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
     json_t                      *actions = json_array();
     p.screening_result = f;
     p.records = f->records;
-    const struct why_principal_is_not_due call = find_acceleration_notice_hint(n, f);
+    const struct why_principal_is_not_due call = explain_loan_not_yet_due(n, f);
     if (decision == NULL && !call.takes_effect_tomorrow)
         (void)draft_problem_add_fix_buttons(&p, screening_finding_definition_of(f->id)->ui_actions,
                                             actions);
@@ -192,7 +192,7 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
         JSON_OBJECT_OF(
             PUT("key", json_incref(key)), PUT("from", "screening"),
             PUT("code", screening_finding_definition_of(f->id)->code),
-            PUT("words", has_reason ? screening_joined_reasons_for_code(findings, f->id)
+            PUT("words", has_reason ? screening_join_texts_of_results_with_code(findings, f->id)
                                     : failed_pre_suit_check_message(suit, f)),
             PUT("says", call.message != NULL ? call.message : address_conflict_advice(f)),
             PUT("grade", is_stop || decision != NULL ? "stop" : "notice"),
@@ -255,8 +255,8 @@ enum gz_err next_steps_panel_list_problems(struct next_steps_panel_state *n)
     return GZ_OK;
 }
 
-json_t *next_steps_panel_for_decision_not_to_sue(const struct next_steps_panel_state *n,
-                                                 const struct change_request_answer  *decision)
+json_t *next_steps_panel_json_if_not_suing(const struct next_steps_panel_state *n,
+                                           const struct change_request_answer  *decision)
 {
     const struct draft_problem_context p = make_draft_problem_context(n, NULL, OPEN_ITEM_END);
     json_t                            *actions = json_array();

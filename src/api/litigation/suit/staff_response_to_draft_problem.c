@@ -37,7 +37,7 @@ static json_t *find_message_of_overridable_failed_check(const struct next_steps_
     POOL_EACH(f, n->screening_today.findings) {
         DEFER(json_unref) json_t *own = screening_override_storage_key(f->id);
         if (own != NULL && strcmp(json_string_value(own), key) == 0 && f->can_override)
-            return screening_joined_reasons_for_code(&n->screening_today.findings, f->id);
+            return screening_join_texts_of_results_with_code(&n->screening_today.findings, f->id);
     }
     return NULL;
 }
@@ -45,7 +45,7 @@ static json_t *find_message_of_overridable_failed_check(const struct next_steps_
 static enum gz_err copy_reason_into_staff_response(const struct draft_problem_response_request *a,
                                                    size_t max_bytes)
 {
-    json_t      *why = json_string_as_printable_line(json_member_bytes(a->call->body, "why"));
+    json_t      *why = printable_single_line_json_string(json_member_bytes(a->call->body, "why"));
     const size_t n = json_string_length(why);
     json_object_set_new(a->answer, "why", why);
     if (n > 0 && n <= max_bytes) return GZ_OK;
@@ -55,7 +55,7 @@ static enum gz_err copy_reason_into_staff_response(const struct draft_problem_re
 static enum gz_err store_choice_to_resend_or_not_sue(const struct draft_problem_response_request *a)
 {
     const struct bytes keyword = json_member_bytes(a->call->body, "way");
-    const char        *done_text = text_confirming_resend_or_not_sue(keyword);
+    const char        *done_text = success_message_of_resend_or_not_sue(keyword);
     const bool         is_end = strcmp(a->problem_key, OPEN_ITEM_END) == 0;
     if (done_text == NULL || is_end != bytes_starts(keyword, BYTES_LIT("end:")))
         return refuse(&a->call->why, GZ_MALFORMED, "不支持该处理方式：请刷新页面");

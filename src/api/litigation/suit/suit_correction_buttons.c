@@ -86,9 +86,10 @@ static void add_button_for_prefilled_fact_form(const struct next_draft_preview *
     correction_add_form_button(m, o, actions);
 }
 
-void correction_add_button_for_suit_fact(const struct next_draft_preview     *m,
-                                         const json_t                        *defendant,
-                                         const struct correctable_party_fact *fact, json_t *actions)
+void correction_add_button_for_suit_fact(const struct next_draft_preview              *m,
+                                         const json_t                                 *defendant,
+                                         const struct correctable_party_or_suit_field *fact,
+                                         json_t                                       *actions)
 {
     const bool is_set =
         json_path_get(defendant != NULL ? defendant : m->suit, fact->suit_field) != NULL;
@@ -99,8 +100,8 @@ void correction_add_button_for_suit_fact(const struct next_draft_preview     *m,
 }
 
 /* Returns the initial values of the form that replaces a dead or dissolved defendant with a
- * successor. For a closed sole trader, the successor is its proprietor. If the defendant is already
- * a successor, the new one gets the same cause and date. */
+ * successor. A closed sole trader's proprietor is proposed as its successor. When a successor is
+ * replaced, the earlier cause and date of succession are kept. */
 static json_t *defaults_for_defendant_successor_form(const json_t *defendant)
 {
     const json_t *proprietor = json_object_get(defendant, "operator"),
@@ -156,9 +157,9 @@ static void add_button_for_blank_correction_form(const struct next_draft_preview
 /* Adds a button that corrects one detail of a defendant. Its label includes the defendant's name,
  * because a list may have such buttons for several defendants. The form is prefilled with
  * `proposed`, or with the current value if that is NULL. */
-static void add_button_to_correct_defendant_fact(const struct next_draft_preview     *m,
-                                                 const json_t                        *defendant,
-                                                 const struct correctable_party_fact *fact,
+static void add_button_to_correct_defendant_fact(const struct next_draft_preview *m,
+                                                 const json_t                    *defendant,
+                                                 const struct correctable_party_or_suit_field *fact,
                                                  json_t *proposed, json_t *actions)
 {
     DEFER(json_unref) json_t *label = defendant_label_in_draft(m, defendant);
@@ -173,9 +174,9 @@ static void add_button_to_correct_defendant_fact(const struct next_draft_preview
         actions);
 }
 
-static void add_form_button_naming_defendant(const struct next_draft_preview *m,
-                                             const json_t *defendant, const char *form_name,
-                                             json_t *actions)
+static void add_button_labelled_with_defendant(const struct next_draft_preview *m,
+                                               const json_t *defendant, const char *form_name,
+                                               json_t *actions)
 {
     DEFER(json_unref) json_t *label = defendant_label_in_draft(m, defendant);
     const char               *who = json_string_value(label);
@@ -290,18 +291,19 @@ static void add_button_for_invalid_defendant_field(const struct next_draft_previ
                                                    const json_t *defendant, const char *field_name,
                                                    json_t *actions)
 {
-    const char                          *kind = json_member_str(defendant, "kind");
-    const struct correctable_party_fact *fact = party_fact_find_by_suit_field(kind, field_name);
+    const char                                   *kind = json_member_str(defendant, "kind");
+    const struct correctable_party_or_suit_field *fact =
+        party_fact_find_by_suit_field(kind, field_name);
     if (strcmp(field_name, "head") == 0) fact = party_fact_find_by_suit_field(kind, "head/name");
     if (strcmp(field_name, "operator") == 0)
         fact = party_fact_find_by_suit_field(kind, "operator/name");
     if (strcmp(field_name, "head/phone") == 0) fact = party_fact_find_by_suit_field(kind, "phone");
     if (fact != NULL) add_button_to_correct_defendant_fact(m, defendant, fact, NULL, actions);
     else if (strncmp(field_name, "guarantee", strlen("guarantee")) == 0)
-        add_form_button_naming_defendant(m, defendant, "guarantee", actions);
-    /* No form can correct this field of the defendant, because its value comes from the settings.
-     * So offer to remove the defendant from the suit. The user must then add them again. */
-    else add_form_button_naming_defendant(m, defendant, "unsued", actions);
+        add_button_labelled_with_defendant(m, defendant, "guarantee", actions);
+    /* This field was filled from the settings, and no form can correct it. The only remedy is to
+     * remove the defendant from the suit and add them again, so offer the removal. */
+    else add_button_labelled_with_defendant(m, defendant, "unsued", actions);
 }
 
 static bool begins_with(const char *text, const char *prefix)
@@ -320,7 +322,8 @@ void correction_add_buttons_for_suit_field(const struct next_draft_preview *m, c
     const json_t *named = suit_list_item_at_json_pointer(suit, json_pointer, "defendants", &rest);
     const json_t *d =
         named == NULL ? NULL : next_draft_find_defendant(m, defendant_id_number_or_name(named));
-    const struct correctable_party_fact *fact = party_fact_find_by_suit_field("", json_pointer + 1);
+    const struct correctable_party_or_suit_field *fact =
+        party_fact_find_by_suit_field("", json_pointer + 1);
     if (d != NULL) add_button_for_invalid_defendant_field(m, d, rest, actions);
     if (fact != NULL) correction_add_button_for_suit_fact(m, NULL, fact, actions);
     if (strcmp(json_pointer, "/defendants") == 0)
@@ -366,16 +369,16 @@ static void add_form_buttons_for_named_defendants(const struct next_draft_previe
         if (names_any && !screening_names_defendant(finding, d)) continue;
         for (const char *const *form = forms; *form != NULL; form++)
             if (!is_alone || strcmp(*form, "unsued") != 0)
-                add_form_button_naming_defendant(m, d, *form, actions);
+                add_button_labelled_with_defendant(m, d, *form, actions);
     }
 }
 #define OFFER_FOR_NAMED(m, finding, acts, ...)                                                     \
     add_form_buttons_for_named_defendants((m), (finding),                                          \
                                           (const char *const[]){__VA_ARGS__, NULL}, (acts))
 
-/* Offers to correct each defendant's address for service, after screening has found a newer address
- * than the recorded one. The form is prefilled with the newer address only for a defendant who
- * lives at the recorded one. */
+/* Adds a button for each defendant to correct the address for service, after a pre-suit check has
+ * found a newer address. The newer address is prefilled for the defendants who still have the old
+ * one. */
 static void add_buttons_to_update_defendant_addresses(const struct next_draft_preview *m,
                                                       const struct screening_result   *finding,
                                                       json_t                          *actions)

@@ -34,16 +34,16 @@ struct correction_form_button {
      * ownership of them. */
     json_t       *fixed_fields;
     const json_t *initial_values; /* The form's initial values by field key, or NULL. */
-    const struct correctable_party_fact *fact;
+    const struct correctable_party_or_suit_field *fact;
 };
 void correction_add_form_button(const struct next_draft_preview *m, struct correction_form_button o,
                                 json_t *actions);
 /* Offers to correct one fact of a defendant, or of the suit if `defendant` is NULL. The button says
  * 更正 (correct), or 填写 (fill in) if the fact has no value yet. */
-void correction_add_button_for_suit_fact(const struct next_draft_preview     *m,
-                                         const json_t                        *defendant,
-                                         const struct correctable_party_fact *fact,
-                                         json_t                              *actions);
+void correction_add_button_for_suit_fact(const struct next_draft_preview              *m,
+                                         const json_t                                 *defendant,
+                                         const struct correctable_party_or_suit_field *fact,
+                                         json_t                                       *actions);
 /* Offers a form about one defendant. `form` is "guarantee" (correct the guarantee), "successor"
  * (name a successor) or "unsued" (remove the defendant from the suit). */
 void correction_add_defendant_form_button(const struct next_draft_preview *m,

@@ -32,10 +32,9 @@ static void fact_correction_page_fini(struct fact_correction_page_state *p)
     json_decref(p->fact_sources);
 }
 
-/* A fact sheet is a titled group of facts on the page. In a sheet and in each of its entries,
- * `json` owns the other members. `actions` is NULL if the user may not make corrections, so that
- * appending to it does nothing. */
-struct fact_sheet {
+/* A titled group of a suit's facts on the correction page. `json` owns the arrays `entries` and
+ * `actions`. `actions` is NULL if the user may not make corrections. */
+struct suit_facts_section {
     json_t *json, *entries, *actions;
 };
 struct fact_row_on_correction_page {
@@ -50,18 +49,18 @@ static json_t *add_empty_actions_array(const struct fact_correction_page_state *
     return json_object_set_new(row, "acts", actions) == 0 && p->may_correct ? actions : NULL;
 }
 
-static struct fact_sheet fact_sheet_new(const struct fact_correction_page_state *p,
-                                        const char                              *title)
+static struct suit_facts_section suit_facts_section_new(const struct fact_correction_page_state *p,
+                                                        const char *title)
 {
     json_t *entries = json_array();
     json_t *shown = json_pack("{s:s, s:o}", "title", title, "entries", entries);
-    return (struct fact_sheet){shown, shown == NULL ? NULL : entries,
-                               add_empty_actions_array(p, shown)};
+    return (struct suit_facts_section){shown, shown == NULL ? NULL : entries,
+                                       add_empty_actions_array(p, shown)};
 }
 
 /* Appends a labelled value to a group of facts on the page. Takes ownership of `value`. */
-static struct fact_row_on_correction_page add_fact_sheet_entry(
-    const struct fact_correction_page_state *p, struct fact_sheet sheet, const char *label,
+static struct fact_row_on_correction_page add_row_to_facts_section(
+    const struct fact_correction_page_state *p, struct suit_facts_section sheet, const char *label,
     json_t *value)
 {
     json_t *shown = json_pack("{s:s, s:o}", "label", label, "value", value);
@@ -96,8 +95,8 @@ static json_t *find_correction_of_evidence(const struct fact_correction_page_sta
     return NULL;
 }
 
-static json_t *find_list_item_correction(const struct fact_correction_page_state *p,
-                                         const json_t                            *item)
+static json_t *find_correction_that_added_item(const struct fact_correction_page_state *p,
+                                               const json_t                            *item)
 {
     return find_correction_of_evidence(
         p, json_object_get(suit_manual_edit_that_added_item(p->draft.corrections, item), "slot"));
@@ -109,9 +108,9 @@ static bool is_shown_value_from_correction(struct fact_row_on_correction_page en
     return bytes_starts(json_member_bytes(correction, "after"), json_string_bytes(entry.value));
 }
 
-/* Tells the page where a displayed value of the suit comes from. If it comes from the manual
- * correction `correction`, the JSON field "changed" is set to that correction. Otherwise the field
- * "source" names the loan record `source`, or the suit settings if that is NULL. */
+/* Records where a value on the page comes from, for display beside it. The origin is the manual
+ * `correction` if that produced the value. Otherwise it is the loan record `source`, or the suit
+ * settings if `source` is NULL. */
 static void set_source_of_displayed_fact(struct fact_row_on_correction_page entry,
                                          json_t *correction, const json_t *source)
 {
@@ -137,21 +136,22 @@ static const json_t *defendant_field_source(const struct fact_correction_page_st
     return value == NULL || json_equal(json_object_get(source, "value"), value) ? source : NULL;
 }
 
-static void add_party_fact_to_sheet(const struct fact_correction_page_state *p,
-                                    size_t                                   defendant_index,
-                                    const struct correctable_party_fact     *fact,
-                                    struct fact_sheet                        sheet)
+static void add_party_fact_to_section(const struct fact_correction_page_state      *p,
+                                      size_t                                        defendant_index,
+                                      const struct correctable_party_or_suit_field *fact,
+                                      struct suit_facts_section                     sheet)
 {
     const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
     const char   *value = json_string_value(json_path_get(d, fact->suit_field));
-    /* No document prints the identity number of a firm's head, so the page omits it if empty. If
-     * set, it must be correctable, because an invalid number prevents generating the documents. */
+    /* Hide the identity number of a firm's legal representative if it is empty, because no document
+     * needs it. Show it if it is set, because an invalid number blocks the documents until it is
+     * corrected. */
     if (value == NULL && strcmp(fact->suit_field, "head/id_number") == 0) return;
     const struct fact_row_on_correction_page entry =
-        add_fact_sheet_entry(p, sheet, fact->label, json_string(value == NULL ? "" : value));
+        add_row_to_facts_section(p, sheet, fact->label, json_string(value == NULL ? "" : value));
     json_t    *correction = find_latest_correction_of_field(p, d, fact->suit_field);
-    /* A defendant whom staff added by hand has no source record, so no origin is shown for the
-     * facts that were not corrected later. */
+    /* A defendant whom staff added by hand has no loan record to cite as a source. So only this
+     * defendant's corrected values show where they came from. */
     const bool is_added = next_draft_party_record(&p->draft, d) == NULL &&
                           find_latest_correction_of_field(p, d, "joins") != NULL;
     if (!is_added || is_shown_value_from_correction(entry, correction))
@@ -161,13 +161,13 @@ static void add_party_fact_to_sheet(const struct fact_correction_page_state *p,
     correction_add_button_for_suit_fact(&p->draft, d, fact, entry.actions);
 }
 
-static void add_guarantee_to_fact_sheet(const struct fact_correction_page_state *p,
-                                        size_t defendant_index, struct fact_sheet sheet)
+static void add_guarantee_to_facts_section(const struct fact_correction_page_state *p,
+                                           size_t defendant_index, struct suit_facts_section sheet)
 {
     const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
     const json_t *guarantee = json_object_get(d, "guarantee");
     if (guarantee == NULL && strcmp(json_member_str(d, "role"), "guarantor") != 0) return;
-    const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
+    const struct fact_row_on_correction_page entry = add_row_to_facts_section(
         p, sheet, "保证合同", correction_form_display_text("guarantee", guarantee));
     const struct voucher_record *r = next_draft_party_record(&p->draft, d);
     const json_t *source = defendant_field_source(p, defendant_index, "guarantee/mode", NULL);
@@ -193,37 +193,38 @@ static json_t *describe_defendant(const json_t *defendant)
                         of[0] != 0 ? "，承担" : "", of, of[0] != 0 ? "的债务" : "");
 }
 
-static json_t *defendant_fact_sheet_json(const struct fact_correction_page_state *p,
-                                         size_t                                   defendant_index)
+static json_t *defendant_section_json(const struct fact_correction_page_state *p,
+                                      size_t                                   defendant_index)
 {
     const json_t *all = json_object_get(p->draft.suit, "defendants"),
                  *d = json_array_get(all, defendant_index);
-    DEFER(json_unref) json_t *label = defendant_unique_display_name(all, d);
-    const bool                is_heir = json_object_get(d, "stands_for") != NULL;
-    const struct fact_sheet   sheet = fact_sheet_new(p, json_string_value(label));
+    DEFER(json_unref) json_t       *label = defendant_unique_display_name(all, d);
+    const bool                      is_heir = json_object_get(d, "stands_for") != NULL;
+    const struct suit_facts_section sheet = suit_facts_section_new(p, json_string_value(label));
     json_object_set_new(sheet.json, "says", describe_defendant(d));
     (void)json_object_set(sheet.json, "changed", find_latest_correction_of_field(p, d, "joins"));
-    for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
+    for (const struct correctable_party_or_suit_field *f = party_facts;
+         f < party_facts + party_facts_n; f++)
         if (json_member_bytes(d, "kind").n > 0 &&
             party_fact_applies_to_party_kind(f, json_member_str(d, "kind")))
-            add_party_fact_to_sheet(p, defendant_index, f, sheet);
-    add_guarantee_to_fact_sheet(p, defendant_index, sheet);
+            add_party_fact_to_section(p, defendant_index, f, sheet);
+    add_guarantee_to_facts_section(p, defendant_index, sheet);
     correction_add_defendant_form_button(&p->draft, d, "unsued", NULL, sheet.actions);
     correction_add_defendant_form_button(&p->draft, d, "successor",
                                          is_heir ? "添加债务承担人" : NULL, sheet.actions);
     return sheet.json;
 }
 
-static json_t *other_defendants_sheet_json(const struct fact_correction_page_state *p)
+static json_t *other_defendants_section_json(const struct fact_correction_page_state *p)
 {
-    const struct fact_sheet sheet = fact_sheet_new(p, "其他被告");
+    const struct suit_facts_section sheet = suit_facts_section_new(p, "其他被告");
     JSON_EACH(row, p->correction_history) {
         const char *key = json_member_str(row, "party");
         if (strcmp(json_member_str(row, "member"), "sued") != 0 ||
             next_draft_find_defendant(&p->draft, key) != NULL)
             continue;
-        const struct fact_row_on_correction_page entry =
-            add_fact_sheet_entry(p, sheet, json_member_str(row, "name"), json_string("不列为被告"));
+        const struct fact_row_on_correction_page entry = add_row_to_facts_section(
+            p, sheet, json_member_str(row, "name"), json_string("不列为被告"));
         set_source_of_displayed_fact(entry, row, NULL);
         correction_add_form_button(
             &p->draft,
@@ -247,13 +248,13 @@ static void add_button_to_correct_list_item(const struct fact_correction_page_st
         entry.actions);
 }
 
-static json_t *asset_fact_sheet_json(const struct fact_correction_page_state *p)
+static json_t *assets_section_json(const struct fact_correction_page_state *p)
 {
-    const struct fact_sheet sheet = fact_sheet_new(p, "担保物");
+    const struct suit_facts_section sheet = suit_facts_section_new(p, "担保物");
     JSON_EACH(asset, json_object_get(p->draft.suit, "collateral")) {
-        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_row_to_facts_section(
             p, sheet, json_member_str(asset, "kind"), correction_form_display_text("thing", asset));
-        set_source_of_displayed_fact(entry, find_list_item_correction(p, asset), NULL);
+        set_source_of_displayed_fact(entry, find_correction_that_added_item(p, asset), NULL);
         add_button_to_correct_list_item(p, "thing", "更正", asset, entry);
         add_button_to_correct_list_item(p, "no_thing", NULL, asset, entry);
     }
@@ -262,18 +263,18 @@ static json_t *asset_fact_sheet_json(const struct fact_correction_page_state *p)
     return sheet.json;
 }
 
-static json_t *asset_freeze_and_other_facts_json(const struct fact_correction_page_state *p)
+static json_t *asset_freeze_section_json(const struct fact_correction_page_state *p)
 {
     static const struct {
         const char *member, *label, *form, *undoing;
     } groups[] = {{"preserved", "诉前保全", "preserved", "no_preserved"},
                   {"preserve", "财产保全申请", "property", "no_property"}};
-    const struct correctable_party_fact *place =
+    const struct correctable_party_or_suit_field *place =
         party_fact_find_by_suit_field("", "contract/place");
-    const struct fact_sheet sheet = fact_sheet_new(p, "保全及其他");
+    const struct suit_facts_section sheet = suit_facts_section_new(p, "保全及其他");
     for (size_t i = 0; i < COUNT_OF(groups); i++) {
         const json_t *known = json_object_get(p->draft.suit, groups[i].member);
-        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_row_to_facts_section(
             p, sheet, groups[i].label, correction_form_display_text(groups[i].form, known));
         DEFER(json_unref) json_t *slot = json_sprintf("/%s", groups[i].member);
         set_source_of_displayed_fact(entry, find_correction_of_evidence(p, slot), NULL);
@@ -288,7 +289,7 @@ static json_t *asset_freeze_and_other_facts_json(const struct fact_correction_pa
                 &p->draft, (struct correction_form_button){.form_name = groups[i].undoing},
                 entry.actions);
     }
-    const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
+    const struct fact_row_on_correction_page entry = add_row_to_facts_section(
         p, sheet, place->label,
         json_string(json_member_str(json_object_get(p->draft.suit, "contract"), "place")));
     set_source_of_displayed_fact(entry, find_latest_correction_of_field(p, NULL, place->suit_field),
@@ -297,13 +298,13 @@ static json_t *asset_freeze_and_other_facts_json(const struct fact_correction_pa
     return sheet.json;
 }
 
-static json_t *cost_fact_sheet_json(const struct fact_correction_page_state *p)
+static json_t *costs_section_json(const struct fact_correction_page_state *p)
 {
-    const struct fact_sheet sheet = fact_sheet_new(p, "实现债权的费用");
+    const struct suit_facts_section sheet = suit_facts_section_new(p, "实现债权的费用");
     JSON_EACH(cost, p->draft.costs) {
-        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_row_to_facts_section(
             p, sheet, json_member_str(cost, "name"), correction_form_display_text("cost", cost));
-        set_source_of_displayed_fact(entry, find_list_item_correction(p, cost), NULL);
+        set_source_of_displayed_fact(entry, find_correction_that_added_item(p, cost), NULL);
         add_button_to_correct_list_item(p, "no_cost", NULL, cost, entry);
     }
     correction_add_form_button(&p->draft, (struct correction_form_button){.form_name = "cost"},
@@ -311,9 +312,9 @@ static json_t *cost_fact_sheet_json(const struct fact_correction_page_state *p)
     return sheet.json;
 }
 
-/* Returns whether `evidence_ref`, an entry in the staff's list of added and excluded evidence,
- * refers to `item` of the draft's evidence. That list identifies a copy by its original's ID, and
- * gives no ID for a generated exhibit. */
+/* Returns whether `evidence_ref`, from the staff's list of added and excluded evidence, means this
+ * `item` of the draft. In that list, a copy of a file carries its original's ID, and an exhibit
+ * that the program generated has no ID. */
 static bool is_same_evidence_item(const struct fact_correction_page_state *p, const json_t *item,
                                   const json_t *evidence_ref)
 {
@@ -366,16 +367,16 @@ static bool is_evidence_in_draft(const struct fact_correction_page_state *p,
 
 /* Lists the evidence that staff have added since the last draft, and the evidence they have
  * excluded. */
-static json_t *evidence_fact_sheet_json(const struct fact_correction_page_state *p)
+static json_t *evidence_section_json(const struct fact_correction_page_state *p)
 {
-    const struct fact_sheet sheet = fact_sheet_new(p, "补充和不采用的证据");
+    const struct suit_facts_section sheet = suit_facts_section_new(p, "补充和不采用的证据");
     JSON_EACH(named, json_object_get(p->draft.suit, "evidence")) {
         const bool  is_unused = json_object_get(named, "is_unused") != NULL;
         const char *called = json_member_str(named, "called");
         if (!is_unused &&
             (json_object_get(named, "is_added") == NULL || is_evidence_in_draft(p, named)))
             continue;
-        const struct fact_row_on_correction_page entry = add_fact_sheet_entry(
+        const struct fact_row_on_correction_page entry = add_row_to_facts_section(
             p, sheet, is_unused ? "不采用" : "列入下一版本",
             called[0] != 0 ? json_string(called)
                            : evidence_display_name(json_member_str(named, "kind"),
@@ -395,7 +396,7 @@ static json_t *custom_complaint_texts_json(const struct fact_correction_page_sta
     for (const struct complaint_custom_section *o = own_parts; o < own_parts + OWN_PARTS; o++) {
         json_t *part = json_pack(
             "{s:s, s:s, s:o, s:O*}", "name", o->name, "row",
-            complaint_row_name_for_custom_section(o, p->draft.suit), "text",
+            complaint_custom_section_form_row(o, p->draft.suit), "text",
             correction_field_display_text(&lines, json_object_get(p->draft.suit, o->suit_field)),
             "changed", find_latest_correction_of_field(p, NULL, o->suit_field));
         correction_add_complaint_text_button(&p->draft, o->key, add_empty_actions_array(p, part));
@@ -429,11 +430,11 @@ enum gz_err suit_correctable_facts_json(const struct litigation_context *l,
                                                 p.fact_sources));
     json_t *defendants = json_array();
     for (size_t i = 0; i < json_array_size(json_object_get(p.draft.suit, "defendants")); i++)
-        json_array_append_new(defendants, defendant_fact_sheet_json(&p, i));
+        json_array_append_new(defendants, defendant_section_json(&p, i));
     *out = json_pack("{s:O, s:o, s:[o, o, o], s:o, s:o, s:o, s:o}", "story", p.correction_history,
-                     "defendants", defendants, "others", other_defendants_sheet_json(&p),
-                     asset_fact_sheet_json(&p), asset_freeze_and_other_facts_json(&p), "costs",
-                     cost_fact_sheet_json(&p), "evidence", evidence_fact_sheet_json(&p), "items",
+                     "defendants", defendants, "others", other_defendants_section_json(&p),
+                     assets_section_json(&p), asset_freeze_section_json(&p), "costs",
+                     costs_section_json(&p), "evidence", evidence_section_json(&p), "items",
                      evidence_item_actions_json(&p), "own", custom_complaint_texts_json(&p));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

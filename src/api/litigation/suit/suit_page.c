@@ -212,11 +212,12 @@ static void suit_page_request_fini(struct suit_page_request *c)
 }
 
 typedef enum gz_err (*suit_operation)(struct suit_page_request *c, json_t **answer);
-enum suit_requirement { SUIT_IS_OPTIONAL, SUIT_IS_REQUIRED };
+enum whether_suit_must_exist { SUIT_IS_OPTIONAL, SUIT_IS_REQUIRED };
 
 static enum gz_err load_suit_and_run_operation(void *ctx, struct page_call *call,
-                                               suit_operation        run,
-                                               enum suit_requirement requirement, json_t **answer)
+                                               suit_operation               run,
+                                               enum whether_suit_must_exist requirement,
+                                               json_t                     **answer)
 {
     DEFER(suit_page_request_fini) struct suit_page_request c = {.site = ctx, .page = call};
     TRY(litigation_context_acquire(c.site->pool, &c.l, &call->why));

@@ -154,7 +154,7 @@ struct suit_history_builder {
     json_t     *list;
 };
 
-static const char *history_action_label(struct bytes action)
+static const char *suit_history_event_label(struct bytes action)
 {
     static const char *const label[][2] = {
         {"suit_drafted", "起草"},
@@ -174,7 +174,7 @@ static const char *history_action_label(struct bytes action)
 static enum gz_err add_audited_action_to_history(void *ctx, int64_t id, const struct audit *a)
 {
     const struct suit_history_builder *x = ctx;
-    const char                        *label = history_action_label(a->action);
+    const char                        *label = suit_history_event_label(a->action);
     struct account                     by;
     char                               at[TIME_TEXT_SIZE];
     (void)id;
@@ -188,9 +188,8 @@ static enum gz_err add_audited_action_to_history(void *ctx, int64_t id, const st
     return json_append(x->list, event);
 }
 
-/* Appends the court's docket entries for the suit to the page's history. The dockets of later
- * filings are left out, because "accepted" on a supplement only means that the court received the
- * supplement. */
+/* Appends the suit's docket entries to the history on its page. Entries of follow-up filings are
+ * left out, because they would mislead: for a supplement, "accepted" only means received. */
 static enum gz_err add_docket_to_history(const struct court_status *status, const json_t *labels,
                                          json_t *list)
 {
@@ -317,9 +316,9 @@ static json_t *refusal_reasons_json(const struct suit_view *v)
                           PUT("draft", v->may.draft.refusal), PUT("file", v->may.file.refusal));
 }
 
-/* If the loan's records changed after drafting, loads the to-do task of telling the court so, and
- * creates that task if the background thread has not yet done it. A new task may put outgoing
- * documents on hold, so the suit's status is read again. */
+/* If the loan's records changed after drafting, loads the staff's task to tell the court so, and
+ * creates it if necessary. The suit's status is then reloaded, because a new task may hold back
+ * documents that were about to be sent. */
 static enum gz_err load_task_to_report_loan_change(const struct litigation_context *l,
                                                    struct suit_view                *v)
 {
@@ -399,7 +398,7 @@ enum gz_err suit_view_json(const struct litigation_context *l, const struct acco
     TRY(create_suit_page_base_json(l, v, &page));
     json_object_set_new(page, "id", json_string(v->facts.matter));
     DEFER(json_unref) json_t *items = suit_evidence_list_items(suit);
-    TRY(suit_evidence_list_with_times(l, &v->facts, items, &evidence));
+    TRY(suit_evidence_json_with_recording_delays(l, &v->facts, items, &evidence));
     json_object_set_new(page, "evidence", evidence);
     TRY(suit_compare_principal_with_bank_books(&v->facts, suit, &balances));
     json_object_set_new(page, "balances", balances);
@@ -424,9 +423,9 @@ enum gz_err suit_view_json(const struct litigation_context *l, const struct acco
     return GZ_OK;
 }
 
-/* Parses the suit's JSON text, from which its documents are generated. For a loan without a draft,
- * *preview receives a provisional text without evidence, which is attached only at drafting.
- * GZ_MALFORMED: too many facts are missing. */
+/* Parses the suit's JSON text, from which its documents are generated. If no suit is drafted yet,
+ * it parses a provisional text, which it writes to *preview. GZ_MALFORMED: too many facts are
+ * missing. */
 static enum gz_err parse_suit_json_text(struct suit_view *v, struct buf *preview,
                                         struct parsed_suit **out)
 {

@@ -128,8 +128,9 @@ static enum gz_err add_original_file_to_archive(struct suit_archive *a, const ch
     return certified == GZ_OK ? add_file_to_archive(a, e, &proof) : GZ_OK;
 }
 
-/* Adds the certificates of the records that an exhibit cites. An exhibit such as the list of
- * repayments is based on records that have no original file. */
+/* Adds to the ZIP the evidence certificates of the loan records from which an exhibit was compiled.
+ * For example, the list of repayments is compiled from repayment records, which have no original
+ * files. */
 static enum gz_err add_cited_records_to_archive(struct suit_archive *a, struct bytes id)
 {
     DEFER(cited_records_fini) struct cited_records cited = {0};
@@ -155,7 +156,7 @@ static enum gz_err add_draft_to_archive(struct suit_archive *a)
     TRY(e);
     TRY(add_bank_documents_to_archive(a, "起诉文书", &seals));
     TRY(suit_build_document_content(seals.parsed, PAPER_EVIDENCE, &list));
-    const struct suit_facts   *facts = suit_facts_of(seals.parsed);
+    const struct suit_facts   *facts = parsed_suit_get_facts(seals.parsed);
     const struct suit_exhibit *items = facts->evidence.first;
     for (size_t i = 0; i < facts->evidence.n && i < list.rows_n; i++) {
         DEFER(buf_fini) struct buf name = {0};
@@ -279,7 +280,8 @@ static enum gz_err note_if_document_is_verification_report(void                 
     return GZ_OK;
 }
 
-/* Adds each filing's receipt, and the suit's verification report, which covers its supplements. */
+/* Adds the court's PDFs to the ZIP: a receipt for each filing, and the report on verifying the
+ * suit's evidence. */
 static enum gz_err add_court_pdfs_to_archive(struct suit_archive *a, const struct court *court,
                                              const struct suit_filings *filings)
 {
@@ -314,14 +316,14 @@ static enum gz_err write_archive_as_zip(const struct suit_archive *a, struct buf
 }
 
 enum gz_err suit_archive_write(const struct litigation_context *l, const struct court *court,
-                               struct suit_view *v, struct bytes stamp, struct buf *out)
+                               struct suit_view *v, struct bytes index_subtitle, struct buf *out)
 {
     DEFER(suit_archive_fini) struct suit_archive a = {.l = l, .view = v};
     DEFER(buf_fini) struct buf                   title = {0};
     const struct suit_filings                   *filings;
     TRY(buf_add_all(&title, "案件材料目录（", v->row.reference, "）"));
     const struct spreadsheet_heading head = {.title = buf_bytes(&title),
-                                             .subtitle = stamp,
+                                             .subtitle = index_subtitle,
                                              .columns_n = 5,
                                              .columns = {{BYTES_LIT("序号"), SPREADSHEET_NUMBER},
                                                          {BYTES_LIT("文件"), SPREADSHEET_TEXT},

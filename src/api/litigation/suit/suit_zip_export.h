@@ -1,6 +1,5 @@
-/* Exports a suit's documents and evidence as one ZIP with an index. The files are unchanged, so
- * that their electronic seals and certificates still verify. Only the index is marked as an
- * export. */
+/* Exports a suit's documents and evidence as one ZIP with an index. The files get no watermark, so
+ * that their electronic seals and certificates still verify. */
 #pragma once
 #include "api/litigation/suit/suit_view.h"
 #include "app/litigation/filing/court_client.h"
@@ -8,4 +7,4 @@
 /* Appends the suit's ZIP file to *out. The filing receipts and the court's verification report are
  * fetched from `court`, which may be NULL. GZ_LIMIT: the files exceed PRINT_SIZE_MAX. */
 enum gz_err suit_archive_write(const struct litigation_context *l, const struct court *court,
-                               struct suit_view *v, struct bytes stamp, struct buf *out);
+                               struct suit_view *v, struct bytes index_subtitle, struct buf *out);

@@ -23,8 +23,8 @@ enum gz_err defence_render_statement_pdf(const struct filed_suit_defendant_view 
                                          const struct defence_submitter *by, struct buf *out);
 
 enum defence_document_kind {
-    DEFENCE_EVIDENCE_OPINION, /* comment on evidence (质证意见); uses evidence_number, denies_… and
-                                 text */
+    /* Opinion on an exhibit (质证意见); uses evidence_number, text and the denies_ flags */
+    DEFENCE_EVIDENCE_OPINION,
     DEFENCE_JURISDICTION_CHALLENGE, /* challenge to jurisdiction (管辖权异议申请书); uses the member
                                        text */
     DEFENCE_REQUEST, /* application (申请书); uses the members request_type and text */
@@ -47,7 +47,7 @@ struct defence_agent {
     struct date until;
 };
 struct defence_appeal {
-    /* the relief sought, and the kind of decision appealed against (from appeal_target_name) */
+    /* What the appellant asks for, and the kind of decision that is appealed against. */
     const char  *relief, *decision_kind;
     struct date  decided_on;
     struct bytes court;            /* the appellate court's name; may be empty */

@@ -144,8 +144,8 @@ static struct filed_collateral_item decode_collateral_item(
     return out;
 }
 
-/* Returns whether the complaint's field `key` introduces an item of collateral. The field names the
- * asset, or its provider if the asset itself is not named. */
+/* Returns whether the complaint's field `key` stands for one item of collateral. That is a
+ * filled-in field "collateral", or a field "collateral_provider" whose asset is not named. */
 static bool complaint_field_introduces_collateral(const json_t *elements, const char *key)
 {
     const char *value = json_member_str(elements, key);
@@ -199,8 +199,8 @@ json_t *filed_suit_defendant_contact_json(const struct filed_suit_defendant_view
                      json_member_str(json_object_get(defendant, "elements"), "employer"));
 }
 
-/* Whether the text up to `end` has an address for `name`. Its format is
- * "：name，address；name，address". */
+/* Whether the contract clause from `text` to `end` lists an address for `name`. The clause has the
+ * format "：name，address；name，address". */
 static bool clause_has_address_for_name(const char *text, const char *end, const char *name)
 {
     const size_t mark = strlen("：");

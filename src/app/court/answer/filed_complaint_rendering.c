@@ -13,9 +13,9 @@
 
 enum { NUMBERED_MAX = 1000, MEMORY = 64 * 1024 * 1024 };
 
-/* The template fields of a party or of the complaint, with the names that filing.txt gives them.
- * Their values are kept in an array of strings. Element 0 is the path of that party or complaint in
- * the filing's JSON, and one element per field follows. */
+/* The names and types of the fields that a template can print for a party, or for the complaint.
+ * The values are stored separately in an array of strings: first the object's path in the filing's
+ * JSON, then one value per field. */
 struct template_field_set {
     struct suit_object_schema schema;
     struct suit_field_schema *fields;
@@ -61,8 +61,8 @@ static enum gz_err add_template_field(struct complaint_builder *l, struct templa
     return GZ_OK;
 }
 
-/* Registers the field that a line of filing.txt names, such as "elements.annual_rate.{#}" or
- * "defendant.{#}.name". */
+/* Registers the placeholder field that one line of the template filing.txt declares, such as
+ * "defendant.{#}.name", where {#} stands for a number. */
 static enum gz_err register_field_from_template_row(struct complaint_builder  *l,
                                                     const struct template_row *row)
 {
@@ -95,8 +95,8 @@ static enum gz_err load_template_field_names(struct complaint_builder *l)
     }
     for (const struct template_row *r = form.rows; r != NULL; r = r->next)
         TRY(register_field_from_template_row(l, r));
-    /* The template filing.txt lacks this field because our bank never files it, but other filers
-     * may. */
+    /* Other filers may send the field "other_security". Our bank never does, so its template lacks
+     * the field, and it is added here. */
     return add_template_field(l, &l->complaint_fields, BYTES_LIT("other_security"),
                               BYTES_LIT("text"));
 }
@@ -245,9 +245,8 @@ static const char *guess_evidence_kind_from_name(const char *name)
     return "";
 }
 
-/* Returns the party's name with which `purpose` begins, or empty bytes if there is none. `purpose`
- * is the text that says what an evidence item proves. An item whose purpose begins with a name
- * proves that party's identity or guarantee. */
+/* Returns the name of the party with which `purpose` begins, or empty bytes. `purpose` is the
+ * sentence that says what an item of evidence proves. */
 static struct bytes party_name_at_start_of_text(const struct filing_content *content,
                                                 const char                  *purpose)
 {
@@ -320,8 +319,9 @@ static enum gz_err append_merged_template_row(struct complaint_builder *l,
     return GZ_OK;
 }
 
-/* Merges two templates. The order, labels and evidence of the rows come from the bank's complaint
- * template, and their text comes from filed.txt. */
+/* Builds the template with which the court displays a complaint. It takes the rows' order, labels
+ * and evidence from the bank's complaint template, and the rows' text from the template
+ * filed.txt. */
 static enum gz_err merge_complaint_templates(struct complaint_builder *l)
 {
     const struct bytes none = {0};

@@ -15,8 +15,7 @@ struct filed_complaint {
  * logged. */
 enum gz_err filed_complaint_render_json(const struct filed_complaint *c, struct buf *out);
 
-/* A form other than the complaint, such as the defendant's answer, that is filled from the same
- * filed data. It may use the shared text snippets of data/forms/filed.txt and of one more file. */
+/* A form, such as the defendant's answer, that is filled in with data from the filed complaint. */
 struct form_filled_from_complaint {
     const char   *template_name; /* the template's name, such as "forms/defence" */
     /* the defendant whose details fill the template's placeholder `own`; may be NULL */
@@ -28,9 +27,9 @@ struct form_filled_from_complaint {
     void *ctx;
     const char
         *snippets_file; /* the additional file of text snippets; NULL: "forms/defence-texts" */
-    /* Further sources of values for the template's placeholders. A placeholder is looked up in
-     * extra_scopes[1], then in extra_scopes[0], then in the filed data. Only the members `group`
-     * and `base` of a scope are read, and a scope with no `group` is skipped. */
+    /* Further values for the template's placeholders. The lookup order is extra_scopes[1],
+     * extra_scopes[0], then the filed data. Set only `group` and `base` in each; a scope without
+     * `group` is unused. */
     struct template_scope extra_scopes[2];
 };
 enum gz_err fill_other_form_from_filed_complaint(const struct filed_complaint            *c,

@@ -75,9 +75,9 @@ static enum gz_err apply_reply_to_defence(const struct defence_question *q, cons
     return json_put(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row);
 }
 
-/* Removes a defendant's admission of a claimed sum unless he has also admitted the claims on which
- * it depends, because admitting the sum would imply admitting them. The sums depend on the loan's
- * acceleration (complaint row B3), and the total also on the claim for costs (row B5). */
+/* Removes a defendant's admission of a sum if he has not admitted the claim behind it, because the
+ * admission would concede that claim too. For example, the total rests on the loan's acceleration
+ * (complaint row B3) and on the costs (row B5). */
 static void drop_sums_admitted_without_their_claims(const struct defence_questionnaire *q,
                                                     json_t                             *answer)
 {

@@ -63,7 +63,7 @@ struct statement_of_defence {
     struct defence_reply_to_allegation    row_replies[DEFENCE_ROWS];
     /* The defendant's reply on whether the acceleration notice reached him as the complaint says */
     struct defence_reply_to_allegation    acceleration_notice;
-    /* further defences (其他免责/减责事由); DEFENCE_OBJECTS means that the defendant raises one */
+    /* Any further defences. The stance DEFENCE_OBJECTS means that the defendant raises one. */
     struct defence_reply_to_allegation    further_defences;
     struct repayment_alleged_by_defendant alleged_repayments[DEFENCE_PAID_MAX];
     size_t                                alleged_repayments_n;

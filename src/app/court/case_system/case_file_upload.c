@@ -295,9 +295,9 @@ static uint64_t find_receipt_number_in_case_system(const struct remote_and_local
                : 0;
 }
 
-/* Checks whether the case system already has the file under another number, which happens when the
- * suit's file list was rebuilt after a database restore. If the case system refuses to list the
- * suit's files, only the earlier lookup by number counts. */
+/* Checks whether the case system already has the file under another number. This happens when the
+ * suit's file list was rebuilt after a database restore. It is no error if the case system refuses
+ * to list the suit's files. */
 static enum gz_err check_if_file_sent_under_other_number(struct file_upload_attempt *a)
 {
     struct file_exchange_job *c = a->job;

@@ -12,12 +12,12 @@ enum { CASE_TARGET_MAX = 512 };
  * `mapping_table`; "" if there is none. */
 const char   *case_system_translate_name(const struct case_system_config *s,
                                          const char *mapping_table, const char *name);
-/* Returns the field of a JSON object from the case system that the platform calls `name` (mapping
- * table "fields"). The value is borrowed, or NULL. */
+/* Translates `name` into the case system's field name, and returns that field of `object`. The
+ * value is borrowed, or NULL. */
 const json_t *case_system_get_field_by_platform_name(const struct case_system_config *s,
                                                      const json_t *object, const char *name);
-/* Returns the detail of a case system event that the platform calls `name` (mapping table "says").
- * The value is borrowed, or NULL. */
+/* Translates `name` into the case system's name for a detail of an event, and returns that detail
+ * of `event`. The value is borrowed, or NULL. */
 const json_t *case_system_get_event_detail(const struct case_system_config *s, const json_t *event,
                                            const char *name);
 /* Converts a Beijing time such as "2026-12-24 09:30:00" or "2026-12-24 09:30" to RFC 3339. Returns

@@ -57,14 +57,14 @@ static enum gz_err send_suit_if_not_in_case_system(const struct court_staff_cont
     if (json_array_size(cases) > 0) return GZ_OK;
     TRY(case_system_sync_get_state(d->db, f->id, sent));
     TRY(merged_filing_decode(d, f, &line));
-    TRY(suit_correction_hash_suit_data(s, f, &line, &sent->sent_values_hash));
+    TRY(suit_hash_values_sent_to_case_system(s, f, &line, &sent->sent_values_hash));
     sent->next_ms = 0;
     DEFER(json_unref) json_t *request = case_request_build_for_suit(s, f, &line);
     TRY(db_exit_if_standby_has_taken_over(d->db));
     return case_system_http_post(s, (struct case_system_call_options){0}, "case_path", request);
 }
 
-static enum gz_err store_suit_submission_state(struct db *db, struct case_system_queued_suit *l)
+static enum gz_err save_suit_in_case_system_queue(struct db *db, struct case_system_queued_suit *l)
 {
     DB_BEGIN(db);
     TRY(case_system_queue_put_suit(db, l));
@@ -138,9 +138,9 @@ static enum gz_err copy_event_fee_to_status(const struct case_system_config *s, 
     return json_put(status, "fee", fee);
 }
 
-/* Returns the docket code or the new suit state for a case system event. `rule` is the mapping
- * file's entry for the event's type. The event's outcome is looked up in the rule's table
- * `result_table`; if it is not there, the rule's value under `default_key` is returned. */
+/* Translates a case system event into a docket code or a suit state, using `rule`, the mapping
+ * file's entry for this type of event. Returns rule[result_table][the event's result] if that
+ * exists, and otherwise rule[default_key]. */
 static const char *docket_code_or_suit_state_for_event(const struct case_system_config *s,
                                                        const json_t *rule, const json_t *event,
                                                        const char *result_table,
@@ -192,7 +192,7 @@ static enum gz_err read_corrected_filing(const struct incoming_case_event *n,
                                          const struct filing_row *f, json_t **out)
 {
     const struct court_staff_context desk = {.court = n->court, .db = n->db};
-    TRY(merged_filing_json_except(&desk, f, 0, out));
+    TRY(merged_filing_json_omitting_one_filing(&desk, f, 0, out));
     JSON_EACH(p, json_object_get(*out, "participants"))
         json_object_set(p, "filed_name", json_object_get(p, "name"));
     return case_corrections_apply_stored(&desk, f, *out);
@@ -233,7 +233,7 @@ static enum gz_err drop_event_asset_number_if_unknown(const struct incoming_case
     bool     is_unknown = false;
     if (text_to_u64(json_member_bytes(fields, "thing"), UINT64_MAX, &asset_number) != GZ_OK)
         return GZ_OK;
-    TRY(check_if_asset_number_is_not_in_motions(n->court, n->db, f, asset_number, &is_unknown));
+    TRY(asset_number_exceeds_freeze_motions(n->court, n->db, f, asset_number, &is_unknown));
     if (!is_unknown) return GZ_OK;
     (void)json_object_del(fields, "thing");
     return case_event_field_mark_unusable(fields, "thing");
@@ -270,9 +270,8 @@ static enum gz_err fill_docket_entry_from_event(const struct incoming_case_event
     return GZ_OK;
 }
 
-/* Changes the suit's state to the one that the mapping file gives for this case system event. If
- * the event's docket code is not the new state's name, adds an extra docket entry named after the
- * state. */
+/* Changes the suit's state to the one that the mapping file gives for this case system event. The
+ * change gets a docket entry of its own, unless the event's entry already names the new state. */
 static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
                                             const struct docket_entry_draft *e, json_t *status,
                                             struct filing_row *f)
@@ -288,18 +287,18 @@ static enum gz_err apply_event_state_change(const struct incoming_case_event *n,
         &(struct docket_entry_draft){.by = e->by, .code = state, .at = e->at, .when = e->when});
 }
 
-/* Marks pending motions as granted when a case system event reports the step that they asked for.
- * If the event names a specific motion, other motions are left alone, except that a withdrawn
- * suit's withdrawal requests are always granted. */
-static enum gz_err grant_motions_whose_step_event_reports(const struct incoming_case_event *n,
-                                                          const struct filing_row          *f,
-                                                          const struct docket_entry_draft  *e)
+/* Marks pending motions as granted when the case system reports the step that they asked for. For
+ * example, a withdrawn suit grants its withdrawal requests. Other motions are left alone if the
+ * event names one specific motion. */
+static enum gz_err grant_motions_fulfilled_by_event(const struct incoming_case_event *n,
+                                                    const struct filing_row          *f,
+                                                    const struct docket_entry_draft  *e)
 {
     if (f->state == COURT_WITHDRAWN)
         return suit_grant_pending_withdrawal_requests(
             n->db, f, &(struct docket_entry_draft){.at = e->at, .when = e->when, .text = e->text});
     if (json_is_string(case_system_get_event_detail(n->system, n->event, "request"))) return GZ_OK;
-    return suit_mark_carried_out_requests_accepted(n->court, n->db, f, e);
+    return suit_accept_requests_fulfilled_by_entry(n->court, n->db, f, e);
 }
 
 static enum gz_err add_event_to_docket(const struct incoming_case_event *n, struct filing_row *f)
@@ -315,7 +314,7 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
                                    .code = code,
                                    .at = clock_now()};
     TRY(fill_docket_entry_from_event(n, f, &parts, &e));
-    TRY(adjust_entry_for_jurisdiction_or_remand(s, n->event, status, &e, parts.fields));
+    TRY(adapt_jurisdiction_or_remand_event(s, n->event, status, &e, parts.fields));
     TRY(docket_decode(status, &docket));
     const struct docket_entry       *known = docket_find_duplicate_manual_entry(&docket, &e);
     const struct court_staff_context desk = staff_context_for_event(n);
@@ -325,17 +324,17 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     TRY(store_assigned_case_number(
         n, json_string_value(case_system_get_event_detail(s, n->event, "number")), status, f));
     TRY(copy_event_fee_to_status(s, n->event, code, status));
-    TRY(grant_motions_whose_step_event_reports(n, f, &e));
+    TRY(grant_motions_fulfilled_by_event(n, f, &e));
     /* If staff have already entered this procedural step by hand, and the event changes nothing
      * else, add only the event's court document. */
     if (known != NULL && f->state == was && json_equal(before, status))
-        return announced_document_add_own_docket_entry(&desk, &n->document, known, f);
+        return announced_document_add_as_separate_entry(&desk, &n->document, known, f);
     TRY(announced_document_attach_to_docket_entry(&desk, &n->document, f, &e));
     TRY(filing_status_apply_change(f, status, &e));
     TRY(filing_row_update(n->db, f));
     TRY(recheck_appeals_after_docket_entry(&desk, docket_code_from_name(e.code), f));
-    /* Each callback makes the filer recalculate the loan's deadlines, which is expensive. So delay
-     * it while more events are queued. */
+    /* Each webhook makes the filer recalculate the loan's deadlines, which is expensive. So the
+     * webhook is delayed while more events are waiting, and one call then covers them all. */
     return status_webhook_enqueue_for_filing(n->db, f,
                                              time_add_s(e.at, n->has_more_events ? GATHER_S : 0));
 }
@@ -378,7 +377,7 @@ static enum gz_err apply_incoming_event(const struct incoming_case_event *n, str
     TRY(apply_ruling_on_motion(n, f));
     if (json_object_get(n->rule, "ruling") == NULL) return add_event_to_docket(n, f);
     const struct court_staff_context desk = staff_context_for_event(n);
-    return announced_document_add_own_docket_entry(&desk, &n->document, NULL, f);
+    return announced_document_add_as_separate_entry(&desk, &n->document, NULL, f);
 }
 
 /* Returns the case number if this is the event that assigns it, else NULL. */
@@ -455,8 +454,8 @@ static void incoming_case_event_fini(struct incoming_case_event *n)
     announced_document_fini(&n->document);
 }
 
-/* Calls the platform's callbacks for changed filings and for new records to publish. The second is
- * needed because a case system event may bring a court decision, which goes on the chain. */
+/* Signals that filings have changed, and that new records may be waiting to go on the chain,
+ * because a case system event can bring a court decision. */
 static void signal_docket_changes(const struct court *c)
 {
     c->recorded(c->ctx);
@@ -605,7 +604,7 @@ enum gz_err case_system_poll_case_number(const struct court *c, const struct cas
     const bool is_silent = f.state == COURT_RECEIVED;
     l.next_ms = is_silent ? now_ms + SILENCE_MS : INT64_MAX;
     if (is_silent) TRY(query_case_number(c, s, db, http, &f, &l));
-    TRY(store_suit_submission_state(db, &l));
+    TRY(save_suit_in_case_system_queue(db, &l));
     if (is_silent) c->changed(c->ctx);
     return GZ_OK;
 }

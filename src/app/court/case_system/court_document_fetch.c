@@ -149,9 +149,9 @@ static void set_document_file_name(const struct announced_court_document *p,
                    bytes_ends(bytes_str(name), BYTES_LIT(".pdf")) ? "" : ".pdf");
 }
 
-/* Describes the court document that an event announces. `e` is the event's docket entry, or NULL.
- * Only a first-instance decision gets the document type `judgment`, because banks take that type to
- * mean the first-instance decision. */
+/* Describes the court document that a case system event announces. `e` is the event's docket entry,
+ * or NULL. The type `judgment` is reserved for first-instance decisions, because banks' software
+ * relies on that. */
 static struct unfetched_document describe_document_announced_by_event(
     const struct announced_court_document *p, const struct docket_entry *e, int64_t suit_id)
 {
@@ -214,7 +214,7 @@ static enum gz_err attach_fetched_document(const struct court_staff_context *d,
 {
     if (missing_document_is_acceptance_notice(&p->description))
         TRY(acceptance_notice_clear_due(d->db, suit->id));
-    TRY(mark_document_from_case_system(d->db, suit->id, &p->file.sm3));
+    TRY(mark_document_as_from_case_system(d->db, suit->id, &p->file.sm3));
     return court_document_link_to_filing(d->court, d->db, suit, p->file, p->description.slot,
                                          p->description.name, files);
 }
@@ -243,10 +243,9 @@ static enum gz_err add_docket_entry_for_document(const struct court_staff_contex
     return status_webhook_enqueue_for_filing(d->db, suit, d->now);
 }
 
-/* Sets *out if a judge has already entered this decision in the docket with a PDF. If the case
- * system then reports the same decision, that report may get its own docket entry. The judge's PDF
- * is kept as the decision's document, because the judgment's orders recorded on the chain refer to
- * that PDF. */
+/* Sets *out if a judge has already entered this decision in the docket with a PDF. His PDF then
+ * remains the decision's document, even if the case system sends its own, because the record on the
+ * chain refers to his. */
 static enum gz_err has_judge_uploaded_decision(const struct filing_row   *suit,
                                                const struct docket_entry *e, bool *out)
 {
@@ -283,10 +282,10 @@ enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_c
     return attach_fetched_document(d, &paper, suit, &draft->files);
 }
 
-enum gz_err announced_document_add_own_docket_entry(const struct court_staff_context      *d,
-                                                    const struct announced_court_document *p,
-                                                    const struct docket_entry *manual_entry,
-                                                    struct filing_row         *suit)
+enum gz_err announced_document_add_as_separate_entry(const struct court_staff_context      *d,
+                                                     const struct announced_court_document *p,
+                                                     const struct docket_entry *manual_entry,
+                                                     struct filing_row         *suit)
 {
     if (!p->is_announced || (manual_entry != NULL && manual_entry->file_hash[0] != 0)) return GZ_OK;
     const struct unfetched_document about =

@@ -9,8 +9,8 @@
 struct announced_court_document {
     const struct case_system_config *system;
     const json_t                    *rule, *event;
-    /* true if the event announces a court document, and the mapping file gives that event type a
-     * document type (key `paper`) */
+    /* True if the event announces a court document, and the mapping file (key `paper`) says which
+     * type of document such events carry */
     bool                             is_announced;
     /* true if the download timed out, or was skipped after an earlier timeout */
     bool                             is_deferred;
@@ -29,13 +29,13 @@ enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_c
                                                       const struct announced_court_document *p,
                                                       const struct filing_row               *suit,
                                                       struct docket_entry_draft             *draft);
-/* Stores the court document of a case system event when the event itself gets no docket entry. The
- * document gets an entry of its own (code `notice`), or is recorded as missing. `manual_entry` is
- * the entry that staff made for the same step, or NULL. Call inside a transaction. */
-enum gz_err announced_document_add_own_docket_entry(const struct court_staff_context      *d,
-                                                    const struct announced_court_document *p,
-                                                    const struct docket_entry *manual_entry,
-                                                    struct filing_row         *suit);
+/* Stores the court document of a case system event that is not itself added to the docket. The
+ * document gets its own docket entry, or is recorded as missing. `manual_entry` is the entry that
+ * staff made for the same step, or NULL. Call inside a transaction. */
+enum gz_err announced_document_add_as_separate_entry(const struct court_staff_context      *d,
+                                                     const struct announced_court_document *p,
+                                                     const struct docket_entry *manual_entry,
+                                                     struct filing_row         *suit);
 
 /* Retries the download of the next court document that was announced but is still missing.
  * GZ_MISSING: no retry is due. */

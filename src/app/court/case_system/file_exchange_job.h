@@ -16,10 +16,11 @@ struct file_exchange_job {
     const struct case_system_config *system;
     struct db                       *db;
     struct case_system_call_options  call;
-    /* The suit of the last file sent, and when that file joined the suit's file list. A file with
-     * the same suit and time needs no further sync of the database to disk. */
+    /* The suit of the last file sent, and when that file was added to the suit's file list. Files
+     * added at the same time are already safe on disk, so the database need not be flushed again to
+     * send them. */
     int64_t                          synced_suit_id, synced_ms;
-    /* The last suit whose files were found to have the same numbers in the case system as on the
-     * platform. */
+    /* The ID of the last suit for which the case system was found to number the files as this
+     * platform does. */
     int64_t                          same_numbering_suit_id;
 };

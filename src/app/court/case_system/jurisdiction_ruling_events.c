@@ -47,10 +47,9 @@ static bool is_service_of_jurisdiction_ruling(const struct docket       *d,
            days_since_1970_or_zero(hearing->occurs_on) > days_since_1970_or_zero(service->on);
 }
 
-enum gz_err adjust_entry_for_jurisdiction_or_remand(const struct case_system_config *s,
-                                                    const json_t *event, const json_t *status,
-                                                    struct docket_entry_draft *entry,
-                                                    json_t                    *fields)
+enum gz_err adapt_jurisdiction_or_remand_event(const struct case_system_config *s,
+                                               const json_t *event, const json_t *status,
+                                               struct docket_entry_draft *entry, json_t *fields)
 {
     const enum docket_entry_code code = docket_code_from_name(entry->code);
     if (code == DOCKET_JURISDICTION_DECIDED)

@@ -1,6 +1,6 @@
-/* Loads and validates the mapping file, which translates the platform's names and codes into the
- * case system's (docs/ops/court-rules.md). For compatibility, keys that an earlier release did not
- * validate are still accepted unchecked. */
+/* Loads and validates the mapping file, which translates the platform's field names and codes into
+ * those of the court's case system (docs/ops/court-rules.md). Some keys are deliberately not
+ * checked, so that existing files stay valid. */
 #include "app/court/case_system/case_system_sync.h"
 
 #include <stdarg.h>
@@ -130,8 +130,8 @@ static void check_field_name_unique(struct mapping_file_validator *c, json_t *us
 
 /* Translates the space-separated `field_names` into the case system's names. Returns them as the
  * keys of a new JSON object. */
-static json_t *field_names_in_case_system_as_set(const struct mapping_file_validator *c,
-                                                 const char                          *field_names)
+static json_t *translate_field_names_for_case_system(const struct mapping_file_validator *c,
+                                                     const char *field_names)
 {
     json_t     *used = json_object(), *remote_name;
     const char *local_name;
@@ -153,9 +153,9 @@ static void check_table_field_names_unique(struct mapping_file_validator *c, jso
 
 static void validate_field_mappings(struct mapping_file_validator *c)
 {
-    DEFER(json_unref) json_t *of_party = field_names_in_case_system_as_set(c, "role name");
+    DEFER(json_unref) json_t *of_party = translate_field_names_for_case_system(c, "role name");
     DEFER(json_unref)
-    json_t *of_case = field_names_in_case_system_as_set(
+    json_t *of_case = translate_field_names_for_case_system(
         c, "ref court cause amount parties request request_kind things");
     const json_t *agent = json_object_get(mapping_file_member(c, "roles"), "agent");
     const char   *group = case_system_translate_name(c->system, "fields", "elements");

@@ -73,9 +73,9 @@ enum gz_err motion_apply_case_system_ruling(const struct court *c, struct db *db
     f.state = a->new_state;
     ruling.code = court_filing_state_name(f.state);
     TRY(add_docket_entry_to_filing(db, &f, &ruling));
-    /* The case system may imply a ruling by reporting only the resulting procedural step. That
-     * step's docket entry then updates the suit, so nothing is left to do here. An amendment is the
-     * exception, because no step contains all its changes. */
+    /* If the case system reported only a step that implies the ruling, such as a freeze of assets,
+     * that step's docket entry updates the suit. An amendment must still be applied here, because
+     * no such step contains all its changes. */
     if (a->is_implied && strcmp(f.kind, "amendment") != 0) return GZ_OK;
     e = suit_request_apply_ruling(c, db, &f, &ruling);
     return e == GZ_CONFLICT ? note_ruling_conflict_in_docket(db, &f, a) : e;
@@ -99,9 +99,9 @@ static enum gz_err track_highest_asset_number(void *ctx, const struct filing_row
     return GZ_OK;
 }
 
-enum gz_err check_if_asset_number_is_not_in_motions(const struct court *c, struct db *db,
-                                                    const struct filing_row *suit,
-                                                    uint64_t asset_number, bool *out)
+enum gz_err asset_number_exceeds_freeze_motions(const struct court *c, struct db *db,
+                                                const struct filing_row *suit,
+                                                uint64_t asset_number, bool *out)
 {
     struct highest_asset_number_search n = {.desk = {.court = c, .db = db}};
     TRY(filing_row_list_follow_ups(db, suit->id, track_highest_asset_number, &n));

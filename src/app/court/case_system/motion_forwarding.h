@@ -30,8 +30,8 @@ bool        case_system_parse_ruling_code(const struct case_system_config *s, co
  * a transaction. The suit may change, so the caller must read it again. */
 enum gz_err motion_apply_case_system_ruling(const struct court *c, struct db *db, int64_t suit_id,
                                             const struct case_motion_ruling *a);
-/* Sets *out if `asset_number` cannot be right: the suit has applications to freeze assets, and all
- * their asset numbers are lower. */
-enum gz_err check_if_asset_number_is_not_in_motions(const struct court *c, struct db *db,
-                                                    const struct filing_row *suit,
-                                                    uint64_t asset_number, bool *out);
+/* Sets *out if `asset_number` is higher than every asset number in the suit's motions to freeze
+ * assets. *out is false if the suit has no such motion. */
+enum gz_err asset_number_exceeds_freeze_motions(const struct court *c, struct db *db,
+                                                const struct filing_row *suit,
+                                                uint64_t asset_number, bool *out);

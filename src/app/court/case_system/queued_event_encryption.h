@@ -1,6 +1,6 @@
-/* Encrypts case system events that wait in the database (store/court/case_event_queue.h), because
- * they name parties. An event's filing may be unknown here, so the key is the platform's and not a
- * filer's. */
+/* Encrypts the events from the court's case system that are queued in the database, because they
+ * name parties. The platform's own key is used, since it may not be known which filer an event
+ * concerns. */
 #pragma once
 #include "app/court/court_platform_context.h"
 

@@ -19,9 +19,10 @@ static bool case_system_accepts_updates(const struct case_system_config *s)
 /* Hashes the suit's data as sent to the case system, to detect later changes. If that system has no
  * update API, clerks copy the data by hand, so fields that the mapping file omits are hashed
  * too. */
-enum gz_err suit_correction_hash_suit_data(const struct case_system_config *s,
-                                           const struct filing_row         *suit,
-                                           const struct filing_content *content, struct hash *out)
+enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config *s,
+                                                 const struct filing_row         *suit,
+                                                 const struct filing_content     *content,
+                                                 struct hash                     *out)
 {
     DEFER(json_unref)
     json_t *values = case_system_accepts_updates(s) ? case_request_build_for_suit(s, suit, content)
@@ -71,7 +72,7 @@ enum gz_err suit_correction_send_next_to_case_system(const struct file_exchange_
     TRY(merged_filing_decode(&(struct court_staff_context){.court = c->court, .db = c->db}, &suit,
                              &line));
     TRY(lost_case_get_original_receipt_id(c->db, suit.id, suit.receipt_id));
-    TRY(suit_correction_hash_suit_data(c->system, &suit, &line, &mark));
+    TRY(suit_hash_values_sent_to_case_system(c->system, &suit, &line, &mark));
     const bool  is_owed = u.needs_manual_update || !hash_eq(mark, u.sent_values_hash);
     const bool  is_posted = is_owed && case_system_accepts_updates(c->system);
     enum gz_err e = is_posted ? post_updated_suit_values(c, &suit, &line) : GZ_OK;
@@ -97,8 +98,8 @@ enum gz_err suit_correction_confirm_done_by_hand(const struct court_staff_contex
     if (!u.needs_manual_update) return refuse(why, GZ_CONFLICT, "本案没有待在办案系统中更正的内容");
     if (u.change_count != seen_change_count)
         return refuse(why, GZ_CONFLICT, "本案信息在打开后又有变更：请按最新内容更正后再确认");
-    /* A newer change is still queued, so the stored hash no longer describes the case system's
-     * data. Clear it; otherwise a change back to the old values would go unnoticed. */
+    /* If another correction is still queued, forget the hash of the values last sent to the case
+     * system. Otherwise a change back to those values would look like no change. */
     if (u.next_ms != 0) u.sent_values_hash = (struct hash){0};
     u.needs_manual_update = false;
     u.next_ms = 0;
@@ -108,13 +109,13 @@ enum gz_err suit_correction_confirm_done_by_hand(const struct court_staff_contex
     return db_commit(d->db);
 }
 
-enum gz_err case_file_confirm_marked_as_not_for_service(const struct court_staff_context *d,
-                                                        int64_t suit_id, int64_t file_number,
-                                                        struct buf *why)
+enum gz_err case_file_record_marked_do_not_serve(const struct court_staff_context *d,
+                                                 int64_t suit_id, int64_t file_number,
+                                                 struct buf *why)
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     DB_BEGIN(d->db);
-    const enum gz_err e = case_file_item_confirm_access_restricted(d->db, suit_id, file_number);
+    const enum gz_err e = case_file_item_clear_pending_restriction(d->db, suit_id, file_number);
     if (e == GZ_MISSING)
         return refuse(why, GZ_CONFLICT, "该材料已确认标记，或无须标记：请查看案件的最新情况");
     TRY(e);

@@ -7,9 +7,10 @@
 #include "store/court/case_system_sync_state.h"
 
 /* Computes a keyed hash of the suit's values, by which a later change to them is detected. */
-enum gz_err suit_correction_hash_suit_data(const struct case_system_config *s,
-                                           const struct filing_row         *suit,
-                                           const struct filing_content *content, struct hash *out);
+enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config *s,
+                                                 const struct filing_row         *suit,
+                                                 const struct filing_content     *content,
+                                                 struct hash                     *out);
 /* Sends the next changed suit that is due to the case system, or leaves the correction to the
  * clerk. GZ_MISSING: none is due. GZ_BUSY: the case system did not answer. */
 enum gz_err suit_correction_send_next_to_case_system(const struct file_exchange_job *c);
@@ -22,6 +23,6 @@ enum gz_err suit_correction_confirm_done_by_hand(const struct court_staff_contex
 /* Records that the clerk has marked the suit's file `file_number` in the case system as not to be
  * served on defendants. The case system had received the file without that mark. GZ_CONFLICT, with
  * *why: there is no such task. */
-enum gz_err case_file_confirm_marked_as_not_for_service(const struct court_staff_context *d,
-                                                        int64_t suit_id, int64_t file_number,
-                                                        struct buf *why);
+enum gz_err case_file_record_marked_do_not_serve(const struct court_staff_context *d,
+                                                 int64_t suit_id, int64_t file_number,
+                                                 struct buf *why);

@@ -1,7 +1,6 @@
-/* Detects duplicate and outdated events. A case system may report an event twice, or an older event
- * after a newer one. Most steps carry their own date, so their order does not matter. But the last
- * hearing in the docket is the valid one, so a hearing that was scheduled earlier must not be
- * entered after one that was scheduled later. */
+/* Detects events that the court's case system reports twice or out of order. The order matters only
+ * for hearings: the docket's last hearing counts as the current one, so an older hearing must not
+ * be added after a newer one. */
 #pragma once
 #include "app/court/case_system/case_system_sync.h"
 

@@ -12,19 +12,20 @@
 
 enum { LABEL_SIZE = 256, COST_DAYS_MAX = 24 };
 
-static int64_t sum_claimed_amounts_in_fen(const struct comparison_context *c, const char *element)
+static int64_t sum_claimed_amounts_in_fen(const struct complaint_comparison_context *c,
+                                          const char                                *element)
 {
     return sum_numbered_fields_in_fen(json_object_get(c->filing_json, "elements"), element);
 }
 
 /* --- selecting the records that concern this suit --------------------------------------------- */
 
-static bool suit_has_one_contract(const struct comparison_context *c)
+static bool suit_has_one_contract(const struct complaint_comparison_context *c)
 {
     return json_member_str(c->elements, "contract_number.2")[0] == 0;
 }
 
-static bool suit_names_loan_note(const struct comparison_context *c, struct bytes note)
+static bool suit_names_loan_note(const struct complaint_comparison_context *c, struct bytes note)
 {
     JSON_EACH(subject, json_object_get(c->filing_json, "subject"))
         if (json_is_string(subject) &&
@@ -41,7 +42,7 @@ struct loan_notes_outside_suit {
 /* Lists the loan notes that the suit does not name. A suit that names no loan note covers all of
  * them, so the list is then empty. */
 static struct loan_notes_outside_suit list_loan_notes_outside_suit(
-    const struct comparison_context *c, const struct bank_records_proved_by_evidence *p,
+    const struct complaint_comparison_context *c, const struct bank_records_proved_by_evidence *p,
     struct memory_pool *pool)
 {
     struct loan_notes_outside_suit others = {0};
@@ -55,9 +56,8 @@ static struct loan_notes_outside_suit list_loan_notes_outside_suit(
     return names_notes ? others : (struct loan_notes_outside_suit){0};
 }
 
-/* Returns whether the record belongs to a loan note that the suit does not cover. If the record's
- * note number matches no drawdown, returns false, and the claim calculation deals with the
- * record. */
+/* Whether the bank record belongs to one of the loan notes in `others`, which the suit does not
+ * cover. A record with an unknown note number gives false. */
 static bool is_for_loan_note_outside_suit(struct loan_notes_outside_suit                others,
                                           const struct bank_records_proved_by_evidence *p,
                                           const struct voucher_record                  *r)
@@ -68,9 +68,9 @@ static bool is_for_loan_note_outside_suit(struct loan_notes_outside_suit        
     return false;
 }
 
-static struct voucher select_suit_records_from_evidence(const struct comparison_context *c,
-                                                        struct voucher_record           *storage,
-                                                        struct memory_pool              *pool)
+static struct voucher select_suit_records_from_evidence(
+    const struct complaint_comparison_context *c, struct voucher_record *storage,
+    struct memory_pool *pool)
 {
     const struct bank_records_proved_by_evidence *p = c->evidence;
     const struct loan_notes_outside_suit          others = list_loan_notes_outside_suit(c, p, pool);
@@ -83,14 +83,12 @@ static struct voucher select_suit_records_from_evidence(const struct comparison_
     return (struct voucher){.records_n = n, .records = storage};
 }
 
-/* Selects the records for recalculating the claim from all the loan records that the court holds.
- * As in the bank's own calculation, a record with a different contract number is used too. The
- * records of the filed exhibits are added, because one of them has the settings of the bank's
- * calculation. */
-static struct voucher select_suit_records_held_by_court(const struct comparison_context *c,
-                                                        const struct voucher            *cited,
-                                                        struct voucher_record           *storage,
-                                                        struct memory_pool              *pool)
+/* Selects the records from which the claim is recalculated: all that the court holds for the loan
+ * notes being sued on, whatever their contract number. The records of the filed exhibits are added,
+ * because one of them holds the settings of the bank's own calculation. */
+static struct voucher select_suit_records_held_by_court(
+    const struct complaint_comparison_context *c, const struct voucher *cited,
+    struct voucher_record *storage, struct memory_pool *pool)
 {
     const struct bank_records_proved_by_evidence *p = &c->loan_records->counted;
     size_t                                        n = 0;
@@ -104,9 +102,9 @@ static struct voucher select_suit_records_held_by_court(const struct comparison_
     return (struct voucher){.records_n = n, .records = storage};
 }
 
-static enum gz_err select_loan_records_relevant_to_suit(const struct comparison_context *c,
-                                                        struct memory_pool              *pool,
-                                                        struct suit_loan_records        *out)
+static enum gz_err select_loan_records_relevant_to_suit(
+    const struct complaint_comparison_context *c, struct memory_pool *pool,
+    struct suit_loan_records *out)
 {
     const size_t           cited_n = c->evidence->rows.records_n;
     struct voucher_record *room = pool_alloc(
@@ -118,10 +116,10 @@ static enum gz_err select_loan_records_relevant_to_suit(const struct comparison_
     return pool_check_for_failed_allocation(pool);
 }
 
-/* An exhibit may cite several evidence records. Returns the first record of this kind from an
- * exhibit whose cited records were all filed, or NULL. */
-static const struct voucher_record *find_record_in_exhibit_with_all_citations(
-    const struct comparison_context *c, const char *kind)
+/* Returns the first bank record of this kind that an exhibit cites, or NULL. Only exhibits for
+ * which all cited records were filed are considered. */
+static const struct voucher_record *find_record_in_fully_backed_exhibit(
+    const struct complaint_comparison_context *c, const char *kind)
 {
     for (size_t i = 0; i < c->evidence->rows.records_n; i++)
         if (proved_record_is_current_and_of_kind(c->evidence, &c->evidence->records[i], kind) &&
@@ -155,8 +153,9 @@ static int64_t recalculated_amount_in_fen(const json_t *claim, const char *part)
     return money_decode(bytes_str(json_member_str(claim, part)), &m) == GZ_OK ? money_fen(m) : -1;
 }
 
-static enum gz_err recalculate_with_costs(const struct comparison_context *c,
-                                          const struct voucher *rows, json_t *costs, json_t **out)
+static enum gz_err recalculate_claim_including_costs(const struct complaint_comparison_context *c,
+                                                     const struct voucher *rows, json_t *costs,
+                                                     json_t **out)
 {
     struct date last;
     if (!input_date_decode(bytes_str(json_member_str(c->elements, "interest_until")), &last))
@@ -168,7 +167,7 @@ static enum gz_err recalculate_with_costs(const struct comparison_context *c,
 
 /* Returns the total in fen of the costs that the complaint itemises. It may exceed the complaint's
  * field `costs`, which is only the part still unpaid. */
-static int64_t sum_itemised_costs(const struct comparison_context *c)
+static int64_t sum_itemised_costs(const struct complaint_comparison_context *c)
 {
     const char  *list = json_member_str(c->elements, "costs_detail");
     struct money sum = {0};
@@ -178,10 +177,10 @@ static int64_t sum_itemised_costs(const struct comparison_context *c)
 }
 
 /* Recalculates a claim in which repayments have covered part of the plaintiff's costs. The
- * complaint does not say when the costs arose, so the day of each repayment is tried. *out stays
- * NULL if no day gives the complaint's figures. */
-static enum gz_err recalculate_with_paid_costs(const struct comparison_context *c,
-                                               const struct voucher *rows, json_t **out)
+ * complaint does not say when the costs arose, so each repayment's date is tried as that date. *out
+ * stays NULL if none reproduces the complaint's figures. */
+static enum gz_err recalculate_claim_with_costs_partly_paid(
+    const struct complaint_comparison_context *c, const struct voucher *rows, json_t **out)
 {
     const json_t *steps = json_object_get(c->recalculated_claim, "steps");
     size_t        tried = 0;
@@ -193,7 +192,7 @@ static enum gz_err recalculate_with_paid_costs(const struct comparison_context *
         costs = json_pack("[{s:s, s:o, s:s}]", "name", "费用", "amount",
                           json_of_money(money_of_fen(sum_itemised_costs(c))), "date",
                           json_member_str(step, "date"));
-        TRY(recalculate_with_costs(c, rows, costs, &claim));
+        TRY(recalculate_claim_including_costs(c, rows, costs, &claim));
         if (recalculated_amount_in_fen(claim, "costs") == sum_claimed_amounts_in_fen(c, "costs") &&
             recalculated_amount_in_fen(claim, "total") ==
                 money_fen(json_member_money(c->filing_json, "amount")))
@@ -202,22 +201,23 @@ static enum gz_err recalculate_with_paid_costs(const struct comparison_context *
     return GZ_OK;
 }
 
-/* Recalculates the claim from the loan's records. Repayments are applied to costs first, but the
- * complaint does not say when its costs arose, so the calculation is tried both without and with
- * the costs. */
-static enum gz_err recalculate_claim(struct comparison_context *c, const struct voucher *rows)
+/* Recalculates the claim from the loan's records. Whether repayments went towards the plaintiff's
+ * costs depends on when those arose, which the complaint does not say. So the calculation is tried
+ * both with and without the costs. */
+static enum gz_err recalculate_claim(struct complaint_comparison_context *c,
+                                     const struct voucher                *rows)
 {
     DEFER(json_unref) json_t *costs = NULL, *other = NULL;
     const int64_t             principal = sum_claimed_amounts_in_fen(c, "principal");
-    TRY(recalculate_with_costs(c, rows, NULL, &c->recalculated_claim));
+    TRY(recalculate_claim_including_costs(c, rows, NULL, &c->recalculated_claim));
     if (sum_claimed_amounts_in_fen(c, "costs") <= 0) return GZ_OK;
     if (sum_itemised_costs(c) > sum_claimed_amounts_in_fen(c, "costs"))
-        TRY(recalculate_with_paid_costs(c, rows, &other));
+        TRY(recalculate_claim_with_costs_partly_paid(c, rows, &other));
     if (other == NULL &&
         recalculated_amount_in_fen(c->recalculated_claim, "principal") != principal) {
         costs = json_pack("[{s:s, s:s}]", "name", "费用", "amount",
                           json_member_str(c->elements, "costs"));
-        TRY(recalculate_with_costs(c, rows, costs, &other));
+        TRY(recalculate_claim_including_costs(c, rows, costs, &other));
     }
     if (other == NULL || recalculated_amount_in_fen(other, "principal") != principal) return GZ_OK;
     json_decref(c->recalculated_claim);
@@ -227,7 +227,7 @@ static enum gz_err recalculate_claim(struct comparison_context *c, const struct 
 
 /* --- comparing the claimed amounts ------------------------------------------------------------ */
 
-struct claimed_amount_check {
+struct claimed_amount_comparison {
     const char                  *label, *complaint_field, *source_label, *unchecked_message;
     /* the amount in fen that the court has proved or calculated; negative if unknown */
     int64_t                      proved_fen;
@@ -235,14 +235,14 @@ struct claimed_amount_check {
     const struct voucher_record *record;
 };
 
-static enum gz_err compare_claimed_amount(const struct comparison_context   *c,
-                                          const struct claimed_amount_check *s)
+static enum gz_err compare_claimed_amount(const struct complaint_comparison_context *c,
+                                          const struct claimed_amount_comparison    *s)
 {
     DEFER(buf_fini) struct buf gap = {0};
     const int64_t              filed = sum_claimed_amounts_in_fen(c, s->complaint_field);
     char                       place[LABEL_SIZE], message[LABEL_SIZE], texts[2][MONEY_TEXT_SIZE];
-    struct comparison_check    row = {
-           .label = s->label, .json_pointer = place, .reason = "claims_unclear"};
+    struct complaint_field_comparison row = {
+        .label = s->label, .json_pointer = place, .reason = "claims_unclear"};
     (void)snprintf(place, sizeof place, "/elements/%s", s->complaint_field);
     row.message = s->proved_fen < 0 ? s->unchecked_message : "起诉状要素未填写，未核对";
     if (s->proved_fen < 0 || filed < 0) return comparison_append_check(c, &row);
@@ -262,25 +262,25 @@ static enum gz_err compare_claimed_amount(const struct comparison_context   *c,
 
 /* Compares the amount lent and the principal in the complaint with the evidence. If the claim was
  * not recalculated, the principal is checked against drawdowns minus repayments. */
-static enum gz_err compare_principal(const struct comparison_context *c, const struct voucher *rows)
+static enum gz_err compare_principal(const struct complaint_comparison_context *c,
+                                     const struct voucher                      *rows)
 {
-    const struct voucher_record *drawdown =
-        find_record_in_exhibit_with_all_citations(c, "loan.drawdown");
+    const struct voucher_record *drawdown = find_record_in_fully_backed_exhibit(c, "loan.drawdown");
     const struct voucher_record *repayment =
-        find_record_in_exhibit_with_all_citations(c, "loan.repayment");
+        find_record_in_fully_backed_exhibit(c, "loan.repayment");
     const int64_t drawn = sum_record_amounts_in_fen(rows, "loan.drawdown", "amount");
     const int64_t repaid = sum_record_amounts_in_fen(rows, "loan.repayment", "principal");
     const int64_t lent = c->recalculated_claim == NULL
                              ? drawn
                              : recalculated_amount_in_fen(c->recalculated_claim, "drawn");
-    struct claimed_amount_check s = {.label = "放款金额",
-                                     .complaint_field = "lent_amount",
-                                     .source_label = "放款记录",
-                                     .unchecked_message = "未读取到放款记录，未核对",
-                                     .proved_fen = drawdown == NULL ? -1 : lent,
-                                     .record = drawdown};
+    struct claimed_amount_comparison s = {.label = "放款金额",
+                                          .complaint_field = "lent_amount",
+                                          .source_label = "放款记录",
+                                          .unchecked_message = "未读取到放款记录，未核对",
+                                          .proved_fen = drawdown == NULL ? -1 : lent,
+                                          .record = drawdown};
     TRY(compare_claimed_amount(c, &s));
-    s = (struct claimed_amount_check){
+    s = (struct claimed_amount_comparison){
         .label = "本金",
         .complaint_field = "principal",
         .source_label = "本院重算",
@@ -297,7 +297,7 @@ static enum gz_err compare_principal(const struct comparison_context *c, const s
 
 /* Compares the three kinds of interest. If the contract's penalty rate is not disclosed, the
  * calculation assumes the usual rate, so penalty and compound interest stay unchecked. */
-static enum gz_err compare_interest(const struct comparison_context *c)
+static enum gz_err compare_interest(const struct complaint_comparison_context *c)
 {
     static const struct {
         const char *label, *element, *part;
@@ -308,14 +308,14 @@ static enum gz_err compare_interest(const struct comparison_context *c)
     const bool knows_rate = proved_record_field(c->evidence, c->contract, "penalty_rate").n > 0;
     if (c->recalculated_claim == NULL)
         return comparison_append_check(
-            c, &(struct comparison_check){.label = "利息、罚息、复利",
-                                          .json_pointer = "/elements/interest",
-                                          .message =
-                                              "所提交的记录或要素不足，未重算，请查阅利息计算表"});
+            c, &(struct complaint_field_comparison){
+                   .label = "利息、罚息、复利",
+                   .json_pointer = "/elements/interest",
+                   .message = "所提交的记录或要素不足，未重算，请查阅利息计算表"});
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
         const bool is_proved = knows_rate || !parts[i].has_penalty_rate;
         TRY(compare_claimed_amount(
-            c, &(struct claimed_amount_check){
+            c, &(struct claimed_amount_comparison){
                    .label = parts[i].label,
                    .complaint_field = parts[i].element,
                    .source_label = "本院重算",
@@ -329,7 +329,7 @@ static enum gz_err compare_interest(const struct comparison_context *c)
 
 /* Compares the claimed amounts with the court's own calculation. A suit on several contracts is not
  * recalculated, because it claims one total that no single contract's records give. */
-enum gz_err comparison_check_claim_amounts(struct comparison_context *c)
+enum gz_err comparison_check_claim_amounts(struct complaint_comparison_context *c)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct suit_loan_records            rows;

@@ -27,7 +27,7 @@ static bool dates_match(struct bytes filed, struct bytes proved)
     return bytes_eq(filed, proved);
 }
 
-static const struct contract_term_check {
+static const struct pleaded_term_comparison {
     const char *label, *complaint_field, *record_field;
     bool (*are_same)(struct bytes filed, struct bytes proved);
 } terms[] = {{"合同编号", "contract_number", "contract_no", id_numbers_match},
@@ -38,9 +38,9 @@ static const struct contract_term_check {
 /* Searches all contract records with the same number for one that matches the filed value. A
  * supplementary agreement (补充协议) may have changed the amount or term, or another system may
  * have recorded them again. */
-static void find_contract_record_with_filed_value(const struct comparison_context  *c,
-                                                  const struct contract_term_check *t,
-                                                  struct comparison_check          *row)
+static void find_contract_record_with_filed_value(const struct complaint_comparison_context *c,
+                                                  const struct pleaded_term_comparison      *t,
+                                                  struct complaint_field_comparison         *row)
 {
     const struct bank_records_proved_by_evidence *p = c->evidence;
     for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
@@ -54,11 +54,11 @@ static void find_contract_record_with_filed_value(const struct comparison_contex
     }
 }
 
-static enum gz_err compare_contract_term(const struct comparison_context  *c,
-                                         const struct contract_term_check *t)
+static enum gz_err compare_contract_term(const struct complaint_comparison_context *c,
+                                         const struct pleaded_term_comparison      *t)
 {
-    char                    place[PLACE_SIZE];
-    struct comparison_check row = {
+    char                              place[PLACE_SIZE];
+    struct complaint_field_comparison row = {
         .label = t->label,
         .json_pointer = place,
         .reason = "claims_unclear",
@@ -75,7 +75,7 @@ static enum gz_err compare_contract_term(const struct comparison_context  *c,
 
 /* Reports evidence that belongs to another contract. Records of two loans must not be combined into
  * one claim. */
-static enum gz_err flag_records_of_other_contract(const struct comparison_context *c)
+static enum gz_err flag_records_of_other_contract(const struct complaint_comparison_context *c)
 {
     const struct bytes number = proved_record_field(c->evidence, c->contract, "contract_no");
     if (number.n == 0 || json_member_str(c->elements, "contract_number.2")[0] != 0) return GZ_OK;
@@ -84,7 +84,7 @@ static enum gz_err flag_records_of_other_contract(const struct comparison_contex
         const struct bytes           own = proved_record_field(c->evidence, r, "contract_no");
         if (own.n == 0 || comparison_record_is_for_sued_contract(c, r)) continue;
         return comparison_append_check(
-            c, &(struct comparison_check){
+            c, &(struct complaint_field_comparison){
                    .label = "证据所属合同",
                    .json_pointer = "/elements/contract_number",
                    .result = COMPARISON_DIFFERS,
@@ -109,7 +109,7 @@ static bool rates_match(struct bytes filed, struct bytes proved)
 /* Returns a record that has this rate, or NULL. A loan note may have its own rate, and rates may
  * have changed, so drawdowns and rate changes count too. */
 static const struct voucher_record *find_record_with_interest_rate(
-    const struct comparison_context *c, struct bytes rate)
+    const struct complaint_comparison_context *c, struct bytes rate)
 {
     if (rates_match(rate, proved_record_field(c->evidence, c->contract, "rate")))
         return c->contract;
@@ -127,7 +127,7 @@ static const struct voucher_record *find_record_with_interest_rate(
 /* Returns the contract's record if it proves this penalty rate, or NULL. A rate also counts as
  * proved if it is a loan note's own rate plus the contract's penalty surcharge. */
 static const struct voucher_record *find_record_with_penalty_rate(
-    const struct comparison_context *c, struct bytes rate)
+    const struct complaint_comparison_context *c, struct bytes rate)
 {
     if (rates_match(rate, proved_record_field(c->evidence, c->contract, "penalty_rate")))
         return c->contract;
@@ -136,20 +136,20 @@ static const struct voucher_record *find_record_with_penalty_rate(
     return NULL;
 }
 
-static const struct contract_rate_check {
+static const struct pleaded_rate_comparison {
     const char *label, *complaint_field, *record_field;
-    const struct voucher_record *(*find_proof)(const struct comparison_context *c,
-                                               struct bytes                     rate);
+    const struct voucher_record *(*find_proof)(const struct complaint_comparison_context *c,
+                                               struct bytes                               rate);
 } rates[] = {{"年利率（%）", "annual_rate", "rate", find_record_with_interest_rate},
              {"罚息年利率（%）", "penalty_rate", "penalty_rate", find_record_with_penalty_rate}};
 
 /* The complaint pleads one rate for all loan notes or one for each. Every pleaded rate must appear
  * in the evidence. */
-static enum gz_err compare_contract_rate(const struct comparison_context  *c,
-                                         const struct contract_rate_check *t)
+static enum gz_err compare_contract_rate(const struct complaint_comparison_context *c,
+                                         const struct pleaded_rate_comparison      *t)
 {
-    char                    place[PLACE_SIZE];
-    struct comparison_check row = {
+    char                              place[PLACE_SIZE];
+    struct complaint_field_comparison row = {
         .label = t->label,
         .json_pointer = place,
         .reason = "claims_unclear",
@@ -171,14 +171,14 @@ static enum gz_err compare_contract_rate(const struct comparison_context  *c,
     return comparison_append_check(c, &row);
 }
 
-enum gz_err comparison_check_contract_terms(const struct comparison_context *c)
+enum gz_err comparison_check_contract_terms(const struct complaint_comparison_context *c)
 {
     if (proved_record_field(c->evidence, c->contract, "contract_no").n == 0)
         return comparison_append_check(
-            c, &(struct comparison_check){.label = "合同的编号、金额、利率、期限",
-                                          .json_pointer = "/elements/contract_number",
-                                          .message =
-                                              "缺少已通过核验且披露内容的借款合同证书，未核对"});
+            c, &(struct complaint_field_comparison){
+                   .label = "合同的编号、金额、利率、期限",
+                   .json_pointer = "/elements/contract_number",
+                   .message = "缺少已通过核验且披露内容的借款合同证书，未核对"});
     for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_contract_term(c, &terms[i]));
     for (size_t i = 0; i < COUNT_OF(rates); i++) TRY(compare_contract_rate(c, &rates[i]));
     return flag_records_of_other_contract(c);

@@ -14,7 +14,8 @@
 
 enum { TEXT_SIZE = 128 };
 
-static bool is_id_of_non_borrower(const struct comparison_context *c, struct bytes number)
+static bool id_number_differs_from_borrowers(const struct complaint_comparison_context *c,
+                                             struct bytes                               number)
 {
     const struct bytes id = proved_record_field(c->evidence, c->contract, "borrower.id_number");
     const struct bytes code = proved_record_field(c->evidence, c->contract, "borrower.credit_code");
@@ -25,7 +26,7 @@ static bool is_id_of_non_borrower(const struct comparison_context *c, struct byt
 /* Whether the record is an acceleration or termination notice to the borrower, with one of the
  * delivery results in `deliveries`. A notice without an addressee counts as the borrower's. A
  * guarantor's copy does not accelerate the loan. */
-static bool is_notice_with_delivery_result(const struct comparison_context *c,
+static bool is_notice_with_delivery_result(const struct complaint_comparison_context *c,
                                            const struct voucher_record *r, const char *deliveries)
 {
     const struct bank_records_proved_by_evidence *p = c->evidence;
@@ -34,7 +35,7 @@ static bool is_notice_with_delivery_result(const struct comparison_context *c,
            (to.n == 0 ||
             texts_compare_leniently(proved_record_field(p, c->contract, "borrower.name"), to) !=
                 TEXTS_DIFFER) &&
-           !is_id_of_non_borrower(c, proved_record_field(p, r, "party.id_number")) &&
+           !id_number_differs_from_borrowers(c, proved_record_field(p, r, "party.id_number")) &&
            spaced_list_contains_word(BYTES_LIT("宣布提前到期 解除合同"),
                                      proved_record_field(p, r, "notice_kind")) &&
            spaced_list_contains_word(bytes_str(deliveries), proved_record_field(p, r, "delivery"));
@@ -54,10 +55,11 @@ static const char *format_notice_delivery_day(const struct bank_records_proved_b
     return out;
 }
 
-/* Returns the notice that was delivered on the pleaded date, or else any delivered notice. A record
- * that is itself an item of evidence is preferred. */
+/* Returns the loan's acceleration notice that was delivered on the date which the complaint states,
+ * or else any delivered one. A notice filed as evidence is preferred to one that an exhibit only
+ * cites. */
 static const struct voucher_record *find_delivered_acceleration_notice(
-    const struct comparison_context *c, struct bytes pleaded_date)
+    const struct complaint_comparison_context *c, struct bytes pleaded_date)
 {
     const struct bank_records_proved_by_evidence *p = c->evidence;
     const struct voucher_record                  *best = NULL;
@@ -76,7 +78,7 @@ static const struct voucher_record *find_delivered_acceleration_notice(
     return best;
 }
 
-static bool has_notice_returned_undelivered(const struct comparison_context *c)
+static bool has_notice_returned_undelivered(const struct complaint_comparison_context *c)
 {
     const struct bank_records_proved_by_evidence *p = c->evidence;
     for (size_t i = 0; i < p->rows.records_n; i++)
@@ -84,14 +86,14 @@ static bool has_notice_returned_undelivered(const struct comparison_context *c)
     return false;
 }
 
-enum gz_err comparison_check_notice_delivery(const struct comparison_context *c)
+enum gz_err comparison_check_notice_delivery(const struct complaint_comparison_context *c)
 {
-    char                    day[TEXT_SIZE], with[TEXT_SIZE];
-    struct comparison_check row = {.label = "提前到期通知的送达",
-                                   .json_pointer = "/elements/early_maturity",
-                                   .reason = "claims_unclear",
-                                   .filed = acceleration_notice_day_text(c->elements),
-                                   .message = "未从证据中读取到送达记录，未核对"};
+    char                              day[TEXT_SIZE], with[TEXT_SIZE];
+    struct complaint_field_comparison row = {.label = "提前到期通知的送达",
+                                             .json_pointer = "/elements/early_maturity",
+                                             .reason = "claims_unclear",
+                                             .filed = acceleration_notice_day_text(c->elements),
+                                             .message = "未从证据中读取到送达记录，未核对"};
     if (!json_member_is(c->elements, "early_maturity", "是")) return GZ_OK;
     row.record = find_delivered_acceleration_notice(c, row.filed);
     if (row.record == NULL) return comparison_append_check(c, &row);

@@ -60,19 +60,19 @@ static bool read_identity_document(const struct bank_records_proved_by_evidence 
     return out->name.n > 0 && out->number.n > 0;
 }
 
-static bool id_document_matches_any_party(const struct comparison_context       *c,
-                                          const struct identity_document_values *document)
+static bool id_document_matches_any_party(const struct complaint_comparison_context *c,
+                                          const struct identity_document_values     *document)
 {
     JSON_EACH(party, json_object_get(c->filing_json, "participants"))
         if (matches_party_id_number(document->number, party)) return true;
     return false;
 }
 
-/* Returns the identity document that most likely belongs to the party: one with the same number,
- * else with the same name, else one that matches no party. *score rates the match, and is 0 if
- * there is none. */
+/* Returns the identity document in the evidence that most likely belongs to the party. One with his
+ * number is best, then one with his name, then one that fits no other party. *score rates the
+ * match; 0: none was found. */
 static struct identity_document_values find_party_identity_document(
-    const struct comparison_context *c, const json_t *party, int *score)
+    const struct complaint_comparison_context *c, const json_t *party, int *score)
 {
     struct identity_document_values best = {0}, paper;
     *score = 0;
@@ -92,14 +92,14 @@ static struct identity_document_values find_party_identity_document(
 /* Compares a defendant's name and number with the identity document in the evidence. An identity
  * card that matches no party may belong to a sole trader's owner, so it is only doubtful. A
  * business licence that matches no party is a mismatch. */
-static enum gz_err compare_party_with_id_document(const struct comparison_context *c,
+static enum gz_err compare_party_with_id_document(const struct complaint_comparison_context *c,
                                                   const json_t *party, size_t party_index,
                                                   const char *label)
 {
     char check_label[2 * NAME_SIZE], place[NAME_SIZE], filed[PAIR_SIZE], proved[PAIR_SIZE];
     int  fit;
     const struct identity_document_values paper = find_party_identity_document(c, party, &fit);
-    struct comparison_check               row = {.label = check_label,
+    struct complaint_field_comparison     row = {.label = check_label,
                                                  .json_pointer = place,
                                                  .reason = "defendant_unclear",
                                                  .message = "未读取到该当事人的证件，未核对"};
@@ -124,7 +124,8 @@ static enum gz_err compare_party_with_id_document(const struct comparison_contex
 
 /* Returns the borrower's identity number from the contract, or the credit code if the borrower is a
  * firm. In a firm's contract the identity number is only the signer's. */
-static struct bytes borrower_id_in_contract(const struct comparison_context *c, const json_t *party)
+static struct bytes borrower_id_in_contract(const struct complaint_comparison_context *c,
+                                            const json_t                              *party)
 {
     const bool is_person = json_member_is(party, "type", "person");
     return proved_record_field(c->evidence, c->contract,
@@ -133,7 +134,7 @@ static struct bytes borrower_id_in_contract(const struct comparison_context *c, 
 
 /* Returns the index of the defendant who is the borrower: the one with the borrower's name and
  * identity number, else with the name only, else the first defendant. */
-static size_t find_borrower(const struct comparison_context *c, const json_t *parties,
+static size_t find_borrower(const struct complaint_comparison_context *c, const json_t *parties,
                             struct bytes name)
 {
     size_t        i, best = json_array_size(parties);
@@ -151,15 +152,15 @@ static size_t find_borrower(const struct comparison_context *c, const json_t *pa
     return best;
 }
 
-static enum gz_err compare_borrower(const struct comparison_context *c)
+static enum gz_err compare_borrower(const struct complaint_comparison_context *c)
 {
-    const json_t           *parties = json_object_get(c->filing_json, "participants");
-    const struct bytes      name = proved_record_field(c->evidence, c->contract, "borrower.name");
-    const size_t            at = find_borrower(c, parties, name);
-    const json_t           *party = json_array_get(parties, at);
-    const struct bytes      number = borrower_id_in_contract(c, party);
-    char                    place[NAME_SIZE], filed[PAIR_SIZE], proved[PAIR_SIZE];
-    struct comparison_check row = {
+    const json_t      *parties = json_object_get(c->filing_json, "participants");
+    const struct bytes name = proved_record_field(c->evidence, c->contract, "borrower.name");
+    const size_t       at = find_borrower(c, parties, name);
+    const json_t      *party = json_array_get(parties, at);
+    const struct bytes number = borrower_id_in_contract(c, party);
+    char               place[NAME_SIZE], filed[PAIR_SIZE], proved[PAIR_SIZE];
+    struct complaint_field_comparison row = {
         .label = "借款人是否列为被告", .json_pointer = place, .reason = "defendant_unclear"};
     (void)snprintf(place, sizeof place, "/participants/%zu/name", at);
     if (name.n == 0 || (number.n == 0 && matches_party_name(name, party)))
@@ -187,7 +188,8 @@ static bool names_include_party(struct bytes names, const json_t *party)
     return false;
 }
 
-static bool is_pleaded_as_guarantor(const struct comparison_context *c, const json_t *party)
+static bool is_pleaded_as_guarantor(const struct complaint_comparison_context *c,
+                                    const json_t                              *party)
 {
     const char *name;
     json_t     *value;
@@ -198,17 +200,17 @@ static bool is_pleaded_as_guarantor(const struct comparison_context *c, const js
     return false;
 }
 
-/* A guarantee may be in a separate document, which the program does not read. So a pleaded
- * guarantor whom the contract does not name is doubtful only if the contract names a different
- * guarantor. */
-static enum gz_err compare_guarantor(const struct comparison_context *c, const json_t *party,
-                                     size_t party_index, const char *label)
+/* Compares a guarantor in the complaint with the loan contract. He is flagged as doubtful if the
+ * contract names somebody else, but not if it names nobody: the guarantee may be a separate
+ * document, which the program does not read. */
+static enum gz_err compare_guarantor(const struct complaint_comparison_context *c,
+                                     const json_t *party, size_t party_index, const char *label)
 {
     const struct bytes names = proved_record_field(c->evidence, c->contract, "guarantor.name");
     const struct bytes borrower = proved_record_field(c->evidence, c->contract, "borrower.name");
     const bool         is_pleaded = is_pleaded_as_guarantor(c, party);
     char               check_label[2 * NAME_SIZE], place[NAME_SIZE];
-    struct comparison_check row = {.label = check_label, .json_pointer = place};
+    struct complaint_field_comparison row = {.label = check_label, .json_pointer = place};
     if (!is_pleaded &&
         (borrower.n == 0 ||
          party_index ==
@@ -228,7 +230,7 @@ static enum gz_err compare_guarantor(const struct comparison_context *c, const j
     return comparison_append_check(c, &row);
 }
 
-enum gz_err comparison_check_parties(const struct comparison_context *c)
+enum gz_err comparison_check_parties(const struct complaint_comparison_context *c)
 {
     const json_t *parties = json_object_get(c->filing_json, "participants"), *party;
     size_t        i, all = 0, n = 0;

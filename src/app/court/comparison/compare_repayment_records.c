@@ -1,5 +1,5 @@
-/* Finds the recorded repayments that the complaint has not counted, and adds the check of repayment
- * completeness (还款记录完整性). */
+/* Checks whether the complaint has counted all repayments that the bank's loan records show, and
+ * lists those that it has left out. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -14,7 +14,8 @@
 struct credited_repayment {
     const struct voucher_record *record;
     struct claim_payment         paid;
-    /* true once the payment is matched between the filed evidence and the court's full records */
+    /* True once this repayment has been found both in the filed evidence and in the bank's full
+     * loan records */
     bool                         is_matched;
 };
 struct credited_repayments {
@@ -92,45 +93,46 @@ static enum gz_err list_repayments_that_reduce_debt(const struct voucher       *
     return GZ_OK;
 }
 
-static bool is_same_repayment_record(const struct credited_repayment *held,
+static bool is_same_repayment_record(const struct credited_repayment *recorded,
                                      const struct credited_repayment *cited)
 {
-    return bytes_eq(held->record->id, cited->record->id) ||
-           bytes_eq(held->record->corrects, cited->record->id);
+    return bytes_eq(recorded->record->id, cited->record->id) ||
+           bytes_eq(recorded->record->corrects, cited->record->id);
 }
 
-static bool has_same_date_and_amount(const struct credited_repayment *held,
+static bool has_same_date_and_amount(const struct credited_repayment *recorded,
                                      const struct credited_repayment *cited)
 {
-    return date_to_days(held->paid.date) == date_to_days(cited->paid.date) &&
-           money_cmp(held->paid.amount, cited->paid.amount) == 0;
+    return date_to_days(recorded->paid.date) == date_to_days(cited->paid.date) &&
+           money_cmp(recorded->paid.amount, cited->paid.amount) == 0;
 }
 
 /* Pairs each repayment that the plaintiff's calculation counted with at most one repayment in the
  * court's full records. */
-static void match_repayments_in_claim_to_full_records(
-    struct credited_repayments *held, struct credited_repayments *cited, int64_t cutoff_day,
+static void pair_cited_with_recorded_repayments(
+    struct credited_repayments *recorded, struct credited_repayments *cited, int64_t cutoff_day,
     bool (*is_same)(const struct credited_repayment *held, const struct credited_repayment *cited))
 {
     POOL_EACH(cited_payment, *cited) {
         if (date_to_days(cited_payment->paid.date) > cutoff_day) break;
-        for (size_t i = 0; i < held->n && !cited_payment->is_matched; i++)
-            if (!held->all[i].is_matched && is_same(&held->all[i], cited_payment))
-                held->all[i].is_matched = cited_payment->is_matched = true;
+        for (size_t i = 0; i < recorded->n && !cited_payment->is_matched; i++)
+            if (!recorded->all[i].is_matched && is_same(&recorded->all[i], cited_payment))
+                recorded->all[i].is_matched = cited_payment->is_matched = true;
     }
 }
 
 /* --- reviewing the recorded repayments -------------------------------------------------------- */
 
-static int64_t claimed_amount_in_fen(const struct comparison_context *c, const char *element)
+static int64_t claimed_amount_in_fen(const struct complaint_comparison_context *c,
+                                     const char                                *element)
 {
     const int64_t sum =
         sum_numbered_fields_in_fen(json_object_get(c->filing_json, "elements"), element);
     return sum < 0 ? 0 : sum;
 }
 
-static void set_claimed_and_recalculated_sums(const struct comparison_context *c,
-                                              struct repayment_review         *out)
+static void set_claimed_and_recalculated_sums(const struct complaint_comparison_context *c,
+                                              struct repayment_review                   *out)
 {
     const int64_t itemised = claimed_amount_in_fen(c, "term_interest") +
                              claimed_amount_in_fen(c, "penalty_interest") +
@@ -145,10 +147,9 @@ static void set_claimed_and_recalculated_sums(const struct comparison_context *c
                                      money_fen(json_member_money(c->recalculated_claim, "costs")));
 }
 
-/* The review lists the periods in which repayments may have gone unrecorded. This extends them back
- * to the day after principal first fell due, so that a complaint cannot shorten them by pleading a
- * later date of default. */
-static void extend_record_gaps_back_to_first_due_date(
+/* Extends the periods in which repayments may have gone unrecorded back to the day after principal
+ * first fell due. Otherwise a plaintiff could shorten them by pleading a later date of default. */
+static void extend_unrecorded_periods_to_first_due_date(
     const json_t *claim, struct loan_records_completeness *completeness)
 {
     struct date first = {0};
@@ -162,17 +163,17 @@ static void extend_record_gaps_back_to_first_due_date(
                 first = dues[i];
     }
     if (first.year != 0)
-        extend_record_gaps_back_to_default_date(completeness,
-                                                date_of_days(date_to_days(first) + 1));
+        extend_unverified_period_to_default_date(completeness,
+                                                 date_of_days(date_to_days(first) + 1));
 }
 
-/* Classifies a repayment as counted in the complaint, omitted from it, or made after its cutoff
- * date. If the claimed sum equals the sum recalculated from all records, no repayment counts as
- * omitted, because an amendment may have changed the figures without a new calculation. Otherwise a
- * repayment is reported as omitted only if the evidence has every record that the plaintiff's
- * calculation cites. */
+/* Classifies a repayment as counted in the complaint, omitted from it, or made after the date up to
+ * which interest is claimed. A repayment is called omitted only if both hold:
+ * - The claimed sum is not confirmed by the court's recalculation from all records. (An amendment
+ * may have corrected the sum without a new calculation.)
+ * - All records that the plaintiff's calculation cites were filed as evidence. */
 static enum repayment_relation_to_claim classify_repayment_against_claim(
-    const struct comparison_context *c, const struct credited_repayment *payment,
+    const struct complaint_comparison_context *c, const struct credited_repayment *payment,
     int64_t cutoff_day, struct repayment_review *review)
 {
     const bool is_continuous = verdict_says_loan_records_have_no_gap(review->completeness.verdict);
@@ -186,7 +187,7 @@ static enum repayment_relation_to_claim classify_repayment_against_claim(
     return REPAYMENT_IN_COMPLAINT;
 }
 
-static void add_repayment_to_review(const struct comparison_context *c,
+static void add_repayment_to_review(const struct complaint_comparison_context *c,
                                     const struct credited_repayment *p, int64_t cutoff_day,
                                     struct repayment_review *out)
 {
@@ -202,13 +203,13 @@ static void add_repayment_to_review(const struct comparison_context *c,
     POOL_APPEND(&out->pool, out->repayments, &one);
 }
 
-/* Compares all repayments in the court's records with those that the complaint has counted.
- * Repayments are listed even if some of the loan's records are missing, so that a plaintiff gains
- * nothing by withholding records. The court's recalculation then ignores the repayments that the
- * complaint has not counted, and the judge decides on each. */
-static enum gz_err review_repayment_records(const struct comparison_context *c,
-                                            const struct suit_loan_records  *rows,
-                                            struct repayment_review         *out)
+/* Compares the repayments in the court's copy of the loan records with those that the complaint has
+ * counted. This is done even if some loan records are missing, so that withholding records gains a
+ * plaintiff nothing. In that case the uncounted repayments are not deducted automatically; the
+ * judge decides on each. */
+static enum gz_err review_repayment_records(const struct complaint_comparison_context *c,
+                                            const struct suit_loan_records            *rows,
+                                            struct repayment_review                   *out)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct credited_repayments          held = {0}, cited = {0};
@@ -219,16 +220,16 @@ static enum gz_err review_repayment_records(const struct comparison_context *c,
         input_date_decode(json_member_bytes(c->elements, "interest_until"), &last)
             ? date_to_days(last)
             : INT64_MAX;
-    extend_record_gaps_back_to_first_due_date(c->recalculated_claim, &out->completeness);
+    extend_unrecorded_periods_to_first_due_date(c->recalculated_claim, &out->completeness);
     set_claimed_and_recalculated_sums(c, out);
     TRY(list_repayments_that_reduce_debt(&rows->delivered_by_bank, &pool, &held, out));
     TRY(list_repayments_that_reduce_debt(&rows->in_evidence, &pool, &cited, NULL));
     add_corrected_repayments_to_review(out, &c->loan_records->counted.rows);
-    match_repayments_in_claim_to_full_records(&held, &cited, last_day, is_same_repayment_record);
-    match_repayments_in_claim_to_full_records(&held, &cited, last_day, has_same_date_and_amount);
+    pair_cited_with_recorded_repayments(&held, &cited, last_day, is_same_repayment_record);
+    pair_cited_with_recorded_repayments(&held, &cited, last_day, has_same_date_and_amount);
     POOL_EACH(p, held) add_repayment_to_review(c, p, last_day, out);
-    /* Unreadable records are reported only if the loan's sequence of records has no gap. A record
-     * that the bank withheld is unreadable too, but it is already reported as a gap. */
+    /* Report unreadable records only if no record of the loan is missing. Otherwise a record that
+     * the bank withheld would be reported twice: as missing and as unreadable. */
     out->has_unreadable &= verdict_says_loan_records_have_no_gap(out->completeness.verdict);
     return pool_check_for_failed_allocation(&out->pool);
 }
@@ -253,12 +254,12 @@ static enum gz_err write_repayment_check_message(const struct repayment_review *
     return buf_add_byte(out, 0);
 }
 
-enum gz_err comparison_check_repayments(const struct comparison_context *c,
-                                        const struct suit_loan_records  *rows)
+enum gz_err comparison_check_repayments(const struct complaint_comparison_context *c,
+                                        const struct suit_loan_records            *rows)
 {
-    DEFER(buf_fini) struct buf message = {0};
-    struct comparison_check    row = {.label = RECORDS_TITLE,
-                                      .json_pointer = "/elements/principal_paid"};
+    DEFER(buf_fini) struct buf        message = {0};
+    struct complaint_field_comparison row = {.label = RECORDS_TITLE,
+                                             .json_pointer = "/elements/principal_paid"};
     TRY(review_repayment_records(c, rows, c->review));
     TRY(write_repayment_check_message(c->review, &message));
     row.message = (const char *)message.p;

@@ -11,9 +11,9 @@ enum { WITH_SIZE = 256 };
 /* Writes a label for the evidence that a value was compared with, such as "借款合同，证据 4" (loan
  * contract, exhibit 4). The label says if the evidence was recorded late, because a record proves a
  * value only from the time of recording. */
-static void write_label_of_compared_evidence(const struct comparison_context *c,
-                                             const struct comparison_check   *row,
-                                             char                             out[WITH_SIZE])
+static void write_label_of_compared_evidence(const struct complaint_comparison_context *c,
+                                             const struct complaint_field_comparison   *row,
+                                             char out[WITH_SIZE])
 {
     (void)snprintf(out, WITH_SIZE, "%s", row->source_label == NULL ? "" : row->source_label);
     if (row->record == NULL) return;
@@ -26,8 +26,8 @@ static void write_label_of_compared_evidence(const struct comparison_context *c,
                    o->is_late ? "，存证明显延迟" : "");
 }
 
-enum gz_err comparison_append_check(const struct comparison_context *c,
-                                    const struct comparison_check   *row)
+enum gz_err comparison_append_check(const struct complaint_comparison_context *c,
+                                    const struct complaint_field_comparison   *row)
 {
     static const char *const result_texts[][3] = {
         [COMPARISON_UNCHECKED] = {"unchecked", "wait", "未从证据中读取到，未核对"},
@@ -55,8 +55,8 @@ enum gz_err comparison_append_check(const struct comparison_context *c,
     return json_append(c->checks, check);
 }
 
-bool comparison_record_is_for_sued_contract(const struct comparison_context *c,
-                                            const struct voucher_record     *r)
+bool comparison_record_is_for_sued_contract(const struct complaint_comparison_context *c,
+                                            const struct voucher_record               *r)
 {
     DEFER(buf_fini) struct buf contract_number = {0}, record_number = {0};
     const struct bytes number = proved_record_field(c->evidence, c->contract, "contract_no");
@@ -80,36 +80,37 @@ static const struct voucher_record *find_record_of_sued_contract(
     return voucher_find(&p->rows, "loan.contract", 0);
 }
 
-/* Returns whether the filed evidence includes every record that the plaintiff's claim calculation
- * cites. The calculation is recognised as the exhibit that cites the contract's record, since no
- * other exhibit does. */
-bool exhibits_include_all_records_cited_in_claim(const struct comparison_context *c)
+/* Whether the filed evidence includes every bank record that the plaintiff's calculation of the
+ * claim cites. That calculation is found as the only exhibit that cites the loan contract's
+ * record. */
+bool exhibits_include_all_records_cited_in_claim(const struct complaint_comparison_context *c)
 {
     return c->contract != NULL &&
            proved_record_find_evidence_source(c->evidence, c->contract)->has_all_cited_records;
 }
 
-void comparison_outcome_fini(struct comparison_outcome *c)
+void complaint_comparison_outcome_fini(struct complaint_comparison_outcome *c)
 {
     json_decref(c->checks);
     json_decref(c->recalculated_claim);
     repayment_review_fini(&c->repayment_review);
 }
 
-enum gz_err comparison_run_all_checks(const struct comparison_input *in,
-                                      struct comparison_outcome     *out)
+enum gz_err comparison_run_all_checks(const struct complaint_comparison_input *in,
+                                      struct complaint_comparison_outcome     *out)
 {
     const json_t      *elements = json_object_get(in->filing_json, "elements");
     const struct bytes number = bytes_str(json_member_str(elements, "contract_number"));
     TRY(json_assign_or_fail_if_null(&out->checks, json_array()));
-    struct comparison_context c = {.filing_json = in->filing_json,
-                                   .elements = elements,
-                                   .evidence = in->evidence,
-                                   .loan_records = in->loan_records,
-                                   .contract = find_record_of_sued_contract(in->evidence, number),
-                                   .recalculate = in->recalculate,
-                                   .checks = out->checks,
-                                   .review = &out->repayment_review};
+    struct complaint_comparison_context c = {.filing_json = in->filing_json,
+                                             .elements = elements,
+                                             .evidence = in->evidence,
+                                             .loan_records = in->loan_records,
+                                             .contract =
+                                                 find_record_of_sued_contract(in->evidence, number),
+                                             .recalculate = in->recalculate,
+                                             .checks = out->checks,
+                                             .review = &out->repayment_review};
     TRY(comparison_check_parties(&c));
     TRY(comparison_check_signers(&c));
     TRY(comparison_check_notice_delivery(&c));

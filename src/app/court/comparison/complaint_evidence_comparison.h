@@ -1,11 +1,11 @@
-/* Compares a complaint with the records that the court has verified. A check matches only if both
- * values were read; an undisclosed value is reported as unchecked. Results have the format of
- * filing_review_checklist.h, and their labels and messages never name a person. */
+/* Compares a complaint with the bank records that the court has verified. A value that the records
+ * do not disclose is reported as unchecked, never as matching. The results feed the clerk's
+ * checklist, and their labels and messages never name a person. */
 #pragma once
 #include "app/court/comparison/repayment_review.h"
 #include "app/court/records/sued_loan_records.h"
 
-struct comparison_context {
+struct complaint_comparison_context {
     const json_t                                    *filing_json, *elements;
     const struct bank_records_proved_by_evidence    *evidence;
     const struct sued_loan_records_and_completeness *loan_records;
@@ -30,7 +30,7 @@ enum comparison_verdict {
     COMPARISON_DIFFERS,
     COMPARISON_MATCHES
 };
-struct comparison_check {
+struct complaint_field_comparison {
     const char                  *label, *json_pointer, *reason;
     enum comparison_verdict      result;
     /* the text shown for this check; NULL: the default text for its verdict */
@@ -42,43 +42,42 @@ struct comparison_check {
     const char                  *source_label;
 };
 /* Whether the record carries the number of the contract being sued on, ignoring formatting. */
-bool        comparison_record_is_for_sued_contract(const struct comparison_context *c,
-                                                   const struct voucher_record     *r);
+bool comparison_record_is_for_sued_contract(const struct complaint_comparison_context *c,
+                                            const struct voucher_record               *r);
 /* Whether the evidence has every record that the plaintiff's calculation cites. */
-bool        exhibits_include_all_records_cited_in_claim(const struct comparison_context *c);
-enum gz_err comparison_append_check(const struct comparison_context *c,
-                                    const struct comparison_check   *check);
+bool exhibits_include_all_records_cited_in_claim(const struct complaint_comparison_context *c);
+enum gz_err comparison_append_check(const struct complaint_comparison_context *c,
+                                    const struct complaint_field_comparison   *check);
 
 /* Each of these functions compares one part of the complaint with the evidence, and appends its
  * results to c->checks. Call them in the order declared. */
-enum gz_err comparison_check_parties(const struct comparison_context *c);
-enum gz_err comparison_check_signers(const struct comparison_context *c);
-enum gz_err comparison_check_notice_delivery(const struct comparison_context *c);
-enum gz_err comparison_check_claim_amounts(struct comparison_context *c);
-enum gz_err comparison_check_contract_terms(const struct comparison_context *c);
+enum gz_err comparison_check_parties(const struct complaint_comparison_context *c);
+enum gz_err comparison_check_signers(const struct complaint_comparison_context *c);
+enum gz_err comparison_check_notice_delivery(const struct complaint_comparison_context *c);
+enum gz_err comparison_check_claim_amounts(struct complaint_comparison_context *c);
+enum gz_err comparison_check_contract_terms(const struct complaint_comparison_context *c);
 /* Checks whether the complaint has left out recorded repayments, and fills c->review. It runs as
  * the last step of comparison_check_claim_amounts. */
-enum gz_err comparison_check_repayments(const struct comparison_context *c,
-                                        const struct suit_loan_records  *rows);
+enum gz_err comparison_check_repayments(const struct complaint_comparison_context *c,
+                                        const struct suit_loan_records            *rows);
 
-struct comparison_input {
+struct complaint_comparison_input {
     const json_t *filing_json;
     const struct bank_records_proved_by_evidence
         *evidence; /* the verified records in the filed evidence */
     const struct sued_loan_records_and_completeness *loan_records;
     claim_recalculator                               recalculate;
 };
-struct comparison_outcome {
+struct complaint_comparison_outcome {
     json_t                 *checks;
-    /* The claim as the court has recalculated it. It comes from all records of the loan if their
-     * sequence has no gap, and otherwise from the filed evidence. NULL: the records do not
-     * suffice. */
+    /* The claim as the court has recalculated it, or NULL if the records do not suffice. The bank's
+     * full loan records are used if none is missing; otherwise only those filed as evidence. */
     json_t                 *recalculated_claim;
     struct repayment_review repayment_review;
 };
 /* Frees its contents. Use with DEFER. */
-void        comparison_outcome_fini(struct comparison_outcome *c);
+void        complaint_comparison_outcome_fini(struct complaint_comparison_outcome *c);
 /* Compares every part of the complaint with the verified records. *out starts as {0}, and borrows
  * nothing. */
-enum gz_err comparison_run_all_checks(const struct comparison_input *in,
-                                      struct comparison_outcome     *out);
+enum gz_err comparison_run_all_checks(const struct complaint_comparison_input *in,
+                                      struct complaint_comparison_outcome     *out);

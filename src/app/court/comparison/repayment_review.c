@@ -23,7 +23,7 @@ static int64_t overclaimed_amount_in_fen(const struct repayment_review *r)
 
 bool repayment_review_contradicts_complaint(const struct repayment_review *r)
 {
-    return record_check_verdict_counts_against_bank(r->completeness.verdict) || r->has_unreadable ||
+    return verdict_says_loan_records_are_faulty(r->completeness.verdict) || r->has_unreadable ||
            (r->has_unexplained && overclaimed_amount_in_fen(r) > 0) ||
            recorded_repayments_total(&r->repayments, REPAYMENT_OMITTED).n > 0;
 }
@@ -40,7 +40,8 @@ static enum gz_err append_repayment_total_of_one_kind(const struct repayment_rev
     return repayment_total_append_chinese_text(total, kind, out);
 }
 
-static enum gz_err append_claim_difference(const struct repayment_review *r, struct buf *out)
+static enum gz_err append_over_or_underclaimed_amount(const struct repayment_review *r,
+                                                      struct buf                    *out)
 {
     const int64_t more = overclaimed_amount_in_fen(r);
     if (more == 0) return GZ_OK;
@@ -56,11 +57,12 @@ enum gz_err repayment_review_describe_summary(const struct repayment_review *r, 
     TRY(loan_records_completeness_append_text(&r->completeness, out));
     if (r->has_unreadable) TRY(buf_add_str(out, "；有还款记录无法读取，未能重算"));
     TRY(append_repayment_total_of_one_kind(r, REPAYMENT_OMITTED, out));
-    TRY(append_claim_difference(r, out));
+    TRY(append_over_or_underclaimed_amount(r, out));
     return append_repayment_total_of_one_kind(r, REPAYMENT_LATER, out);
 }
 
-static enum gz_err append_uncovered_period(const struct period_without_records *p, struct buf *out)
+static enum gz_err append_period_without_records(const struct period_without_records *p,
+                                                 struct buf                          *out)
 {
     return buf_addf(out, "%s至%s（%d天）", date_in_chinese(p->from).text,
                     date_in_chinese(p->to).text, p->length_days);
@@ -70,7 +72,7 @@ enum gz_err repayment_review_describe_record_gaps(const struct repayment_review 
 {
     for (size_t i = 0; i < r->completeness.periods_n; i++) {
         if (i > 0) TRY(buf_add_str(out, "、"));
-        TRY(append_uncovered_period(&r->completeness.periods_without_records[i], out));
+        TRY(append_period_without_records(&r->completeness.periods_without_records[i], out));
     }
     return GZ_OK;
 }
@@ -95,7 +97,7 @@ enum gz_err repayment_review_describe_in_full(const struct repayment_review *r, 
     TRY(repayment_review_describe_summary(r, out));
     TRY(buf_add_all(out, "。", s->verdict == CHAIN_CONTRADICTED ? RESTORE_REMARK : "", "\n"));
     for (size_t i = 0; i < s->periods_n; i++) {
-        TRY(append_uncovered_period(&s->periods_without_records[i], out));
+        TRY(append_period_without_records(&s->periods_without_records[i], out));
         TRY(buf_add_str(out, "：" UNCOVERED_WORDS "。\n"));
     }
     TRY(describe_uncounted_repayments(r, out));
@@ -118,7 +120,7 @@ enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, s
 {
     const struct loan_records_completeness *s = &r->completeness;
     if (s->verdict == CHAIN_NONE) return buf_add_str(out, "原告提交的记录以外是否另有还款。\n");
-    if (record_check_verdict_counts_against_bank(s->verdict))
+    if (verdict_says_loan_records_are_faulty(s->verdict))
         TRY(buf_add_str(out, "已列出的还款是否就是原告存证的全部还款，是否已被冲正或更正。\n"));
     if (s->as_of.year != 0)
         TRY(buf_addf(out, "%s清点之后是否另有还款。\n", date_in_chinese(s->as_of).text));

@@ -24,7 +24,7 @@ struct repayment_review {
     /* True if, for some repayment, the evidence does not show whether the complaint has counted
      * it. */
     bool has_unexplained;
-    /* The days of the repayments that the bank has reversed or corrected, as first recorded. */
+    /* The original dates of the repayments that the bank later reversed or corrected. */
     struct {
         struct date *all;
         size_t       n;
@@ -38,10 +38,10 @@ struct repayment_review {
 };
 void repayment_review_fini(struct repayment_review *r); /* Frees its contents. Use with DEFER. */
 
-/* Whether the loan's records contradict the complaint. They do if the plaintiff's records have
- * failed the check for gaps, or if a repayment is omitted or unreadable. They also do if the
- * plaintiff claims more than the court recalculated, and the evidence does not show which
- * repayments were counted. */
+/* Whether the loan's records contradict the complaint. They do if:
+ * - the plaintiff's records fail the check for gaps,
+ * - a repayment is unreadable, or is omitted from the complaint, or
+ * - the claim exceeds the court's recalculation, and it is unclear which repayments it counts. */
 bool repayment_review_contradicts_complaint(const struct repayment_review *r);
 
 /* Appends a sentence with the review's result, the total of the repayments that the complaint

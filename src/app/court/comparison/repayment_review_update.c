@@ -18,21 +18,21 @@
 
 enum { NOTE_TRIES = 3 };
 
-struct repayment_review_update {
-    struct court_staff_context desk;
-    struct filing_row          suit;
-    struct decoded_suit        decoded;
-    struct suit_comparison     comparison;
-    json_t                    *review_json;
+struct repayment_review_update_context {
+    struct court_staff_context             desk;
+    struct filing_row                      suit;
+    struct decoded_suit                    decoded;
+    struct suit_evidence_comparison_result comparison;
+    json_t                                *review_json;
     /* The new docket entry's text and report; empty if no entry is added */
-    struct buf                 summary, report;
-    struct staged_files        staged;
-    struct court_file          file;
+    struct buf                             summary, report;
+    struct staged_files                    staged;
+    struct court_file                      file;
     /* How many times loan records had been submitted for this suit when the review began. */
-    int64_t                    submissions_n;
+    int64_t                                submissions_n;
 };
 
-static void repayment_review_update_fini(struct repayment_review_update *n)
+static void repayment_review_context_fini(struct repayment_review_update_context *n)
 {
     staged_files_fini(&n->staged);
     buf_fini(&n->report);
@@ -43,8 +43,8 @@ static void repayment_review_update_fini(struct repayment_review_update *n)
     filing_row_fini(&n->suit);
 }
 
-static enum gz_err load_suit_for_repayment_review(struct repayment_review_update *n,
-                                                  int64_t                         suit_id)
+static enum gz_err load_suit_for_repayment_review(struct repayment_review_update_context *n,
+                                                  int64_t                                 suit_id)
 {
     TRY(filing_row_get_by_id(n->desk.db, suit_id, &n->suit));
     return decoded_suit_init(&n->decoded, &n->desk, &n->suit);
@@ -60,10 +60,10 @@ static bool have_same_json_field(const json_t *a, const json_t *b, const char *m
     return json_equal(json_object_get(a, member), json_object_get(b, member));
 }
 
-/* Whether the review lists other repayments than the stored one. The list is cut off at
- * RECORDS_LISTED_MAX. If it is that long, the summaries are compared too, because their totals
- * include the repayments that were cut off. */
-static bool repayment_list_differs_from_stored(const struct repayment_review_update *n)
+/* Whether the new repayment review lists different repayments from the stored review. A list is cut
+ * off at RECORDS_LISTED_MAX entries; for such a list the totals in the summaries are compared
+ * too. */
+static bool repayment_list_differs_from_stored(const struct repayment_review_update_context *n)
 {
     const json_t *old = stored_repayment_review_json(n->decoded.status.stored);
     const size_t  listed_n = json_array_size(json_object_get(n->review_json, "repayments"));
@@ -75,8 +75,8 @@ static bool repayment_list_differs_from_stored(const struct repayment_review_upd
 
 /* --- writing the report on the repayment review ----------------------------------------------- */
 
-static enum gz_err write_repayment_review_report(const struct repayment_review_update *n,
-                                                 struct buf                           *out)
+static enum gz_err write_repayment_review_report(const struct repayment_review_update_context *n,
+                                                 struct buf                                   *out)
 {
     const struct repayment_review *review = &n->comparison.outcome.repayment_review;
     char                           at[TIME_TEXT_SIZE];
@@ -91,7 +91,7 @@ static enum gz_err write_repayment_review_report(const struct repayment_review_u
     return buf_add_str(out, "本报告由系统核验生成，双方所见相同；不构成法官的认定。\n");
 }
 
-static enum gz_err prepare_repayment_review_docket_entry(struct repayment_review_update *n)
+static enum gz_err prepare_repayment_review_docket_entry(struct repayment_review_update_context *n)
 {
     const struct repayment_review *review = &n->comparison.outcome.repayment_review;
     TRY(repayment_review_describe_summary(review, &n->summary));
@@ -105,10 +105,10 @@ static enum gz_err prepare_repayment_review_docket_entry(struct repayment_review
 
 /* --- storing the repayment review ------------------------------------------------------------- */
 
-/* Puts the new repayment review into the suit's status. Staff who have the suit open must reload it
- * only if the review could affect their decision: the overclaimed amount has changed, or there is a
- * new contradiction with the complaint. */
-static enum gz_err put_review_in_suit_status(const struct repayment_review_update *n,
+/* Puts the new review of the loan's repayments into the suit's status. Staff who have the suit open
+ * are made to reload it only if the overclaimed amount has changed, or the records newly contradict
+ * the complaint. */
+static enum gz_err put_review_in_suit_status(const struct repayment_review_update_context *n,
                                              struct filing_row *suit, json_t *status)
 {
     const struct court_staff_context *d = &n->desk;
@@ -136,19 +136,20 @@ static enum gz_err put_review_in_suit_status(const struct repayment_review_updat
 
 /* Stores the suit's status with the new repayment review. A suit in a batch for bulk acceptance
  * stays in it, unless its new comparison with the evidence needs a clerk's attention. */
-static enum gz_err store_suit_status_with_review(const struct repayment_review_update *n,
+static enum gz_err store_suit_status_with_review(const struct repayment_review_update_context *n,
                                                  struct filing_row *suit, json_t *status)
 {
     const uint64_t place = suit->change_number;
     TRY(put_review_in_suit_status(n, suit, status));
     TRY(filing_row_update(n->desk.db, suit));
-    TRY(acceptance_batch_update_suit_version(n->desk.db, suit->id, place, suit->change_number));
+    TRY(acceptance_batch_set_suit_change_number(n->desk.db, suit->id, place, suit->change_number));
     return status_webhook_enqueue_for_filing(n->desk.db, suit, n->desk.now);
 }
 
 /* Stores the review in one transaction. Returns GZ_BUSY if the complaint, the submitted loan
  * records or the stored review have changed since the review began. */
-static enum gz_err store_repayment_review(struct repayment_review_update *n, bool is_changed)
+static enum gz_err store_repayment_review(struct repayment_review_update_context *n,
+                                          bool                                    is_changed)
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     const json_t                            *read = n->decoded.status.stored;
@@ -160,7 +161,7 @@ static enum gz_err store_repayment_review(struct repayment_review_update *n, boo
     DEFER(json_unref) json_t *status = filing_status_load(&suit);
     if (status == NULL) return GZ_CORRUPT;
     if (parts_n != n->submissions_n ||
-        suit_comparison_version(status) != suit_comparison_version(read) ||
+        count_entries_affecting_comparison(status) != count_entries_affecting_comparison(read) ||
         (stored_repayment_review_json(status) != NULL &&
          !have_same_json_field(status, read, "records")))
         return GZ_BUSY;
@@ -177,8 +178,8 @@ static enum gz_err store_repayment_review(struct repayment_review_update *n, boo
 static enum gz_err try_updating_repayment_review(const struct court *c, struct db *db,
                                                  int64_t suit_id)
 {
-    DEFER(repayment_review_update_fini)
-    struct repayment_review_update n = {.desk = {c, db, .now = clock_now()}};
+    DEFER(repayment_review_context_fini)
+    struct repayment_review_update_context n = {.desk = {c, db, .now = clock_now()}};
     TRY(loan_evidence_batch_count(db, suit_id, &n.submissions_n));
     TRY(load_suit_for_repayment_review(&n, suit_id));
     TRY(suit_comparison_compute(&n.decoded, &n.comparison));
@@ -217,7 +218,7 @@ static bool is_amended_since_last_review(const json_t *status)
 /* A cheap test of whether the repayment review may be outdated. It compares only the coverage and
  * count of the loan's records, so that most suits skip the full review, which verifies all evidence
  * again. */
-static enum gz_err may_review_be_outdated(const struct decoded_suit *c, bool *out)
+static enum gz_err is_repayment_review_possibly_stale(const struct decoded_suit *c, bool *out)
 {
     DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
     DEFER(buf_fini) struct buf                                         completeness_text = {0};
@@ -235,8 +236,8 @@ static enum gz_err recheck_suit_repayment_review(const struct court *c, struct d
                                                  int64_t                        suit_id,
                                                  enum repayment_recheck_trigger cause)
 {
-    DEFER(repayment_review_update_fini)
-    struct repayment_review_update         n = {.desk = {c, db, .now = clock_now()}};
+    DEFER(repayment_review_context_fini)
+    struct repayment_review_update_context n = {.desk = {c, db, .now = clock_now()}};
     struct loan_records_completeness_check watch;
     const enum gz_err e = get_whether_suit_has_all_loan_records(db, suit_id, &watch);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
@@ -248,9 +249,8 @@ static enum gz_err recheck_suit_repayment_review(const struct court *c, struct d
         return GZ_OK;
     TRY(decoded_suit_init(&n.decoded, &n.desk, &n.suit));
     bool is_due = cause == AFTER_CHANGE && is_amended_since_last_review(n.decoded.status.stored);
-    if (is_due)
-        TRY(loan_records_store_those_filed_as_evidence(&n.desk, &n.suit, &n.decoded.filing));
-    else TRY(may_review_be_outdated(&n.decoded, &is_due));
+    if (is_due) TRY(loan_records_save_entries_from_evidence(&n.desk, &n.suit, &n.decoded.filing));
+    else TRY(is_repayment_review_possibly_stale(&n.decoded, &is_due));
     return is_due ? repayment_review_update_suit(c, db, suit_id) : GZ_OK;
 }
 
@@ -258,15 +258,15 @@ static enum gz_err recheck_suit_repayment_review(const struct court *c, struct d
  * run starts each day, and whenever a correction record appears on the chain. The current run
  * finishes first, so that frequent corrections cannot starve the last suits. */
 static enum gz_err next_suit_in_daily_repayment_recheck(const struct court *c, struct db *db,
-                                                        struct repayment_review_cursor *f)
+                                                        struct repayment_recheck_job_progress *f)
 {
     const int64_t day = date_to_days(date_in_beijing(clock_now()));
     const size_t  corrections = log_corrections_count(c->records->log);
     enum gz_err   e =
         f->is_sweeping ? next_suit_id_with_loan_records(db, &f->last_swept_suit_id) : GZ_MISSING;
     if (e == GZ_MISSING && (day != f->sweep_day || corrections != f->corrections_n)) {
-        *f = (struct repayment_review_cursor){f->change_position, .sweep_day = day,
-                                              .corrections_n = corrections};
+        *f = (struct repayment_recheck_job_progress){f->change_position, .sweep_day = day,
+                                                     .corrections_n = corrections};
         e = next_suit_id_with_loan_records(db, &f->last_swept_suit_id);
     }
     f->is_sweeping = e != GZ_MISSING;
@@ -276,11 +276,11 @@ static enum gz_err next_suit_in_daily_repayment_recheck(const struct court *c, s
 /* If a suit's repayment review fails, the suit is skipped until it changes again or the next
  * background sweep over all suits reaches it. */
 enum gz_err repayment_review_update_next_suit(const struct court *c, struct db *db,
-                                              struct repayment_review_cursor *f)
+                                              struct repayment_recheck_job_progress *f)
 {
-    struct repayment_review_cursor next = *f;
-    int64_t                        suit_id = 0;
-    enum gz_err e = next_suit_changed_after_change_number(db, &next.change_position, &suit_id);
+    struct repayment_recheck_job_progress next = *f;
+    int64_t                               suit_id = 0;
+    enum gz_err e = next_changed_suit_id(db, &next.change_position, &suit_id);
     const enum repayment_recheck_trigger cause = e == GZ_MISSING ? IN_SWEEP : AFTER_CHANGE;
     if (cause == IN_SWEEP) e = next_suit_in_daily_repayment_recheck(c, db, &next);
     if (e == GZ_MISSING) *f = next;

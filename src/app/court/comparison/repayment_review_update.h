@@ -14,9 +14,10 @@ enum gz_err repayment_review_update_suit(const struct court *c, struct db *db, i
 /* The progress of the background job that repeats each suit's repayment review. A review becomes
  * outdated when a defendant submits an evidence certificate, the complaint is amended, a day
  * passes, or a record on the chain is corrected. Initialise with {0}. */
-struct repayment_review_cursor {
-    uint64_t change_position; /* suits changed up to this position in the change feed are done */
-    /* The ID of the last suit handled in the current sweep over all reviewed suits */
+struct repayment_recheck_job_progress {
+    /* The review has handled all changes of suits up to this change number */
+    uint64_t change_position;
+    /* The ID of the last suit handled in the current periodic recheck of all suits */
     int64_t  last_swept_suit_id;
     /* The day on which the background job began its current recheck of all suits. corrections_n is
      * the number of correction records that were on the chain then. */
@@ -27,4 +28,4 @@ struct repayment_review_cursor {
 /* Picks the next suit that has changed or is due for its daily recheck, and repeats its repayment
  * review if that may be outdated. GZ_MISSING: no suit is left for now. */
 enum gz_err repayment_review_update_next_suit(const struct court *c, struct db *db,
-                                              struct repayment_review_cursor *f);
+                                              struct repayment_recheck_job_progress *f);

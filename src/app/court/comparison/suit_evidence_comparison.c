@@ -28,9 +28,9 @@ bool docket_entry_affects_evidence_comparison(const json_t *entry)
     return json_member_is(entry, "result", "amendment"); /* a ruling on an amendment */
 }
 
-/* Returns the version of a suit's comparison with its evidence: the number of docket entries that
- * can change that comparison. */
-int64_t suit_comparison_version(const json_t *status)
+/* Counts the docket entries that can change the result of comparing the complaint with its
+ * evidence. A stored result is outdated if this count has changed. */
+int64_t count_entries_affecting_comparison(const json_t *status)
 {
     int64_t n = 0;
     JSON_EACH(entry, json_object_get(status, "docket"))
@@ -74,7 +74,7 @@ static enum gz_err write_flagged_checks(const json_t *checks, struct buf *out)
 {
     DEFER(json_unref) json_t *open = json_array();
     JSON_EACH(c, checks)
-        if (complaint_vs_evidence_check_has_warning(c))
+        if (evidence_comparison_needs_attention(c))
             (void)json_array_append_new(
                 open,
                 json_pack("{s:s, s:s, s:s, s:s}", "what", json_member_str(c, "what"), "tone",
@@ -84,20 +84,20 @@ static enum gz_err write_flagged_checks(const json_t *checks, struct buf *out)
 }
 
 enum gz_err suit_comparison_store(struct db *db, int64_t suit_id, const json_t *status,
-                                  const struct suit_comparison *s)
+                                  const struct suit_evidence_comparison_result *s)
 {
     DEFER(buf_fini) struct buf open = {0};
     TRY(write_flagged_checks(s->outcome.checks, &open));
-    const struct suit_evidence_comparison_row now = {suit_id, suit_comparison_version(status),
-                                                     buf_bytes(&open)};
+    const struct suit_evidence_comparison_row now = {
+        suit_id, count_entries_affecting_comparison(status), buf_bytes(&open)};
     return suit_evidence_comparison_store(db, &now, buf_bytes(&s->loan_number_hashes));
 }
 
-/* Stores the comparison for lists to use. The commit does not wait for a disk sync, since the
- * comparison can be recomputed. A newer comparison that was stored meanwhile, after new loan
- * records arrived, is kept. GZ_BUSY: some evidence is not verified yet, so nothing is stored. */
-static enum gz_err store_evidence_comparison_for_lists(const struct decoded_suit    *c,
-                                                       const struct suit_comparison *s)
+/* Stores the result of comparing the complaint with its evidence, for display in lists. Does not
+ * overwrite a newer result. The commit does not wait for a disk sync, since the result can be
+ * recomputed. GZ_BUSY: some evidence is not verified yet, so nothing is stored. */
+static enum gz_err store_evidence_comparison_for_lists(
+    const struct decoded_suit *c, const struct suit_evidence_comparison_result *s)
 {
     DEFER(db_rollback) struct db            *begun = NULL;
     DEFER(buf_fini) struct buf               open = {0}, kept = {0};
@@ -106,8 +106,8 @@ static enum gz_err store_evidence_comparison_for_lists(const struct decoded_suit
     const json_t                            *read = c->status.stored;
     if (s->has_unverified_evidence) return GZ_BUSY;
     TRY(write_flagged_checks(s->outcome.checks, &open));
-    if (suit_evidence_get_discrepancies(db, c->suit->id, suit_comparison_version(read), &kept) ==
-            GZ_OK &&
+    if (suit_evidence_get_discrepancies(db, c->suit->id, count_entries_affecting_comparison(read),
+                                        &kept) == GZ_OK &&
         bytes_eq(buf_bytes(&kept), buf_bytes(&open)))
         return GZ_OK;
     TRY(db_begin_early(db));
@@ -123,8 +123,8 @@ static enum gz_err store_evidence_comparison_for_lists(const struct decoded_suit
 
 /* --- searching for duplicate suits ------------------------------------------------------------ */
 
-static enum gz_err add_duplicate_suit_check(json_t *checks, const char *result, const char *tone,
-                                            const char *message)
+static enum gz_err add_result_of_duplicate_suit_search(json_t *checks, const char *result,
+                                                       const char *tone, const char *message)
 {
     const bool matches = strcmp(result, "matches") == 0;
     json_t    *check =
@@ -150,8 +150,8 @@ static enum gz_err check_earlier_or_later_duplicate_suit(const struct court_staf
                    direction == DUPLICATE_EARLIER ? "此前已" : "此后另",
                    is_same_court ? "" : "在法院 ", is_same_court ? twin.reference : twin.court);
     return direction == DUPLICATE_EARLIER && json_member_str(s->filing_json, "earlier_suit")[0] == 0
-               ? add_duplicate_suit_check(checks, "differs", "bad", message)
-               : add_duplicate_suit_check(checks, "unchecked", "wait", message);
+               ? add_result_of_duplicate_suit_search(checks, "differs", "bad", message)
+               : add_result_of_duplicate_suit_search(checks, "unchecked", "wait", message);
 }
 
 static enum gz_err check_duplicate_suits(const struct court_staff_context *d,
@@ -166,23 +166,24 @@ static enum gz_err check_duplicate_suits(const struct court_staff_context *d,
                          duplicate */
     TRY(explain_inconclusive_duplicate_suit_check(d->db, s->row->id, &doubt));
     if (doubt == DUPLICATE_DOUBT_NONE)
-        return add_duplicate_suit_check(checks, "matches", "ok", "全省平台未发现");
-    return add_duplicate_suit_check(checks, "unchecked", "wait",
-                                    doubt == DUPLICATE_DOUBT_THIS_SUIT
-                                        ? "未读取到证据中的合同编号或当事人证件号码，未核对"
-                                        : "相同当事人另有一案，无法从其证据判断是否为同一份合同");
+        return add_result_of_duplicate_suit_search(checks, "matches", "ok", "全省平台未发现");
+    return add_result_of_duplicate_suit_search(
+        checks, "unchecked", "wait",
+        doubt == DUPLICATE_DOUBT_THIS_SUIT
+            ? "未读取到证据中的合同编号或当事人证件号码，未核对"
+            : "相同当事人另有一案，无法从其证据判断是否为同一份合同");
 }
 
-void suit_comparison_fini(struct suit_comparison *s)
+void suit_comparison_fini(struct suit_evidence_comparison_result *s)
 {
     json_decref(s->evidence);
     buf_fini(&s->loan_number_hashes);
-    comparison_outcome_fini(&s->outcome);
+    complaint_comparison_outcome_fini(&s->outcome);
 }
 
 static enum gz_err compare_with_loan_records(
     const struct decoded_suit *c, const struct sued_loan_records_and_completeness *records,
-    struct suit_comparison *out)
+    struct suit_evidence_comparison_result *out)
 {
     DEFER(proved_records_fini) struct bank_records_proved_by_evidence proved = {0};
     DEFER(json_unref) json_t *line = filing_without_dropped_parties(c->filing.stored);
@@ -194,10 +195,12 @@ static enum gz_err compare_with_loan_records(
     TRY(proved_records_from_evidence(out->evidence, &proved));
     TRY(hash_loan_numbers(court, &proved, &out->loan_number_hashes));
     return comparison_run_all_checks(
-        &(struct comparison_input){line, &proved, records, court->recalculate}, &out->outcome);
+        &(struct complaint_comparison_input){line, &proved, records, court->recalculate},
+        &out->outcome);
 }
 
-enum gz_err suit_comparison_compute(const struct decoded_suit *c, struct suit_comparison *out)
+enum gz_err suit_comparison_compute(const struct decoded_suit              *c,
+                                    struct suit_evidence_comparison_result *out)
 {
     DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
     TRY(loan_records_read(c->desk, c->suit, &c->filing, &held));
@@ -206,8 +209,8 @@ enum gz_err suit_comparison_compute(const struct decoded_suit *c, struct suit_co
 
 /* A failure to store the comparison is ignored, so that the clerk can open the suit even if the
  * disk is full. The search for duplicate suits is then skipped. */
-enum gz_err suit_comparison_compute_and_store(const struct decoded_suit *c,
-                                              struct suit_comparison    *out)
+enum gz_err suit_comparison_compute_and_store(const struct decoded_suit              *c,
+                                              struct suit_evidence_comparison_result *out)
 {
     const struct suit_to_compare suit = {c->suit, c->status.stored, c->filing.stored};
     TRY(suit_comparison_compute(c, out));
@@ -219,7 +222,7 @@ enum gz_err suit_compute_repayment_review(const struct decoded_suit *c,
                                           struct repayment_review   *out)
 {
     DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
-    DEFER(suit_comparison_fini) struct suit_comparison                 s = {0};
+    DEFER(suit_comparison_fini) struct suit_evidence_comparison_result s = {0};
     TRY(loan_records_read(c->desk, c->suit, &c->filing, &held));
     if (held.completeness.verdict == CHAIN_NONE) return GZ_OK;
     TRY(compare_with_loan_records(c, &held, &s));
@@ -240,8 +243,8 @@ enum gz_err suit_comparison_read_cached(const struct court_staff_context *d,
 {
     DEFER(buf_fini) struct buf text = {0};
 
-    enum gz_err e = suit_evidence_get_discrepancies(d->db, s->row->id,
-                                                    suit_comparison_version(s->status), &text);
+    enum gz_err e = suit_evidence_get_discrepancies(
+        d->db, s->row->id, count_entries_affecting_comparison(s->status), &text);
     *out = NULL;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     *out = json_parse(buf_bytes(&text));
@@ -253,26 +256,26 @@ enum gz_err suit_comparison_read_cached(const struct court_staff_context *d,
 static enum gz_err compare_suit_with_evidence_if_changed(const struct court_staff_context *d,
                                                          const struct filing_row          *f)
 {
-    DEFER(json_unref) json_t                          *status = filing_status_load(f);
-    DEFER(decoded_suit_fini) struct decoded_suit       c = {0};
-    DEFER(suit_comparison_fini) struct suit_comparison s = {0};
-    DEFER(buf_fini) struct buf                         kept = {0};
-    const enum gz_err                                  e =
-        suit_evidence_get_discrepancies(d->db, f->id, suit_comparison_version(status), &kept);
+    DEFER(json_unref) json_t                    *status = filing_status_load(f);
+    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
+    DEFER(suit_comparison_fini) struct suit_evidence_comparison_result s = {0};
+    DEFER(buf_fini) struct buf                                         kept = {0};
+    const enum gz_err e = suit_evidence_get_discrepancies(
+        d->db, f->id, count_entries_affecting_comparison(status), &kept);
     if (e != GZ_MISSING) return e;
     TRY(decoded_suit_init(&c, d, f));
     return suit_comparison_compute_and_store(&c, &s);
 }
 
 /* A suit whose comparison fails is skipped, and the list shows it as not compared. */
-enum gz_err suit_compare_next_changed_with_evidence(const struct court *c, struct db *db,
-                                                    uint64_t *change_position)
+enum gz_err compare_next_changed_suit_to_evidence(const struct court *c, struct db *db,
+                                                  uint64_t *change_position)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     const struct court_staff_context         d = {.court = c, .db = db, .now = clock_now()};
     int64_t                                  id = 0;
     uint64_t                                 next = *change_position;
-    TRY(next_suit_changed_after_change_number(db, &next, &id));
+    TRY(next_changed_suit_id(db, &next, &id));
     enum gz_err e = filing_row_get_by_id(db, id, &f);
     if (e == GZ_OK) e = compare_suit_with_evidence_if_changed(&d, &f);
     if (outage_explains(e) || outage_is_on() || object_store_trouble() != NULL) return GZ_BUSY;

@@ -5,39 +5,41 @@
 #include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/filing/decoded_suit.h"
 
-struct suit_comparison {
+struct suit_evidence_comparison_result {
     /* The verification result and disclosed values of each item of evidence
      * (verify_filed_evidence.h). */
     json_t *evidence;
     struct buf
         loan_number_hashes; /* keyed hashes of the contract and loan note numbers in the evidence */
-    struct comparison_outcome outcome;
-    bool                      has_unverified_evidence; /* some evidence is not verified yet */
+    struct complaint_comparison_outcome outcome;
+    bool has_unverified_evidence; /* some evidence is not verified yet */
 };
 /* Frees its contents. Use with DEFER. */
-void        suit_comparison_fini(struct suit_comparison *s);
+void        suit_comparison_fini(struct suit_evidence_comparison_result *s);
 /* Verifies the suit's evidence again and compares the complaint with it. Stores nothing. *out
  * starts as {0}. */
-enum gz_err suit_comparison_compute(const struct decoded_suit *c, struct suit_comparison *out);
+enum gz_err suit_comparison_compute(const struct decoded_suit              *c,
+                                    struct suit_evidence_comparison_result *out);
 /* Compares the complaint with the evidence, stores the checks that need attention, and adds a check
  * for duplicate suits. */
-enum gz_err suit_comparison_compute_and_store(const struct decoded_suit *c,
-                                              struct suit_comparison    *out);
-/* Stores the results of the comparison with the evidence that need a clerk's attention. Their
- * version is derived from the suit's `status`. Call inside a transaction. */
+enum gz_err suit_comparison_compute_and_store(const struct decoded_suit              *c,
+                                              struct suit_evidence_comparison_result *out);
+/* Stores those results of comparing the complaint with its evidence that need a clerk's attention.
+ * A counter derived from `status` is stored too, to tell later whether they are outdated. Call
+ * inside a transaction. */
 enum gz_err suit_comparison_store(struct db *db, int64_t suit_id, const json_t *status,
-                                  const struct suit_comparison *s);
-/* Reviews whether the loan's full records agree with the complaint. This costs only one query if
- * the plaintiff has not submitted them. *out starts as {0}. suit_repayment_review_json returns the
- * same review as JSON. */
+                                  const struct suit_evidence_comparison_result *s);
+/* Checks whether the complaint has counted all repayments in the loan's full records. Returns
+ * quickly if the plaintiff has not submitted those records. *out starts as {0}.
+ * suit_repayment_review_json gives the same result as JSON. */
 enum gz_err suit_compute_repayment_review(const struct decoded_suit *c,
                                           struct repayment_review   *out);
 enum gz_err suit_repayment_review_json(const struct decoded_suit *c, json_t **out);
 
 /* Whether this docket entry may change the result of comparing the suit with its evidence.
- * suit_comparison_version counts such entries in a status. */
+ * count_entries_affecting_comparison counts such entries in a status. */
 bool    docket_entry_affects_evidence_comparison(const json_t *entry);
-int64_t suit_comparison_version(const json_t *status);
+int64_t count_entries_affecting_comparison(const json_t *status);
 
 struct suit_to_compare {
     const struct filing_row *row;
@@ -50,5 +52,5 @@ enum gz_err suit_comparison_read_cached(const struct court_staff_context *d,
                                         const struct suit_to_compare *s, json_t **out);
 /* Takes the next suit that changed after *change_position, compares it with its evidence if
  * necessary, and advances *change_position. GZ_MISSING: no suit is left. */
-enum gz_err suit_compare_next_changed_with_evidence(const struct court *c, struct db *db,
-                                                    uint64_t *change_position);
+enum gz_err compare_next_changed_suit_to_evidence(const struct court *c, struct db *db,
+                                                  uint64_t *change_position);

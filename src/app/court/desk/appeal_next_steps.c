@@ -14,9 +14,9 @@ static bool awaits_appeal_service(const struct appeal_status       *s,
            (s->sent_up != NULL && docket_entry_precedes(s->sent_up, p->responds_to));
 }
 
-/* Whether the case system has reported the decision as final after the docket entry `since`. The
- * platform strikes out such a report (defendant_appeal.h), but it still matters, because it may
- * mean that the appeal was withdrawn. */
+/* Whether the court's case system has reported, after the docket entry `since`, that the decision
+ * is final. Reports that the platform has struck out count too, because they may mean that the
+ * appeal was withdrawn. */
 static bool was_decision_reported_final_after(const struct docket       *d,
                                               const struct docket_entry *since)
 {

@@ -73,9 +73,9 @@ const struct statement_of_defence *dispute_defendant_answer(const struct case_di
 /* Whether the complaint was amended after the defendant answered it. */
 bool                dispute_answer_predates_amendment(const struct case_dispute   *c,
                                                       const struct case_defendant *d);
-/* Returns the defendant's position on the issue. On a topic such as the interest rate, he counts as
- * agreeing only if he admits all of the current complaint's rows on it, in person or through an
- * agent with special powers. */
+/* Returns whether the defendant agrees with the issue, objects or is silent. To agree on a topic
+ * such as the interest rate, he must admit every allegation about it, in person or through an agent
+ * with special powers. */
 enum defence_stance dispute_defendant_stance(const struct case_dispute   *c,
                                              const struct disputed_issue *issue,
                                              const struct case_defendant *d);

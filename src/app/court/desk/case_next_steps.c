@@ -274,7 +274,7 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
     TRY(add_settlement_task_for_judge(&r));
     if (state == COURT_ACCEPTED || state == COURT_CONCLUDED)
         add_tasks_for_current_stage_of_case(&r);
-    if (case_operative_part_is_due(c))
+    if (case_operative_part_needs_confirming(c))
         next_steps_add(r.steps, NEXT_JUDGE, NO_DAY, "已裁判，判项待确认");
     appeal_add_next_steps(c, out);
     add_domicile_check_tasks(&r);

@@ -25,7 +25,8 @@ enum hearing_stage hearing_stage_of_case(const struct decoded_suit *c)
     const struct docket_entry        *hearing = docket_find_last_dated_hearing(&progress->docket);
     if (progress->state > COURT_CONCLUDED) return HEARING_STAGE_NONE;
     if (docket_find_current_judgment(&progress->docket) != NULL)
-        return case_operative_part_is_due(c) || c->case_status.finality.stage == FINALITY_UNSERVED
+        return case_operative_part_needs_confirming(c) ||
+                       c->case_status.finality.stage == FINALITY_UNSERVED
                    ? HEARING_STAGE_JUDGED
                    : HEARING_STAGE_DONE;
     if (progress->state != COURT_ACCEPTED || progress->decision != NULL || hearing == NULL)

@@ -3,8 +3,8 @@
 #include "app/court/desk/judgment_award_calculation.h"
 #include "store/court/loan_evidence_batches_held_by_court.h"
 
-static enum gz_err deduct_recorded_repayments(const struct case_award *a, int32_t last_day,
-                                              struct remaining_claim *out)
+static enum gz_err deduct_recorded_repayments(const struct case_award_calculation *a,
+                                              int32_t last_day, struct remaining_claim *out)
 {
     DEFER(recalculated_claim_fini) struct recalculated_claim rest = {0};
     struct judge_findings_of_fact                            facts = {0};
@@ -34,8 +34,8 @@ static enum gz_err deduct_recorded_repayments(const struct case_award *a, int32_
 enum gz_err remaining_claim_calculate(const struct decoded_suit *c, int32_t last_day,
                                       struct remaining_claim *out)
 {
-    DEFER(dispute_fini) struct case_dispute  contest = {0};
-    DEFER(case_award_fini) struct case_award award = {0};
+    DEFER(dispute_fini) struct case_dispute              contest = {0};
+    DEFER(case_award_fini) struct case_award_calculation award = {0};
     *out = (struct remaining_claim){0};
     const enum gz_err e = get_whether_suit_has_all_loan_records(
         c->desk->db, c->suit->id, &(struct loan_records_completeness_check){0});

@@ -1,6 +1,6 @@
-/* The clerk's task "import into the case system" (导入办案系统). A case has it while one of its
- * files was refused by the case system or must be imported by hand. The task can outlast the case
- * and changes independently of the suit's row, so case_next_steps.h does not list it. */
+/* Reminds the clerk to import a case's files into the court's case system by hand, for example when
+ * that system has refused one. The reminder is separate from the case's other next steps, because
+ * it can outlast the case and changes independently of it. */
 #pragma once
 #include "app/court/court_staff_context.h"
 

@@ -161,11 +161,12 @@ static struct bytes party_detail_text(struct memory_pool *pool, const struct fil
 
 /* Extracts the details of a sole trader's operator from the party's entity type, which has the form
  * 个体工商户（经营者：张三，男，…）, meaning "sole trader (operator: Zhang San, male, …)". */
-static struct bytes find_sole_trader_operator(struct bytes type)
+static struct bytes find_sole_trader_operator(struct bytes entity_type)
 {
     const struct bytes prefix = BYTES_LIT("个体工商户（经营者：");
-    if (!bytes_starts(type, prefix) || !ends_with(type, "）")) return (struct bytes){0};
-    return bytes_slice(type, prefix.n, type.n - strlen("）"));
+    if (!bytes_starts(entity_type, prefix) || !ends_with(entity_type, "）"))
+        return (struct bytes){0};
+    return bytes_slice(entity_type, prefix.n, entity_type.n - strlen("）"));
 }
 
 static bool is_not_legal_person(const struct drafted_party *p, struct bytes type)

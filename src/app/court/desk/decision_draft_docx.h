@@ -1,6 +1,6 @@
-/* The parts that the drafts of a judgment and of a mediation statement (调解书) share: the court,
- * the parties with their agents, the procedure and the signatures. data/forms/decision-texts.txt
- * has their wording and lists their names. */
+/* Writes the parts that a draft judgment and a draft mediation statement (调解书) have in common:
+ * court, parties and agents, procedure and signatures. Their wording is in
+ * data/forms/decision-texts.txt. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 #include "litigation/court_document_rows.h"
@@ -20,8 +20,8 @@ struct decision_draft {
 enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
                                       const struct decision_draft *draft, struct buf *out);
 
-/* Declares a struct member as a variable that a draft decision's template can use under the
- * member's name. `from`, which names the evidence behind a value in a complaint, stays empty. */
+/* Makes a struct member available to a draft decision's template, as a variable of the same name.
+ * `from` stays empty: only complaints use it, to name the evidence behind a value. */
 #define DRAFT_FACT(struct_, type_, name_, ...)                                                     \
     {                                                                                              \
         .name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_),           \

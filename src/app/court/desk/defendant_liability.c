@@ -59,7 +59,7 @@ static bool is_guarantors_heir(const json_t *elements, const char *name)
 }
 
 /* Whether the words occur in the complaint's first claim, which is the claim for the principal. */
-static bool is_text_in_principal_claim(const json_t *elements, const char *text)
+static bool claim_for_principal_contains_text(const json_t *elements, const char *text)
 {
     const char *claims = json_member_str(elements, "claims_text");
     const char *at = strstr(claims, text);
@@ -88,8 +88,8 @@ struct award_defendant defendant_claimed_liability(const struct case_dispute   *
         out.is_heir = is_guarantors_heir(elements, d->name);
         out.claimed_liability = out.is_heir ? LIABLE_COLLATERAL : find_guarantee_mode(&suit);
         read_guarantee_limit(filed_suit_guarantee_field(&suit, "guarantee_content"), &out);
-    } else if (is_text_in_principal_claim(elements, "遗产") &&
-               (!out.has_collateral || is_text_in_principal_claim(elements, d->name))) {
+    } else if (claim_for_principal_contains_text(elements, "遗产") &&
+               (!out.has_collateral || claim_for_principal_contains_text(elements, d->name))) {
         out.is_heir = true;
         out.claimed_liability = LIABLE_COLLATERAL;
     } else if (out.has_collateral) {
@@ -195,8 +195,7 @@ static bool is_within_guarantee_period(const struct guarantee_period *p, struct 
            date_to_days(day) <= date_to_days(p->until);
 }
 
-static bool is_more_relevant_date_of_payment_demand(const struct guarantee_period *p,
-                                                    struct date                    day)
+static bool should_replace_payment_demand_date(const struct guarantee_period *p, struct date day)
 {
     if (p->demanded_on.year == 0) return true;
     if (is_within_guarantee_period(p, day) != is_within_guarantee_period(p, p->demanded_on))
@@ -204,8 +203,8 @@ static bool is_more_relevant_date_of_payment_demand(const struct guarantee_perio
     return is_within_guarantee_period(p, day) == (date_to_days(day) < date_to_days(p->demanded_on));
 }
 
-/* LAW 民法典#693: a demand for payment within the guarantee period keeps only a joint guarantor
- * liable. To keep a general guarantor liable, the bank must sue the borrower within the period. */
+/* A joint guarantor stays liable if the bank demands payment within the guarantee period. A general
+ * guarantor stays liable only if the bank sues the borrower within it (LAW 民法典#693). */
 struct guarantee_period guarantee_period_check_expiry(const struct case_dispute     *c,
                                                       const struct dispute_evidence *e,
                                                       const struct case_defendant   *d,
@@ -231,7 +230,7 @@ struct guarantee_period guarantee_period_check_expiry(const struct case_dispute 
         struct date day;
         if (!proved_record_is_current_and_of_kind(p, r, "loan.notice") ||
             !is_notice_to_defendant(c, p, r, d) || !find_notice_delivery_day(p, r, &day) ||
-            !is_more_relevant_date_of_payment_demand(&out, day))
+            !should_replace_payment_demand_date(&out, day))
             continue;
         out.demanded_on = day;
         out.demand_evidence_number = proved_record_find_evidence_source(p, r)->item_number;

@@ -11,8 +11,9 @@ bool defendant_has_role(const struct case_dispute *c, const struct case_defendan
  * `found_liability`, the judge's finding, is left unset. */
 struct award_defendant defendant_claimed_liability(const struct case_dispute   *c,
                                                    const struct case_defendant *d);
-/* Returns the claimed liability together with the liability that the judge has found. A guarantor
- * who is found liable only with his collateral gets that collateral's limit. */
+/* Returns the defendant's liability as claimed, with the judge's finding `found` added. If he is
+ * found liable only with his collateral, the limit becomes the amount that the collateral
+ * secures. */
 struct award_defendant defendant_liability_as_found_by_judge(const struct case_dispute   *c,
                                                              const struct case_defendant *d,
                                                              enum liability               found);
@@ -34,8 +35,9 @@ struct guarantee_period {
     /* True if the guarantee period is known and the plaintiff did not act before it ended */
     bool        is_missed;
 };
-/* LAW 担保解释#34: the court examines the guarantee period of its own motion. `all_due_on`, the day
- * on which the whole loan fell due, may be unknown (year 0). */
+/* Determines whether the bank acted within the guarantee period, which the court must examine even
+ * if nobody raises it (LAW 担保解释#34). `all_due_on` is when the whole loan fell due; year 0 if
+ * unknown. */
 struct guarantee_period guarantee_period_check_expiry(const struct case_dispute     *c,
                                                       const struct dispute_evidence *e,
                                                       const struct case_defendant   *d,

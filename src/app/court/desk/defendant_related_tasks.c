@@ -165,17 +165,17 @@ enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
 typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct suit_change_counters *row);
 
 /* A merge join of the suits with their defendants' change counts. Both are sorted by suit ID. */
-struct suit_and_change_count_merge_join {
-    const struct count_of_changes_to_suit_defendant *changes;
-    size_t                                           next_index, n;
-    party_suit_visitor                               visit;
-    void                                            *ctx;
+struct suit_change_counter_iterator {
+    const struct defendant_change_count *changes;
+    size_t                               next_index, n;
+    party_suit_visitor                   visit;
+    void                                *ctx;
 };
 
-static enum gz_err join_suit_with_change_counts(void *ctx, const struct filing_list_row *r)
+static enum gz_err visit_suit_with_its_change_counters(void *ctx, const struct filing_list_row *r)
 {
-    struct suit_and_change_count_merge_join *j = ctx;
-    struct suit_change_counters suit = {.id = r->id, .change_position = r->change_number};
+    struct suit_change_counter_iterator *j = ctx;
+    struct suit_change_counters          suit = {.id = r->id, .change_position = r->change_number};
     for (; j->next_index < j->n && j->changes[j->next_index].filed_id <= r->id; j->next_index++)
         if (j->changes[j->next_index].filed_id == r->id)
             suit.defendant_changes_n += j->changes[j->next_index].changes;
@@ -187,11 +187,11 @@ static enum gz_err visit_accepted_suits(const struct court_staff_context *d, str
 {
     DEFER(buf_fini) struct buf      changes = {0};
     const struct filing_state_range accepted = {COURT_ACCEPTED, COURT_CONCLUDED};
-    TRY(list_change_counts_of_defendants_in_court(d->db, court, &changes));
-    struct suit_and_change_count_merge_join j = {(const void *)changes.p, 0,
-                                                 changes.n / sizeof *j.changes, visit, ctx};
+    TRY(list_defendant_change_counts_for_court(d->db, court, &changes));
+    struct suit_change_counter_iterator j = {(const void *)changes.p, 0,
+                                             changes.n / sizeof *j.changes, visit, ctx};
     return filing_list_index_each(d->court->index, d->db, court, accepted,
-                                  join_suit_with_change_counts, &j);
+                                  visit_suit_with_its_change_counters, &j);
 }
 
 struct task_list_builder {

@@ -1,5 +1,5 @@
-/* Lists the staff's tasks that concern defendants (staff_tasks_for_defendants.h). Each suit's rows
- * are cached (filing_text_cache.h), so a list opens only the suits that have changed. */
+/* Lists the court staff's tasks that concern defendants, such as serving the complaint. Each suit's
+ * rows are cached, so a list decrypts only the suits that have changed. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "store/court/filing_list_index.h"

@@ -26,9 +26,9 @@ static const char *const unprovable[] = {
 
 /* --- verifying both sides' exhibits ----------------------------------------------------------- */
 
-/* Returns the number of the evidence item to which this item is an annex, or 0. For example, a
- * delivery receipt is the second file of a notice's record. A receipt that failed verification has
- * no record ID, so it is matched by its name, which begins with the notice's name. */
+/* If this item of evidence is an annex to another, such as a notice's delivery receipt, returns the
+ * other item's number; else 0. The two are matched by their record ID. A receipt that failed
+ * verification has no ID, and is matched by its name. */
 static int64_t find_parent_item_of_annex(const struct dispute_evidence    *e,
                                          const struct filed_evidence_item *item,
                                          const json_t                     *checked)

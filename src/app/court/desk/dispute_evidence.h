@@ -36,8 +36,8 @@ enum gz_err dispute_evidence_verify(const struct case_dispute *c, struct dispute
 /* Frees its contents. Use with DEFER. */
 void        dispute_evidence_fini(struct dispute_evidence *e);
 
-/* Whether the exhibit is relevant to the issue. A defendant's exhibit is relevant to the
- * complaint's rows, or the plaintiff's evidence item, that he named when submitting it. */
+/* Whether the exhibit is relevant to the disputed issue. For a defendant's exhibit this depends on
+ * which allegations, or which of the plaintiff's evidence, he said that it answers. */
 bool    dispute_exhibit_concerns_issue(const struct dispute_exhibit *x,
                                        const struct disputed_issue  *issue);
 /* Returns a new object {"proved", "unproved"}: lists of phrases that say what the evidence does and

@@ -77,8 +77,8 @@ static const struct disputed_issue *find_evidence_issue(const struct case_disput
     return NULL;
 }
 
-static bool is_exhibit_rejected(const struct issue_outcome_input *b,
-                                const struct dispute_exhibit     *x)
+static bool is_exhibit_rejected(const struct inputs_for_deciding_issues *b,
+                                const struct dispute_exhibit            *x)
 {
     const struct disputed_issue *item =
         x->submission == NULL ? find_evidence_issue(b->dispute, x->number) : NULL;
@@ -88,8 +88,8 @@ static bool is_exhibit_rejected(const struct issue_outcome_input *b,
 }
 
 /* Returns why this exhibit keeps the program from proposing a finding, or NULL if it does not. */
-static const char *reason_exhibit_needs_judges_review(const struct issue_outcome_input *b,
-                                                      const struct dispute_exhibit     *x)
+static const char *reason_exhibit_needs_judges_review(const struct inputs_for_deciding_issues *b,
+                                                      const struct dispute_exhibit            *x)
 {
     if (x->submission != NULL)
         return dispute_defendant_is_still_party(b->dispute, x->defendant) ? "被告就本项提交了证据"
@@ -104,8 +104,8 @@ static const char *reason_exhibit_needs_judges_review(const struct issue_outcome
     return NULL;
 }
 
-static const char *reason_issue_needs_judges_finding(const struct issue_outcome_input *b,
-                                                     const struct disputed_issue      *topic)
+static const char *reason_issue_needs_judges_finding(const struct inputs_for_deciding_issues *b,
+                                                     const struct disputed_issue             *topic)
 {
     if (dispute_combined_defendants_stance(b->dispute, topic) == DEFENCE_OBJECTS)
         return "被告有异议";
@@ -120,8 +120,8 @@ static const char *reason_issue_needs_judges_finding(const struct issue_outcome_
                                                          : NULL;
 }
 
-static const char *reason_to_recheck_judges_finding(const struct issue_outcome_input *b,
-                                                    const struct disputed_issue      *topic)
+static const char *reason_to_recheck_judges_finding(const struct inputs_for_deciding_issues *b,
+                                                    const struct disputed_issue             *topic)
 {
     if (issue_is_about_dispute_topic(topic, TOPIC_REPAYMENT) &&
         repayment_review_contradicts_complaint(b->repayment_review))
@@ -150,7 +150,7 @@ static enum evidence_comparison_result worst_comparison_at_json_pointer(const js
     enum evidence_comparison_result worst = NOT_COMPARED;
     JSON_EACH(check, checks) {
         enum evidence_comparison_result own =
-            complaint_vs_evidence_check_has_warning(check) ? COMPARED_DIFFERS : COMPARED_UNCHECKED;
+            evidence_comparison_needs_attention(check) ? COMPARED_DIFFERS : COMPARED_UNCHECKED;
         if (json_member_is(check, "result", "matches")) own = COMPARED_MATCHES;
         if (json_member_is(check, "at", pointer) && own > worst) worst = own;
     }
@@ -172,10 +172,10 @@ static bool party_differs_from_evidence(const json_t *checks, const struct case_
     return worst_comparison_at_json_pointer(checks, place) == COMPARED_DIFFERS;
 }
 
-/* For each disputed subject, the complaint's fields that must agree with the evidence before the
- * program proposes a finding. The fields in `matched` must pass every comparison, and the first of
- * them must have been compared. The fields in `tolerated` must not differ, but may be unverifiable,
- * like the signing of a paper contract. */
+/* For each disputed topic, the complaint's fields that must agree with the evidence before the
+ * program proposes a finding.
+ * - `matched`: every comparison must pass, and at least the first field must have been compared.
+ * - `tolerated`: must not differ, but may be unverifiable, like the date of a paper contract. */
 static const struct {
     const char *matched[ELEMENTS_MAX], *tolerated[ELEMENTS_MAX];
 } compared[] = {
@@ -187,8 +187,8 @@ static const struct {
     [TOPIC_SUM] = {{"term_interest", "penalty_interest", "compound_interest", "principal"}, {NULL}},
 };
 
-static const char *reason_complaint_fields_are_unconfirmed(const struct issue_outcome_input *b,
-                                                           enum loan_dispute_topic           topic)
+static const char *reason_complaint_fields_are_unconfirmed(
+    const struct inputs_for_deciding_issues *b, enum loan_dispute_topic topic)
 {
     const struct case_dispute      *c = b->dispute;
     const char *const              *matched = compared[topic].matched;
@@ -225,7 +225,7 @@ static bool has_security_besides_guarantees(const json_t *elements)
 
 /* Derives the outcome of the issue "security for the loan". If guarantees are the only security, it
  * follows from the findings on the guarantors and needs no finding of its own. */
-static struct issue_outcome derive_loan_security_outcome(const struct issue_outcome_input *b)
+static struct issue_outcome derive_loan_security_outcome(const struct inputs_for_deciding_issues *b)
 {
     const struct case_dispute *c = b->dispute;
     size_t                     all = 0, as_claimed = 0, released = 0;
@@ -249,7 +249,7 @@ static struct issue_outcome derive_loan_security_outcome(const struct issue_outc
     return (struct issue_outcome){OUTCOME_PROPOSED, result, .remark = "随保证人的责任承担确定"};
 }
 
-static const char *reason_to_doubt_loan_term(const struct issue_outcome_input *b)
+static const char *reason_judge_must_review_loan_term(const struct inputs_for_deciding_issues *b)
 {
     const struct recalculated_claim *claim = b->claim;
     if (claim != NULL && claim->not_due.principal > 0) return "请求中含未到期的本金";
@@ -268,8 +268,8 @@ static bool exceeds_legal_interest_cap(const struct recalculated_claim *claim)
     return r->cap_24_percent.cut > 0;
 }
 
-static struct issue_outcome propose_disputed_issue_outcome(const struct issue_outcome_input *b,
-                                                           const struct disputed_issue      *issue)
+static struct issue_outcome propose_disputed_issue_outcome(
+    const struct inputs_for_deciding_issues *b, const struct disputed_issue *issue)
 {
     const enum loan_dispute_topic topic = issue->number;
     const char                   *doubt = reason_issue_needs_judges_finding(b, issue);
@@ -281,7 +281,7 @@ static struct issue_outcome propose_disputed_issue_outcome(const struct issue_ou
     if (topic == TOPIC_REPAYMENT && repayment_review_contradicts_complaint(b->repayment_review))
         return undecided_outcome("原告的全部记录有问题或与起诉状不符，见" RECORDS_TITLE);
     doubt = reason_complaint_fields_are_unconfirmed(b, topic);
-    if (doubt == NULL && topic == TOPIC_TERM) doubt = reason_to_doubt_loan_term(b);
+    if (doubt == NULL && topic == TOPIC_TERM) doubt = reason_judge_must_review_loan_term(b);
     if (doubt != NULL) return undecided_outcome(doubt);
     if (topic == TOPIC_RATE && b->claim != NULL && exceeds_legal_interest_cap(b->claim))
         return undecided_outcome("利息、罚息和复利合计超过年利率24%，须由法官审查");
@@ -309,9 +309,9 @@ static bool is_borrower_in_contract(const struct bank_records_proved_by_evidence
 
 /* Proposes the finding on a defendant's liability. Only a borrower gets a proposal: he owes what
  * was lent to him, unless he raises a further defence such as the statute of limitations. */
-static struct issue_outcome propose_liability_outcome(const struct issue_outcome_input *b,
-                                                      int                               position,
-                                                      const struct issue_outcome       *topics)
+static struct issue_outcome propose_liability_outcome(const struct inputs_for_deciding_issues *b,
+                                                      int                         position,
+                                                      const struct issue_outcome *topics)
 {
     const struct case_dispute   *c = b->dispute;
     const struct case_defendant *d = case_defendant_at_position(&c->court_case, position);
@@ -329,9 +329,9 @@ static struct issue_outcome propose_liability_outcome(const struct issue_outcome
                                   "该被告是合同所载的借款人"};
 }
 
-static struct issue_outcome determine_issue_outcome(const struct issue_outcome_input *b,
-                                                    const struct disputed_issue      *issue,
-                                                    const struct issue_outcome       *earlier)
+static struct issue_outcome determine_issue_outcome(const struct inputs_for_deciding_issues *b,
+                                                    const struct disputed_issue             *issue,
+                                                    const struct issue_outcome *earlier)
 {
     const struct issue_finding found = findings_decode_for_issue(b->findings, issue);
     const bool is_upheld = issue->kind == ISSUE_TOPIC && found.result == RESULT_PROVED;
@@ -346,7 +346,7 @@ static struct issue_outcome determine_issue_outcome(const struct issue_outcome_i
                : (struct issue_outcome){.source = OUTCOME_NOT_NEEDED};
 }
 
-void issue_outcomes_determine(const struct issue_outcome_input *b, struct issue_outcome *out)
+void issue_outcomes_determine(const struct inputs_for_deciding_issues *b, struct issue_outcome *out)
 {
     for (size_t i = 0; i < b->dispute->issues_n; i++)
         out[i] = determine_issue_outcome(b, &b->dispute->issues[i], out);

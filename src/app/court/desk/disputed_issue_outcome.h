@@ -23,7 +23,7 @@ struct issue_outcome {
     const char               *remark;
 };
 
-struct issue_outcome_input {
+struct inputs_for_deciding_issues {
     const struct case_dispute       *dispute;
     const struct dispute_evidence   *evidence;
     const struct findings           *findings;
@@ -36,4 +36,5 @@ struct issue_outcome_input {
     const struct repayment_review   *repayment_review;
 };
 /* Determines the outcome of every issue. `out` has one element per issue, in the same order. */
-void issue_outcomes_determine(const struct issue_outcome_input *b, struct issue_outcome *out);
+void issue_outcomes_determine(const struct inputs_for_deciding_issues *b,
+                              struct issue_outcome                    *out);

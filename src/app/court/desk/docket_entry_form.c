@@ -156,7 +156,7 @@ static enum gz_err check_outcome_is_allowed_for_entry(struct form_value *v)
                spaced_list_contains_word(bytes_str(r->form->allowed_results), v->text));
 }
 
-static enum gz_err check_summons_day(struct form_value *v)
+static enum gz_err check_summons_not_before_filing(struct form_value *v)
 {
     const struct docket *d =
         &((const struct docket_form_context *)v->form->ctx)->court_case->progress->docket;
@@ -189,8 +189,8 @@ static enum gz_err check_asset_number(struct form_value *v)
                              was_asset_preserved(r->court_case->progress, v->json)));
 }
 
-/* Rejects invisible characters and overlong text. The limits for `room` and `judge` are in bytes,
- * as for entries from the case system. */
+/* Rejects a form field that has invisible characters or is too long. The limit is in bytes, as for
+ * the same fields (courtroom, judge) when the case system reports them. */
 static enum gz_err check_plain_text(struct form_value *v)
 {
     for (size_t at = 0; at < v->text.n;)
@@ -256,7 +256,7 @@ static const struct docket_field_spec {
               .error_message = "内容过长或含有不可见字符"}},
     {"text", {"court", "受移送法院", TYPED_TEXT, .max = CASE_COURT_MAX, .check = check_plain_text,
               .error_message = "内容过长或含有不可见字符"}},
-    {"date", {"came_on", "传票送达日期", TYPED_DAY, .check = check_summons_day}},
+    {"date", {"came_on", "传票送达日期", TYPED_DAY, .check = check_summons_not_before_filing}},
     {"choice", {"way", "送达方式", TYPED_TEXT, .check = read_service_method,
                 .error_message = "请从直接、邮寄、电子、公告中选择一项"}},
     {"text", {"rows", "起诉状行号", TYPED_LONG, .check = parse_list_of_disputed_rows_or_exhibits,

@@ -41,10 +41,10 @@ struct docket_form_case_context {
 /* Returns a message that says why the case does not allow this entry now, or NULL if it does. */
 const char *docket_form_blocking_reason(const struct docket_entry_form   *f,
                                         const struct court_case_progress *c);
-/* Validates the `input` for a manual docket entry: {"on", "time", "party", "until", "result",
- * "days", "room", "judge", "thing", "rows", "items", "court", "came_on", "way", "reason", "text"}.
- * Numbers may be strings, and an empty string counts as absent. Sets *fields to the entry's fields,
- * including "when", as a new reference. GZ_MALFORMED comes with a message in *why. */
+/* Validates the form `input` for a manual docket entry; docket_entry_form.c lists the possible
+ * fields. Numbers may be strings, and an empty string counts as absent. Sets *fields to the entry's
+ * fields, including its time "when", as a new reference. GZ_MALFORMED comes with a message in
+ * *why. */
 enum gz_err docket_form_parse_input(const struct docket_entry_form        *f,
                                     const struct docket_form_case_context *c, const json_t *input,
                                     json_t **fields, struct buf *why);

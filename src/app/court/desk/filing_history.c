@@ -79,15 +79,15 @@ json_t *filing_history_labelled_docket(const struct court_status *status, const 
     return list;
 }
 
-struct docket_history_context {
+struct docket_staff_details_builder {
     const struct court_staff_context *desk;
     json_t                           *docket;
 };
 
 static enum gz_err add_court_names_to_transfer_entry(void *ctx, const struct filing_transfer *t)
 {
-    const struct docket_history_context *trail = ctx;
-    json_t                              *entry = find_docket_entry_of_transfer(trail->docket, t);
+    const struct docket_staff_details_builder *trail = ctx;
+    json_t *entry = find_docket_entry_of_transfer(trail->docket, t);
     if (entry == NULL) return GZ_OK;
     json_t *courts = json_pack("{s:o, s:o}", "from", court_name_json(trail->desk, t->from_court),
                                "to", court_name_json(trail->desk, t->to_court));
@@ -105,8 +105,8 @@ static json_t *corrected_values_json(const json_t *corrections, int64_t at_ms)
 enum gz_err filing_history_add_staff_details(const struct court_staff_context *d,
                                              const struct filing_row *f, json_t *docket)
 {
-    DEFER(json_unref) json_t     *corrections = NULL;
-    struct docket_history_context trail = {d, docket};
+    DEFER(json_unref) json_t           *corrections = NULL;
+    struct docket_staff_details_builder trail = {d, docket};
     TRY(case_corrections_list(d, f, &corrections));
     JSON_EACH(entry, docket) {
         const struct docket_entry e = docket_entry_decode(entry);

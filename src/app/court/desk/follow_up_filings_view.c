@@ -15,7 +15,7 @@
 
 /* --- which actions the user may take on a follow-up filing ------------------------------------ */
 
-enum gz_err follow_up_grant_blocking_reason(const struct decoded_suit *c,
+enum gz_err follow_up_why_user_cannot_grant(const struct decoded_suit *c,
                                             const struct filing_row *request, const char **out)
 {
     DEFER(json_unref) json_t *late = late_filing_warning_json(&c->status.progress, request, NULL);
@@ -41,7 +41,7 @@ static enum gz_err add_available_follow_up_actions(const struct decoded_suit *c,
 {
     const char *obstacle, *yes = suit_request_is_appeal_or_enforcement(f) ? "register" : "grant";
     if (staff_court_is_appeal_court_for(c->desk, c->suit)) return GZ_OK;
-    TRY(follow_up_grant_blocking_reason(c, f, &obstacle));
+    TRY(follow_up_why_user_cannot_grant(c, f, &obstacle));
     if (obstacle == NULL && staff_may_perform_action(c->desk, yes))
         (void)json_array_append_new(actions, json_string(yes));
     if (staff_may_perform_action(c->desk, "refuse"))
@@ -113,9 +113,9 @@ static enum gz_err add_amendment_evidence_checks(const struct decoded_suit *c,
                                                  const struct filing_row *f, json_t *checks)
 {
     DEFER(json_unref) json_t *line = NULL, *evidence = NULL;
-    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
-    DEFER(comparison_outcome_fini) struct comparison_outcome           compared = {0};
-    DEFER(proved_records_fini) struct bank_records_proved_by_evidence  proved = {0};
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness           held = {0};
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(proved_records_fini) struct bank_records_proved_by_evidence            proved = {0};
     TRY(merged_filing_json_if_amended(c->desk, c->suit, f, &line));
     DEFER(filing_content_fini) struct filing_content amended = {0};
     TRY(filing_content_decode(line, &amended));
@@ -123,7 +123,8 @@ static enum gz_err add_amendment_evidence_checks(const struct decoded_suit *c,
     TRY(proved_records_from_evidence(evidence, &proved));
     TRY(loan_records_read(c->desk, c->suit, &amended, &held));
     TRY(comparison_run_all_checks(
-        &(struct comparison_input){line, &proved, &held, c->desk->court->recalculate}, &compared));
+        &(struct complaint_comparison_input){line, &proved, &held, c->desk->court->recalculate},
+        &compared));
     JSON_EACH(check, compared.checks)
         if (json_member_is(check, "result", "differs") ||
             spaced_list_contains_word(

@@ -9,5 +9,5 @@ enum gz_err follow_up_filings_json(const struct decoded_suit *c, const json_t *p
                                    json_t **out);
 /* Sets *out to a message that says why the user cannot grant or register this pending request, or
  * to NULL if the user can. */
-enum gz_err follow_up_grant_blocking_reason(const struct decoded_suit *c,
+enum gz_err follow_up_why_user_cannot_grant(const struct decoded_suit *c,
                                             const struct filing_row *request, const char **out);

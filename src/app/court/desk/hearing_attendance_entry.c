@@ -112,7 +112,8 @@ static enum gz_err enter_party_attendance(const struct decoded_suit *c, struct f
         .code = docket_code_name(DOCKET_HEARD),
         .at = c->desk->now,
         .extra_fields = fields};
-    if (json_array_has(seen, place)) return refuse(why, GZ_MALFORMED, "重复填写，请只保留一行");
+    if (json_array_contains(seen, place))
+        return refuse(why, GZ_MALFORMED, "重复填写，请只保留一行");
     TRY(json_append(seen, json_incref(place)));
     const enum gz_err e =
         hearing_attendance_validate_and_fill(&c->status.progress, &entry, fields, why);

@@ -73,7 +73,7 @@ static enum docket_entry_outcome find_procedure_type(const struct docket *docket
 
 /* --- calculating the award -------------------------------------------------------------------- */
 
-static enum gz_err recalculate_claim(struct case_award *a)
+static enum gz_err recalculate_claim(struct case_award_calculation *a)
 {
     const struct claimed_sums claimed = decode_claimed_sums(&a->dispute->court_case.decoded.filing);
     const struct judge_findings_of_fact facts = findings_to_calculation_inputs(
@@ -87,7 +87,7 @@ static enum gz_err recalculate_claim(struct case_award *a)
     return GZ_OK;
 }
 
-static void decide_award_from_issue_outcomes(struct case_award *a)
+static void decide_award_from_issue_outcomes(struct case_award_calculation *a)
 {
     const struct case_dispute  *c = a->dispute;
     struct award_decision_input in = {
@@ -113,10 +113,11 @@ static void decide_award_from_issue_outcomes(struct case_award *a)
                                      verdict_says_loan_records_have_no_gap(
                                          a->compared.repayment_review.completeness.verdict);
     }
-    award_decide(&in, &a->award);
+    award_compute_amounts_and_fee(&in, &a->award);
 }
 
-static enum gz_err derive_award_from_findings(const struct case_dispute *c, struct case_award *out)
+static enum gz_err derive_award_from_findings(const struct case_dispute     *c,
+                                              struct case_award_calculation *out)
 {
     DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
     const struct decoded_suit *open = &c->court_case.decoded;
@@ -126,36 +127,36 @@ static enum gz_err derive_award_from_findings(const struct case_dispute *c, stru
     if (out->outcomes == NULL || out->parties == NULL) return GZ_MEMORY;
     TRY(dispute_evidence_verify(c, &out->evidence));
     TRY(loan_records_read(open->desk, open->suit, &open->filing, &held));
-    TRY(comparison_run_all_checks(&(struct comparison_input){open->filing.stored,
-                                                             &out->evidence.proved, &held,
-                                                             open->desk->court->recalculate},
-                                  &out->compared));
+    TRY(comparison_run_all_checks(
+        &(struct complaint_comparison_input){open->filing.stored, &out->evidence.proved, &held,
+                                             open->desk->court->recalculate},
+        &out->compared));
     TRY(recalculate_claim(out));
-    issue_outcomes_determine(&(struct issue_outcome_input){c, &out->evidence, &out->findings,
-                                                           out->compared.checks,
-                                                           out->has_claim ? &out->claim : NULL,
-                                                           &out->compared.repayment_review},
-                             out->outcomes);
+    issue_outcomes_determine(
+        &(struct inputs_for_deciding_issues){
+            c, &out->evidence, &out->findings, out->compared.checks,
+            out->has_claim ? &out->claim : NULL, &out->compared.repayment_review},
+        out->outcomes);
     decide_award_from_issue_outcomes(out);
     return GZ_OK;
 }
 
-enum gz_err case_award_calculate(const struct case_dispute *c, struct case_award *out)
+enum gz_err case_award_calculate(const struct case_dispute *c, struct case_award_calculation *out)
 {
     TRY(findings_read(c, &out->findings));
     return derive_award_from_findings(c, out);
 }
 
-enum gz_err case_award_calculate_from_docketed_findings(const struct case_dispute *c,
-                                                        struct case_award         *out)
+enum gz_err case_award_calculate_from_docketed_findings(const struct case_dispute     *c,
+                                                        struct case_award_calculation *out)
 {
     TRY(findings_read_docketed_or_own_draft(c, &out->findings));
     return derive_award_from_findings(c, out);
 }
 
-void case_award_fini(struct case_award *a)
+void case_award_fini(struct case_award_calculation *a)
 {
-    comparison_outcome_fini(&a->compared);
+    complaint_comparison_outcome_fini(&a->compared);
     free(a->parties);
     free(a->outcomes);
     recalculated_claim_fini(&a->claim);
@@ -164,14 +165,14 @@ void case_award_fini(struct case_award *a)
     dispute_evidence_fini(&a->evidence);
 }
 
-const struct issue_outcome *case_award_issue_outcome(const struct case_award     *a,
-                                                     const struct disputed_issue *issue)
+const struct issue_outcome *case_award_issue_outcome(const struct case_award_calculation *a,
+                                                     const struct disputed_issue         *issue)
 {
     return &a->outcomes[issue - a->dispute->issues];
 }
 
-enum docket_entry_outcome case_award_finding_on_dispute_topic(const struct case_award *a,
-                                                              enum loan_dispute_topic  topic)
+enum docket_entry_outcome case_award_finding_on_dispute_topic(
+    const struct case_award_calculation *a, enum loan_dispute_topic topic)
 {
     for (size_t i = 0; i < a->dispute->issues_n; i++)
         if (issue_is_about_dispute_topic(&a->dispute->issues[i], topic))
@@ -181,7 +182,7 @@ enum docket_entry_outcome case_award_finding_on_dispute_topic(const struct case_
 
 /* --- building the sheet that shows how the award is calculated -------------------------------- */
 
-enum gz_err award_calculation_sheet_make(const struct case_award        *a,
+enum gz_err award_calculation_sheet_make(const struct case_award_calculation *a,
                                          struct award_calculation_sheet *out, struct buf *why)
 {
     if (!a->has_claim) return refuse_all(why, GZ_CONFLICT, "无法重算：", a->award.why_no_amount);

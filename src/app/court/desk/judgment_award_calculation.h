@@ -8,7 +8,7 @@
 
 /* A calculated award with its inputs. The struct borrows the case's list of issues and points into
  * itself, so it must not be copied. */
-struct case_award {
+struct case_award_calculation {
     const struct case_dispute *dispute;
     struct dispute_evidence    evidence;
     struct findings            findings;
@@ -25,30 +25,30 @@ struct case_award {
     /* The JSON input for recalculating the claim; empty if the records do not suffice. */
     struct buf                calculation_input;
 
-    struct award_defendant   *parties;
+    struct award_defendant             *parties;
     /* The comparison of the complaint with the evidence. Its recorded repayments include the
      * judge's rulings on them. */
-    struct comparison_outcome compared;
+    struct complaint_comparison_outcome compared;
     /* Repayments that the judge has yet to rule on; they keep the award provisional. */
-    size_t                    open_repayments_n;
+    size_t                              open_repayments_n;
 };
 /* Calculates the award from the current judge's findings. Most of the time goes into verifying
  * every certificate of the case again. *out starts as {0}, and needs case_award_fini even after an
  * error. */
-enum gz_err case_award_calculate(const struct case_dispute *c, struct case_award *out);
-/* Calculates the award like case_award_calculate. If another judge's findings were entered together
- * with the judgment, it uses those instead of the current user's. */
-enum gz_err case_award_calculate_from_docketed_findings(const struct case_dispute *c,
-                                                        struct case_award         *out);
-void        case_award_fini(struct case_award *a); /* Frees its contents. Use with DEFER. */
+enum gz_err case_award_calculate(const struct case_dispute *c, struct case_award_calculation *out);
+/* Calculates the amounts to award from the findings that were entered with the judgment, even if
+ * another judge made them. If none were entered, uses the current user's findings. */
+enum gz_err case_award_calculate_from_docketed_findings(const struct case_dispute     *c,
+                                                        struct case_award_calculation *out);
+void case_award_fini(struct case_award_calculation *a); /* Frees its contents. Use with DEFER. */
 
-const struct issue_outcome *case_award_issue_outcome(const struct case_award     *a,
-                                                     const struct disputed_issue *issue);
+const struct issue_outcome *case_award_issue_outcome(const struct case_award_calculation *a,
+                                                     const struct disputed_issue         *issue);
 /* Returns the judge's finding on a topic of the dispute, such as the interest rate, or else the
  * finding that the program proposes. RESULT_ABSENT: there is neither, or the topic does not arise
  * in this suit. */
-enum docket_entry_outcome   case_award_finding_on_dispute_topic(const struct case_award *a,
-                                                                enum loan_dispute_topic  topic);
+enum docket_entry_outcome   case_award_finding_on_dispute_topic(
+      const struct case_award_calculation *a, enum loan_dispute_topic topic);
 
 /* The sheet that shows how the award is calculated (award_interest_sheet.h). It is printed as a PDF
  * or appended to a draft judgment. */
@@ -59,7 +59,7 @@ struct award_calculation_sheet {
 /* Builds the sheet that shows how the award is calculated. *out starts as {0}. GZ_CONFLICT: the
  * claim cannot be recalculated. GZ_LIMIT: the sheet has too many rows. Both come with a message in
  * *why. */
-enum gz_err award_calculation_sheet_make(const struct case_award        *a,
+enum gz_err award_calculation_sheet_make(const struct case_award_calculation *a,
                                          struct award_calculation_sheet *out, struct buf *why);
 /* Frees its contents. Use with DEFER. */
 void        award_calculation_sheet_fini(struct award_calculation_sheet *s);

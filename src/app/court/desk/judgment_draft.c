@@ -196,8 +196,8 @@ static struct bytes rate_as_text(struct memory_pool *pool, int64_t rate)
 
 /* --- adding the judge's findings and reasons to the draft judgment ---------------------------- */
 
-static struct bytes dispute_topic_result_code(const struct case_award *a,
-                                              enum loan_dispute_topic  topic)
+static struct bytes dispute_topic_result_code(const struct case_award_calculation *a,
+                                              enum loan_dispute_topic              topic)
 {
     const enum docket_entry_outcome result = case_award_finding_on_dispute_topic(a, topic);
     if (result == RESULT_NOT_PROVED) return BYTES_LIT("not_proved");
@@ -215,8 +215,8 @@ static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
     else if (r->relation == REPAYMENT_OMITTED) DRAFT_APPEND(pool, out->repayments, &paid);
 }
 
-static struct drafted_findings build_findings_for_draft(const struct case_award *a,
-                                                        struct memory_pool      *pool)
+static struct drafted_findings build_findings_for_draft(const struct case_award_calculation *a,
+                                                        struct memory_pool                  *pool)
 {
     const struct judge_findings_of_fact *facts = &a->claim.facts;
 
@@ -246,8 +246,8 @@ static struct drafted_findings build_findings_for_draft(const struct case_award 
 /* Adds the reasoning on one issue to the draft judgment. A finding needs written reasons if it
  * rejects part of the plaintiff's case or overrules a defendant's objection. A finding on costs is
  * always stated. */
-static void add_issue_reasoning_to_draft(const struct case_award     *a,
-                                         const struct disputed_issue *issue,
+static void add_issue_reasoning_to_draft(const struct case_award_calculation *a,
+                                         const struct disputed_issue         *issue,
                                          struct memory_pool *pool, struct suit_struct_array *out)
 {
     static const char *const topics[TOPIC_COSTS + 1] = {
@@ -276,8 +276,9 @@ static bool is_principal_debtor(const struct case_dispute *c, const struct award
            (award_party_is_liable_as_heir(p) && !defendant_has_role(c, d, "guarantor"));
 }
 
-static void add_guarantee_to_draft(const struct case_award *a, const struct case_defendant *d,
-                                   struct memory_pool *pool, struct drafted_defendant *out)
+static void add_guarantee_to_draft(const struct case_award_calculation *a,
+                                   const struct case_defendant *d, struct memory_pool *pool,
+                                   struct drafted_defendant *out)
 {
     const struct filed_suit_defendant_view suit =
         case_data_for_defence_form(&a->dispute->court_case, d->position);
@@ -297,7 +298,8 @@ static void add_guarantee_to_draft(const struct case_award *a, const struct case
 /* Adds a defendant and his liability to the draft judgment. The template has standard reasoning
  * only for a borrower, guarantor or owner of collateral who is found liable as claimed. For any
  * other finding the judge must write the reasons. */
-static void add_defendant_to_draft(const struct case_award *a, const struct disputed_issue *issue,
+static void add_defendant_to_draft(const struct case_award_calculation *a,
+                                   const struct disputed_issue         *issue,
                                    const struct award_defendant *p, struct memory_pool *pool,
                                    struct suit_struct_array *out)
 {

@@ -117,11 +117,11 @@ static void add_allegation_replies_to_draft(const struct case_dispute   *c,
             draft_concatenate_texts(pool, out->remarks, draft_sanitise_sentences(pool, further[i]));
 }
 
-static struct bytes describe_dispute_points(struct memory_pool *pool, unsigned points)
+static struct bytes describe_grounds_for_objection(struct memory_pool *pool, unsigned ground_bits)
 {
     struct bytes text = {0};
     for (enum evidence_dispute_point p = DISPUTE_AUTHENTICITY; p <= DISPUTE_RELEVANCE; p++) {
-        if ((points & STEP_BIT(p)) == 0) continue;
+        if ((ground_bits & STEP_BIT(p)) == 0) continue;
         if (text.n > 0) text = draft_concatenate_texts(pool, text, BYTES_LIT("、"));
         text = draft_concatenate_texts(pool, text, bytes_str(dispute_point_label(p)));
     }
@@ -139,9 +139,10 @@ static void add_exhibits_and_objections(const struct case_defendant *d, struct m
         if (p->machine_state.kind == PARTY_PAPER_DISPUTE)
             append_draft_list_item(
                 pool, &out->disputes,
-                (struct draft_list_item){describe_dispute_points(pool, p->content.dispute_grounds),
-                                         draft_sanitise_sentences(pool, p->content.text),
-                                         .number = (uint64_t)p->content.evidence_item});
+                (struct draft_list_item){
+                    describe_grounds_for_objection(pool, p->content.dispute_grounds),
+                    draft_sanitise_sentences(pool, p->content.text),
+                    .number = (uint64_t)p->content.evidence_item});
     }
 }
 
@@ -202,8 +203,8 @@ static void add_completeness_of_loan_records_to_draft(const struct repayment_rev
     out->uncovered = bytes_str(pool_copy_string(pool, buf_bytes(&periods)));
 }
 
-struct judgment_pleadings judgment_pleadings_collect(const struct case_award *a,
-                                                     struct memory_pool      *pool)
+struct judgment_pleadings judgment_pleadings_collect(const struct case_award_calculation *a,
+                                                     struct memory_pool                  *pool)
 {
     const struct case_dispute *c = a->dispute;
     const json_t              *elements = c->court_case.decoded.filing.elements;

@@ -28,14 +28,14 @@ struct judgment_pleadings {
     /* Lists of struct draft_list_item: the plaintiff's evidence, the items recorded late, and those
      * not verified. */
     struct suit_struct_array exhibits, late, unverified;
-    /* Two sentences for the judgment: whether the loan's records are complete, and which periods
-     * they do not cover. Both are empty if the plaintiff has not submitted all records of the
-     * loan. */
+    /* Two sentences for the judgment: whether the bank's loan records are complete, and which
+     * periods they do not cover. Both are empty unless the plaintiff has submitted the loan's full
+     * history. */
     struct bytes             records, uncovered;
 };
 extern const struct suit_object_schema judgment_pleadings_group;
 
 /* Collects what the draft judgment reports about the trial. Texts and lists are allocated in
  * `pool`, which the caller checks for a failed allocation. */
-struct judgment_pleadings judgment_pleadings_collect(const struct case_award *a,
-                                                     struct memory_pool      *pool);
+struct judgment_pleadings judgment_pleadings_collect(const struct case_award_calculation *a,
+                                                     struct memory_pool                  *pool);

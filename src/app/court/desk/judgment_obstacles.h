@@ -1,6 +1,5 @@
-/* Finds what prevents a judgment in one case (litigation/case/judgment_drafting_obstacles.h). Apart
- * from the case that is already loaded, only the database rows of the suit's follow-up filings are
- * read. */
+/* Finds what still prevents a judgment in a loaded case, such as an undecided request. The only
+ * data that it reads from the database are the suit's follow-up filings. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 #include "litigation/case/judgment_drafting_obstacles.h"

@@ -65,15 +65,15 @@ static enum gz_err decrypt_findings(const struct case_dispute *c, struct bytes e
     return out->by_issue == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-struct docketed_findings_search {
+struct search_for_findings_in_docket {
     const struct case_dispute *dispute;
     struct findings           *found;
 };
 
-static enum gz_err keep_findings_if_docketed(void *ctx, struct bytes encrypted)
+static enum gz_err select_findings_entered_with_judgment(void *ctx, struct bytes encrypted)
 {
-    const struct docketed_findings_search *s = ctx;
-    DEFER(findings_fini) struct findings   other = {0};
+    const struct search_for_findings_in_docket *s = ctx;
+    DEFER(findings_fini) struct findings        other = {0};
     TRY(decrypt_findings(s->dispute, encrypted, &other));
     if (findings_current_stage(s->dispute, &other) != FINDINGS_ENTERED) return GZ_OK;
     const struct findings own = *s->found;
@@ -85,8 +85,8 @@ static enum gz_err keep_findings_if_docketed(void *ctx, struct bytes encrypted)
 static enum gz_err load_docketed_findings(const struct case_dispute *c, struct findings *out)
 {
     return judge_findings_each(c->court_case.desk.db, c->court_case.suit.id,
-                               keep_findings_if_docketed,
-                               &(struct docketed_findings_search){c, out});
+                               select_findings_entered_with_judgment,
+                               &(struct search_for_findings_in_docket){c, out});
 }
 
 /* Reads the judge's findings. A judge who has moved to the appellate court no longer sees his own
@@ -282,7 +282,8 @@ static enum gz_err validate_interest_rate_field(struct form_value *v)
     return form_reject_value(v, "应为 0 至 100 的数字，最多四位小数，不带百分号，如 4.35");
 }
 
-static void read_finding_figures(struct form *form, const struct disputed_issue *issue)
+static void read_amount_and_rate_fields_of_finding(struct form                 *form,
+                                                   const struct disputed_issue *issue)
 {
     static const struct form_field columns[] = {
         {"on", "还款日期", .type = TYPED_DAY}, {"amount", "金额", .type = TYPED_MONEY}, {0}};
@@ -343,7 +344,7 @@ static enum gz_err save_draft_finding(const struct case_dispute *c, struct findi
                                 dispute_combined_defendants_stance(c, issue) != DEFENCE_OBJECTS;
     form_read_field(&form, &(struct form_field){"text", "理由", TYPED_LONG,
                                                 is_liability || is_uncontested, .max = REASON_MAX});
-    read_finding_figures(&form, issue);
+    read_amount_and_rate_fields_of_finding(&form, issue);
     TRY(form_finish_and_report_errors(&form, why));
     TRY(check_figures_agree_with_judges_finding(decode_finding(form.values), why));
     if (json_object_set(f->by_issue, issue->key, form.values) != 0) return GZ_MEMORY;
@@ -405,7 +406,8 @@ static enum gz_err describe_acceleration(const struct judge_findings_of_fact *fa
     return facts->due_on.year == 0 ? GZ_OK : buf_add_all(out, "，已到期各期计至", day.text);
 }
 
-static enum gz_err describe_found_facts(struct finding_form_input finding, struct buf *out)
+static enum gz_err describe_figures_in_judges_finding(struct finding_form_input finding,
+                                                      struct buf               *out)
 {
     struct judge_findings_of_fact facts = {0};
     (void)add_finding_figures_to_facts(finding, &facts);
@@ -436,7 +438,7 @@ static enum gz_err describe_judge_finding(const struct disputed_issue *issue,
     if (strcmp(finding.result, "none") == 0) TRY(buf_add_str(out, "原告对该被告的主张。"));
     for (const struct form_choice *one = liabilities; one->word != NULL; one++)
         if (strcmp(finding.result, one->code) == 0) TRY(buf_add_all(out, "该被告", one->word));
-    TRY(describe_found_facts(finding, out));
+    TRY(describe_figures_in_judges_finding(finding, out));
     return reason[0] == 0 ? GZ_OK : buf_add_all(out, "。理由：", reason);
 }
 
@@ -484,8 +486,9 @@ static enum gz_err add_finding_to_docket(struct case_with_defendants *c,
     return add_finding_docket_entry(c, members, &text);
 }
 
-/* Adds one docket entry for all recorded repayments with this ruling. Repayments that the judge
- * also typed in by hand are skipped, because his finding on repayments already lists them. */
+/* Adds one docket entry that lists the repayments which the judge has adopted, or those which he
+ * has declined, depending on `ruling`. Skips repayments that he also typed in by hand, because his
+ * own finding already lists them. */
 static enum gz_err add_repayments_with_ruling_to_docket(struct case_with_defendants      *c,
                                                         const struct recorded_repayments *recorded,
                                                         enum judge_ruling_on_repayment    ruling)
@@ -603,8 +606,8 @@ static enum gz_err store_judges_rulings_on_repayments(const struct court_staff_c
     return db_commit(d->db);
 }
 
-enum gz_err findings_save_clear_or_enter(const struct court_staff_context *d, int64_t suit_id,
-                                         const json_t *request, struct buf *why)
+enum gz_err findings_handle_judges_request(const struct court_staff_context *d, int64_t suit_id,
+                                           const json_t *request, struct buf *why)
 {
     DEFER(dispute_fini) struct case_dispute c = {0};
     DEFER(findings_fini) struct findings    f = {0};

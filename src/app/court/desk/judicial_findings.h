@@ -23,8 +23,8 @@ void        findings_fini(struct findings *f); /* Frees its contents. Use with D
 
 /* Returns the stored finding on this issue as borrowed JSON, or NULL if there is none. */
 json_t *findings_json_for_issue(const struct findings *f, const struct disputed_issue *issue);
-/* A judge's finding on one issue, decoded. Its amounts and rates come from
- * findings_to_calculation_inputs instead. */
+/* A judge's finding on one disputed issue: its result and reason. Any amounts and rates in the
+ * finding are not held here; findings_to_calculation_inputs returns them. */
 struct issue_finding {
     /* The finding's result; RESULT_ABSENT if the judge has made none */
     enum docket_entry_outcome result;
@@ -43,16 +43,16 @@ enum findings_stage {
     FINDINGS_CLOSED, /* the suit is not registered, or has ended without a judgment */
 };
 enum findings_stage findings_current_stage(const struct case_dispute *c, const struct findings *f);
-/* Returns the repayments, rates and costs that the findings set for recalculating the claim. Also
- * marks each repayment in `recorded` with the judge's ruling, whose reason is borrowed from `f`. */
+/* Returns the repayments, rates and costs that the judge has found, as input for recalculating the
+ * claim. Also marks each repayment in `recorded` with his ruling; its reason points into `f`. */
 struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_dispute  *c,
                                                              const struct findings      *f,
                                                              struct recorded_repayments *recorded);
 
-/* Carries out a judge's request to save, clear or enter findings, or to rule on repayments (the
- * API's FindingOrder), in its own transaction. Every refusal comes with a message in *why. */
-enum gz_err findings_save_clear_or_enter(const struct court_staff_context *d, int64_t suit_id,
-                                         const json_t *request, struct buf *why);
+/* Carries out a judge's request in its own transaction: saves or clears a finding, enters the
+ * findings in the docket, or rules on repayments. Every refusal comes with a message in *why. */
+enum gz_err findings_handle_judges_request(const struct court_staff_context *d, int64_t suit_id,
+                                           const json_t *request, struct buf *why);
 /* Stores the judge's choices of payment period and fee split along with his findings. GZ_CONFLICT,
  * with a message in *why: the findings are already entered, or the case allows none. */
 enum gz_err findings_store_judgment_choices(const struct court_staff_context *d, int64_t suit_id,

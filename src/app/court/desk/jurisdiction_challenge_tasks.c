@@ -7,7 +7,7 @@
 enum { STEP_TEXT_SIZE = 2048 };
 
 /* Whether the docket has an undecided challenge to jurisdiction. A challenge that the clerk has not
- * yet forwarded does not count; defendant_related_tasks.h lists it instead. */
+ * yet forwarded does not count, because it appears in the clerk's own task list. */
 static bool has_pending_challenge(const struct court_case_progress *c)
 {
     DOCKET_EACH(e, &c->docket)
@@ -28,11 +28,11 @@ bool jurisdiction_challenge_add_tasks(const struct decoded_suit *c, struct next_
         [JURISDICTION_MOVED_OFF_PLATFORM] = {0}};
     static const struct next_step pending = {NEXT_JUDGE, .text = "被告提出管辖权异议，待裁定"};
     const struct jurisdiction_dispute_status j =
-        jurisdiction_dispute_status_on(&c->status.progress, c->today);
+        jurisdiction_dispute_status_on_day(&c->status.progress, c->today);
     struct next_step step = of_stage[j.stage];
     char             text[STEP_TEXT_SIZE];
     if (has_pending_challenge(&c->status.progress)) POOL_APPEND(&steps->pool, *steps, &pending);
-    if (step.text == NULL) return jurisdiction_dispute_stays_trial(&j);
+    if (step.text == NULL) return jurisdiction_dispute_suspends_trial(&j);
     (void)snprintf(text, sizeof text, "%s%s", step.text,
                    j.stage == JURISDICTION_TO_TRANSFER
                        ? j.ruling->court
@@ -40,5 +40,5 @@ bool jurisdiction_challenge_add_tasks(const struct decoded_suit *c, struct next_
     step.text = pool_copy_string(&steps->pool, bytes_str(text));
     if (j.stage == JURISDICTION_APPEALABLE) step.on = j.appeal_deadline;
     POOL_APPEND(&steps->pool, *steps, &step);
-    return jurisdiction_dispute_stays_trial(&j);
+    return jurisdiction_dispute_suspends_trial(&j);
 }

@@ -1,5 +1,5 @@
-/* Lists the tasks (case_next_steps.h) that follow from a challenge to jurisdiction and from the
- * ruling on it. */
+/* Lists the tasks for court staff that follow from a challenge to jurisdiction and from the ruling
+ * on it. */
 #pragma once
 #include "app/court/desk/case_next_steps.h"
 

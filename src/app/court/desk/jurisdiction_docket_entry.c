@@ -89,8 +89,9 @@ const char *jurisdiction_entry_blocking_reason(enum docket_entry_code           
                : NULL;
 }
 
-/* Checks the date of the new docket entry `e`, which adds details to a ruling on jurisdiction that
- * the docket already has as `known`. The two dates must be consistent. */
+/* The new docket entry `e` adds details to a ruling on jurisdiction that the docket already
+ * mentions in `known`. Checks that `e` has the ruling's date, or at least is not dated after the
+ * ruling was served. */
 static enum gz_err check_date_agrees_with_known_ruling(const struct docket_entry *known,
                                                        const struct docket_entry *e,
                                                        struct buf                *why)

@@ -14,9 +14,8 @@ const char *jurisdiction_entry_blocking_reason(enum docket_entry_code           
 enum gz_err jurisdiction_entry_validate_and_fill(const struct decoded_suit *c,
                                                  struct docket_entry_draft *entry, json_t *fields,
                                                  struct buf *why);
-/* Call before striking out a ruling on jurisdiction. Strikes out the manual entries on the service
- * of that ruling, which would otherwise imply that it still exists. Does nothing for other
- * entries. */
+/* Call before striking out a ruling on jurisdiction. Also strikes out the manual docket entries
+ * which say that this ruling was served. Does nothing for any other kind of entry. */
 enum gz_err strike_service_of_jurisdiction_ruling(const struct decoded_suit       *c,
                                                   struct filing_row               *suit,
                                                   const struct docket_entry       *ruling,

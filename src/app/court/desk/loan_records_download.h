@@ -1,5 +1,5 @@
 /* Lets a judge download the ZIP files in which the plaintiff has submitted all records of a loan.
- * Nobody else may read the files, because each record reveals its kind and time. */
+ * Nobody else may, because the files reveal the type and time of every event in the loan. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "app/court/file_list/streaming_zip.h"

@@ -54,8 +54,8 @@ int first_party_with_unchecked_domicile(const struct decoded_suit *c)
     return 0;
 }
 
-/* If the judge confirmed the decision's effective date when the party's foreign domicile was
- * already entered, the date is not questioned, because the judge has given a reason for it. */
+/* Only a foreign domicile entered after the judge confirmed the decision's effective date casts
+ * doubt on that date. If it was entered earlier, the judge knew of it and gave a reason. */
 bool foreign_domicile_invalidates_final_date(const struct decoded_suit *c, int position)
 {
     const struct docket_entry *domicile =

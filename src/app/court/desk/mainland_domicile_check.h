@@ -1,6 +1,5 @@
 /* Decides when staff must be asked whether a party has a domicile in mainland China. The party's
- * identity document and addresses only trigger the question; the answer that staff enter decides
- * (case/party_domicile.h). */
+ * identity document or addresses can raise the question, but only the staff's answer settles it. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 
@@ -12,8 +11,8 @@ const char *reason_to_check_domicile(const struct decoded_suit *c, int position)
 /* Returns the position of the first party whose mainland domicile staff still have to check, or
  * 0. */
 int         first_party_with_unchecked_domicile(const struct decoded_suit *c);
-/* Whether the decision's effective date is now wrong: the party was entered as living abroad after
- * that date was confirmed, and his longer appeal period was still running on it. */
+/* Whether the confirmed date on which the decision became final is too early. It is if the party
+ * was later found to live abroad, and his longer appeal period had not ended by that date. */
 bool        foreign_domicile_invalidates_final_date(const struct decoded_suit *c, int position);
 /* Adds "domicile" and "domicile_question", where they apply, to a party's JSON. Returns `party`. */
 json_t     *domicile_add_to_party_json(const struct decoded_suit *c, int position, json_t *party);

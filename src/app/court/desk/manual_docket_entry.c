@@ -45,8 +45,7 @@ struct manual_entry_context {
     struct staged_files       staged;
     /* The uploaded PDF, as a file that the filer can download. */
     struct court_file         paper;
-    /* The uploaded PDF of a court decision, as the attachment of the record that is put on the
-     * chain. */
+    /* A court decision's PDF, prepared for attaching to the decision's record on the chain. */
     struct court_record_attachment decision;
 };
 static void manual_entry_context_fini(struct manual_entry_context *e)
@@ -78,9 +77,9 @@ static enum gz_err set_fee_paid(json_t *status, const char *amount)
 
 /* --- striking a wrong entry from the docket --------------------------------------------------- */
 
-/* Nobody may strike out a change of state, a document that was sent, or an entry by the filer. The
- * first `accepted` entry is a change of state; a later one only changes the type of procedure and
- * may be struck. */
+/* Whether the user may strike out this docket entry. Nobody may strike a change of the suit's
+ * state, a document that was sent, or an entry by the filer. A second `accepted` entry may be
+ * struck, because it only changes the type of procedure. */
 bool docket_user_may_strike_entry(const struct court_staff_context *d, const struct docket *docket,
                                   size_t entry_index)
 {
@@ -235,7 +234,7 @@ static enum gz_err check_no_second_decision(const struct manual_entry_context *e
 /* Asks for a reason if the judge is not the assigned one, or gives judgment before the hearing.
  * Both can be legitimate, but more often the wrong case is open. Older API clients do not know the
  * `reason` field, so their decision is entered and the audit log notes the irregularity. */
-static enum gz_err require_reason_if_wrong_judge_or_early(const struct manual_entry_context *e)
+static enum gz_err require_reason_for_irregular_decision(const struct manual_entry_context *e)
 {
     DEFER(buf_fini) struct buf unusual = {0};
     const struct date          hearing = court_case_hearing_date(e->progress);
@@ -284,7 +283,7 @@ static enum gz_err update_suit_state_and_fee_from_entry(struct manual_entry_cont
         TRY(set_fee_paid(e->status, json_member_str(json_object_get(e->status, "fee"), "amount")));
     /* Only an entry made by a judge can grant the pending requests that it fulfils. */
     if (is_user_a_judge(e->desk))
-        TRY(suit_mark_carried_out_requests_accepted(e->desk->court, db, e->suit, &e->entry));
+        TRY(suit_accept_requests_fulfilled_by_entry(e->desk->court, db, e->suit, &e->entry));
     TRY(attach_pdf_to_entry(e));
     return filing_status_apply_change(e->suit, e->status, &e->entry);
 }
@@ -347,7 +346,7 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
         return attach_pdf_to_existing_entry_or_refuse(e,
                                                       docket_entry_stored_json(e->status, known));
     TRY(check_no_second_decision(e));
-    TRY(require_reason_if_wrong_judge_or_early(e));
+    TRY(require_reason_for_irregular_decision(e));
     return update_suit_state_and_fee_from_entry(e);
 }
 
@@ -382,7 +381,7 @@ static enum gz_err find_suit_for_manual_entry(const struct manual_entry_context 
 {
     const enum docket_entry_code code =
         docket_code_from_name(json_member_str(e->request->docket_fields, "code"));
-    audit_note_set_label_of_handled_item(docket_code_label(code));
+    audit_note_set_item_description(docket_code_label(code));
     return staff_find_filing_for_docket_entry(e->desk, e->request->reference, code, out, e->why);
 }
 

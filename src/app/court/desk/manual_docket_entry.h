@@ -1,5 +1,5 @@
-/* Lets a clerk or judge enter a step that the case system does not report (docket_entry_form.h), or
- * strike a wrong entry (app/docket_decoding.h). */
+/* Lets a clerk or judge add a docket entry by hand for a step that the court's case system does not
+ * report, or strike out a wrong entry. */
 #pragma once
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/docket_decoding.h"

@@ -46,8 +46,8 @@ static void add_plaintiff_consent_field(struct form *form, const struct settleme
 
 /* Asks for the mediation statement's date, and whether it takes effect on service or on signing the
  * transcript (LAW 最高人民法院关于适用民事诉讼法的解释#151). */
-static void add_date_and_effect_form_fields(struct form *form, const struct decoded_suit *c,
-                                            const struct settlement_filing *s)
+static void add_mediation_effective_date_fields(struct form *form, const struct decoded_suit *c,
+                                                const struct settlement_filing *s)
 {
     char today[DATE_TEXT_SIZE];
     form_declare_and_read_field(form, &(struct form_field){"on", "调解书的日期", .type = TYPED_DAY},
@@ -125,7 +125,7 @@ enum gz_err mediation_statement_prefilled_form(const struct decoded_suit *c, jso
     const struct decision_document paper = {DECIDED_BY_SETTLEMENT, c->today, .is_draft = true};
     TRY(settlement_filing_load_newest_with_content(c, &s));
     TRY(prefilled_operative_form_build(c, &paper, &terms));
-    add_date_and_effect_form_fields(&form, c, &s);
+    add_mediation_effective_date_fields(&form, c, &s);
     TRY(form.failure);
     if (json_array_extend(form.fields, terms.fields) != 0) return GZ_MEMORY;
     DEFER(json_unref) json_t *warnings = mediation_form_warnings_json(c, &s);
@@ -150,7 +150,7 @@ static enum gz_err read_plaintiff_consent(const struct decoded_suit  *c,
     struct validated_operative_part *p = &m->prepared;
     const char                      *stated = json_member_str(m->form.values, "consent");
     const enum plaintiff_consent     consent =
-        settlement_filing_plaintiff_consent(&m->request, c, &p->part);
+        determine_plaintiff_settlement_consent(&m->request, c, &p->part);
     m->is_as_requested = consent == PLAINTIFF_BY_REQUEST || strcmp(stated, AS_REQUESTED) == 0;
     m->lacks_consent = consent == PLAINTIFF_NO_CONSENT && stated[0] == 0;
     if (stated[0] == 0) return GZ_OK;
@@ -167,7 +167,7 @@ enum gz_err mediation_statement_parse_form(const struct decoded_suit *c, const j
     const struct judgment_orders                          *terms = &out->prepared.part;
     TRY(settlement_filing_load_newest_with_content(c, &out->request));
     out->form = (struct form){.body = answers, .today = c->today};
-    add_date_and_effect_form_fields(&out->form, c, &out->request);
+    add_mediation_effective_date_fields(&out->form, c, &out->request);
     TRY(form_finish_and_report_errors(&out->form, why));
     out->pdf = pdf;
     out->on = json_member_date(out->form.values, "on");

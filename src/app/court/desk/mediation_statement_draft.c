@@ -127,8 +127,8 @@ static void fill_late_payment_terms(struct memory_pool *pool, const struct judgm
     if (p->late_from != 0) t->late_from = date_of_days(p->late_from);
 }
 
-/* Lists the liable parties for the draft mediation statement. Those with the strongest kind of
- * liability pay the instalments; this matters if the borrower is not sued. */
+/* Lists the liable parties for the draft mediation statement. The instalments are assigned to those
+ * who are most directly liable, such as the guarantors if the borrower is not sued. */
 static enum gz_err fill_liable_parties(struct memory_pool                *pool,
                                        const struct case_with_defendants *c,
                                        const struct mediation_statement *m, struct agreed_terms *t)

@@ -147,8 +147,9 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
     pool_fini(&o->pool);
 }
 
-/* Builds the prefilled form. The proposed operative part is compared with the decision's text even
- * if a defendant's liability is still to be chosen, because liabilities are not compared. */
+/* Builds the form with the proposed orders, and checks their figures against the decision's text.
+ * The check runs even if the judge has yet to choose a defendant's liability, which it does not
+ * cover. */
 enum gz_err prefilled_operative_form_build(const struct decoded_suit            *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out)

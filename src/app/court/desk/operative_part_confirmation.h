@@ -22,10 +22,9 @@ struct decision_document {
 };
 /* Frees its contents. Use with DEFER. */
 void        decision_document_fini(struct decision_document *p);
-/* Loads the case's current decision and the text of its PDF. *out starts as {0}. The docket does
- * not say whether an appeal ended by judgment or by mediation, so the caller says so in `wanted`;
- * DECIDED_BY_UNKNOWN keeps the kind of the last confirmed operative part. GZ_CONFLICT, with a
- * message in *why: the case has no decision to confirm. */
+/* Loads the case's current decision and the text of its PDF. *out starts as {0}. For an appeal,
+ * `wanted` says whether it ended by judgment or by mediation; DECIDED_BY_UNKNOWN: as last
+ * confirmed. GZ_CONFLICT, with a message in *why: the case has no decision to confirm. */
 enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                              enum decision_document_kind wanted,
                                              struct decision_document *out, struct buf *why);
@@ -62,7 +61,7 @@ struct validated_operative_part {
     /* The docket entry's remark: why the operative part is corrected, or why another judge confirms
      * it. */
     const char            *remark;
-    uint64_t               version; /* the case's version at the time of validation */
+    uint64_t               version; /* the suit's change counter when the form was validated */
     struct form            form;
     struct memory_pool     pool;
 };
@@ -75,9 +74,9 @@ void        validated_operative_part_fini(struct validated_operative_part *p);
 enum gz_err operative_part_validate(const struct decoded_suit      *c,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why);
-/* Records the operative part for the chain, adds its docket entry, and stores `suit`, which is the
- * database row of case `c`. Call inside a transaction, and afterwards wake the thread that
- * publishes records. */
+/* Stores the confirmed orders of a decision: as a record for the chain, and as a docket entry in
+ * `suit`, the case's database row. Call inside a transaction, and afterwards wake the thread that
+ * sends records to the chain. */
 enum gz_err operative_part_store(const struct decoded_suit             *c,
                                  const struct validated_operative_part *p, struct filing_row *suit);
 /* Stores the operative part and its docket entry in a new transaction. GZ_CONFLICT, with a message

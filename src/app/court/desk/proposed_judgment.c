@@ -58,10 +58,9 @@ static const struct award_defendant *find_award_defendant(const struct judgment_
     return NULL;
 }
 
-/* Decides whether the plaintiff gets priority over an item of collateral. If the defendant who
- * provided it is found liable only with that collateral, priority is granted unless the security
- * was found unproved. If he is a debtor or guarantor, the judge's finding on the security
- * decides. */
+/* Decides whether the plaintiff has priority over an item of collateral. Normally this follows the
+ * judge's finding on the loan's security. But if the item's provider is found liable only with that
+ * item, priority is granted unless the judge has found the security unproved. */
 static enum collateral_priority_verdict decide_collateral_priority(
     const struct award_defendant *provider, enum docket_entry_outcome security)
 {

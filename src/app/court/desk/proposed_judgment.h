@@ -1,6 +1,6 @@
-/* The judgment that the platform would draft for a case: what still prevents it, and its operative
- * part. Both the draft (judgment_draft.h) and the form for confirming the operative part (确认判项)
- * use this module, before and after the decision is entered. */
+/* Works out the judgment that the platform proposes for a case: what it would order, and what still
+ * prevents it. This is used for the draft judgment, and to prefill the form in which the judge
+ * confirms the orders. */
 #pragma once
 #include "app/court/desk/judgment_award_calculation.h"
 #include "litigation/case/judgment_drafting_obstacles.h"
@@ -24,7 +24,7 @@ struct judged_collateral {
 /* A proposed judgment. The struct borrows the case's list of issues and points into itself, so it
  * must not be copied. */
 struct proposed_judgment {
-    struct case_award                    award;
+    struct case_award_calculation        award;
     struct judgment_obstacles            obstacles;
     /* True if all obstacles are only warnings, so that a draft can be written. */
     bool                                 is_ready;

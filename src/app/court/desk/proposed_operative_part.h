@@ -3,12 +3,11 @@
 #pragma once
 #include "app/court/filing/confirmed_operative_part.h"
 
-/* Proposes an operative part (what the decision orders) for a judgment or a mediation statement,
- * from the first source that exists:
- * 1. The case's newest confirmed operative part of this kind, unless it predates a remand.
- * 2. The draft judgment, even if it is not ready; for a mediation, the plaintiff's settlement plan.
- * 3. The complaint's claim. For a judgment only the borrower is liable; for a mediation the
- * recorded repayments are deducted (claim_after_repayments.h).
+/* Proposes what a judgment or mediation statement should order, from the first source that exists:
+ * 1. The newest orders that a judge has confirmed, unless the case was remanded since.
+ * 2. The draft judgment, or for a mediation the plaintiff's settlement plan.
+ * 3. The complaint's claim: against the borrower alone for a judgment, and less the recorded
+ * repayments for a mediation.
  * *out starts as {0}; ignore out->stored. GZ_MISSING: there is nothing to propose. */
 enum gz_err operative_part_propose(const struct decoded_suit  *c,
                                    enum decision_document_kind decision_kind,

@@ -112,7 +112,7 @@ static enum gz_err add_reason_to_supplement_request(const struct staff_action_co
     const struct court_filing_rules *p =
         court_rules_in_force_on(d->desk->court->rules, date_in_beijing(d->desk->now));
     struct supplement_request_reason r;
-    if (!filing_rules_find_reason_for_correction(p, code, &r))
+    if (!filing_rules_find_missing_material_reason(p, code, &r))
         return refusef(d->why, GZ_MALFORMED, "补正理由不存在：%.*s", (int)code.n,
                        (const char *)code.p);
     json_t *j =
@@ -193,7 +193,7 @@ static enum gz_err transfer_by_jurisdiction_ruling(struct staff_action_context *
     struct filing_rules_court                    row = {0};
     TRY(decoded_suit_init(&c, d->desk, d->filing));
     const struct jurisdiction_dispute_status j =
-        jurisdiction_dispute_status_on(&c.status.progress, c.today);
+        jurisdiction_dispute_status_on_day(&c.status.progress, c.today);
     if (j.stage == JURISDICTION_MOVED_OFF_PLATFORM)
         return refuse(d->why, GZ_CONFLICT, "本案已移送");
     if (j.stage != JURISDICTION_TO_TRANSFER)
@@ -232,7 +232,7 @@ static enum gz_err check_follow_up_filing_grantable(const struct staff_action_co
     const char                                  *obstacle;
     TRY(filing_row_get_by_id(d->desk->db, d->filing->parent_filing_id, &suit));
     TRY(decoded_suit_init(&c, d->desk, &suit));
-    TRY(follow_up_grant_blocking_reason(&c, d->filing, &obstacle));
+    TRY(follow_up_why_user_cannot_grant(&c, d->filing, &obstacle));
     return obstacle == NULL ? GZ_OK : refuse(d->why, GZ_CONFLICT, obstacle);
 }
 
@@ -248,9 +248,9 @@ static enum gz_err set_follow_up_filing_state(struct staff_action_context *d,
     return GZ_OK;
 }
 
-/* Applies a judge's ruling to the related filings. If the ruling withdraws a suit, the suit's
- * pending withdrawal requests are granted. If it decides a follow-up filing, such as a motion, the
- * parent suit is updated. */
+/* Updates the other filings that a judge's ruling affects. If he allows a suit's withdrawal, its
+ * pending withdrawal requests are granted. If he rules on a follow-up filing, such as a motion, its
+ * suit is updated. */
 static enum gz_err apply_ruling_to_related_filing(struct staff_action_context *d)
 {
     struct db *db = d->desk->db;
@@ -445,7 +445,7 @@ static enum gz_err action_correct_registration(struct staff_action_context *d,
                            : transfer_suit_registered_at_wrong_court(d);
 }
 
-static enum gz_err check_referred_to_judge(const struct staff_action_context *d)
+static enum gz_err require_suit_referred_to_judge(const struct staff_action_context *d)
 {
     if (suit_judge_referral_state(d->filing) == REFERRAL_OPEN) return GZ_OK;
     return refuse(d->why, GZ_CONFLICT, "本案未经立案人员提请法官审查，或已审查完毕");
@@ -455,7 +455,7 @@ static enum gz_err action_uphold_acceptance_of_suit(struct staff_action_context 
                                                     enum court_filing_state      to)
 {
     (void)to;
-    TRY(check_referred_to_judge(d));
+    TRY(require_suit_referred_to_judge(d));
     return prepare_docket_entry_for_correction(d, CORRECTION_UPHELD);
 }
 
@@ -464,7 +464,7 @@ static enum gz_err action_uphold_acceptance_of_suit(struct staff_action_context 
 static enum gz_err action_dismiss_suit(struct staff_action_context *d, enum court_filing_state to)
 {
     (void)to;
-    TRY(check_referred_to_judge(d));
+    TRY(require_suit_referred_to_judge(d));
     if (!has_uploaded_pdf(d)) return refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
     d->entry.code = DISMISSED_CODE;
     TRY(acceptance_notice_clear_due(d->desk->db, d->filing->id));
@@ -701,9 +701,9 @@ static enum gz_err register_overdue_suit(struct db *db, struct filing_row *f, st
     return db_commit(db);
 }
 
-/* Sets *out to whether enough time has passed since a restore from backup for lost decisions, such
- * as refusals, to be recovered. Filers poll daily and then resubmit their copy of each filing's
- * status. The wait is therefore three days from the data import that follows the restore. */
+/* Sets *out to whether three days have passed since data was last imported after a restore from
+ * backup. Filers need that time to notice lost court decisions, such as refusals, and to send back
+ * their copies of them. */
 static enum gz_err is_grace_period_after_restore_over(const struct court *c, struct db *db,
                                                       struct time now, bool *out)
 {

@@ -69,8 +69,8 @@ static enum gz_err add_batch_candidate(void *ctx, const struct filing_list_row *
     if (e == GZ_MISSING)
         return buf_add(&w->unbatched, (struct bytes){(const uint8_t *)r, sizeof *r});
     TRY(e);
-    /* Ignore a suit that has changed since it was put in a batch for bulk acceptance. A transfer is
-     * such a change, so the former court's batch is not listed at the new court. */
+    /* Ignore a suit that has changed since it was put in a batch for bulk acceptance. For example,
+     * a suit that was transferred must not make its old court's batch appear at the new court. */
     return m.change_number == r->change_number ? id_set_add(&w->batch_ids, m.batch_id) : GZ_OK;
 }
 
@@ -97,7 +97,7 @@ static enum gz_err read_batch_eligibility_of_suit(struct suits_awaiting_acceptan
                                                   const struct filing_list_row             *r,
                                                   struct suit_summary_for_batch_acceptance *out)
 {
-    TRY(listed_suit_batch_eligibility(&w->lister, r, out));
+    TRY(listed_suit_read_batch_eligibility(&w->lister, r, out));
     if (r->has_pending_follow_up || id_set_has(&w->lost_entry_suit_ids, r->id))
         out->is_eligible = false;
     return GZ_OK;
@@ -132,7 +132,7 @@ static enum gz_err visit_batch_eligible_suits(struct suits_awaiting_acceptance *
 
 /* --- creating an acceptance batch and picking its sample -------------------------------------- */
 
-struct batch_candidates {
+struct suits_chosen_for_acceptance_batch {
     const char                  *filer;
     struct acceptance_batch_suit members[BATCH_MEMBERS_MAX];
     size_t                       n, largest_claim_index;
@@ -142,7 +142,7 @@ struct batch_candidates {
 static enum gz_err add_suit_to_batch(void *ctx, const struct filing_list_row *r,
                                      const struct suit_summary_for_batch_acceptance *s)
 {
-    struct batch_candidates *draw = ctx;
+    struct suits_chosen_for_acceptance_batch *draw = ctx;
     if (draw->n == BATCH_MEMBERS_MAX || strcmp(s->filer, draw->filer) != 0) return GZ_OK;
     if (money_cmp(s->claim, draw->largest_claim) > 0) {
         draw->largest_claim = s->claim;
@@ -153,7 +153,7 @@ static enum gz_err add_suit_to_batch(void *ctx, const struct filing_list_row *r,
     return GZ_OK;
 }
 
-static void pick_random_suits_for_manual_review(struct batch_candidates *draw)
+static void pick_random_suits_for_manual_review(struct suits_chosen_for_acceptance_batch *draw)
 {
     const size_t tenth = (draw->n + SAMPLE_ONE_IN - 1) / SAMPLE_ONE_IN;
     draw->members[draw->largest_claim_index].is_sample = true;
@@ -166,11 +166,11 @@ static void pick_random_suits_for_manual_review(struct batch_candidates *draw)
     }
 }
 
-/* Updates the stored version of a suit that changed while its batch was being created, for example
- * through newly submitted loan records. This is done only if the suit still passes all automatic
- * checks. */
-static enum gz_err refresh_suit_version_stored_in_batch(struct suits_awaiting_acceptance *w,
-                                                        struct acceptance_batch_suit     *m)
+/* A batch remembers each suit's change counter, to skip suits that change later. This updates the
+ * counter of a suit that changed while the batch was being created, if the suit still passes all
+ * automatic checks. */
+static enum gz_err update_suit_change_number_in_batch(struct suits_awaiting_acceptance *w,
+                                                      struct acceptance_batch_suit     *m)
 {
     struct filing_list_row                   r;
     struct suit_summary_for_batch_acceptance s;
@@ -186,7 +186,7 @@ enum gz_err suit_batch_create_with_sample(const struct court_staff_context *d, c
                                           struct buf *why)
 {
     DEFER(suits_awaiting_acceptance_fini) struct suits_awaiting_acceptance w = {.lister.desk = *d};
-    struct batch_candidates                                                draw = {.filer = filer};
+    struct suits_chosen_for_acceptance_batch                               draw = {.filer = filer};
     TRY(find_suits_awaiting_acceptance(&w));
     TRY(visit_batch_eligible_suits(&w, add_suit_to_batch, &draw));
     if (draw.n < BATCH_MEMBERS_MIN)
@@ -196,7 +196,7 @@ enum gz_err suit_batch_create_with_sample(const struct court_staff_context *d, c
     for (struct acceptance_batch_suit *m = draw.members; m < draw.members + draw.n; m++) {
         m->batch_id = draw.members[0].filed_id;
         m->added_ms = time_to_ms(d->now);
-        TRY(refresh_suit_version_stored_in_batch(&w, m));
+        TRY(update_suit_change_number_in_batch(&w, m));
         TRY(acceptance_batch_add_suit(d->db, m));
     }
     return db_commit(d->db);
@@ -255,8 +255,8 @@ static enum gz_err add_suit_to_batch_status(struct suits_awaiting_acceptance   *
         if (result != SAMPLE_WAITING) return GZ_OK;
     } else {
         struct suit_summary_for_batch_acceptance s = {0};
-        /* Read the suit's batch membership again. The plaintiff may have submitted loan records
-         * meanwhile, which changes the suit's version. */
+        /* Read again the suit's change counter that the batch has stored. It may have been updated
+         * meanwhile, because the plaintiff submitted loan records. */
         struct acceptance_batch_suit             now;
         TRY(acceptance_batch_get_suit(w->lister.desk.db, m->filed_id, &now));
         if (r.change_number == m->change_number || r.change_number == now.change_number)

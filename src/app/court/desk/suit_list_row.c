@@ -37,8 +37,9 @@ void suit_list_context_fini(struct suit_list_context *l)
     wiped_buf_fini(&l->text);
 }
 
-/* Starts listing a court's suits, and builds the part of the cache key that all rows share. It
- * includes today's date, which also determines the version of the acceptance rules. */
+/* Starts listing a court's suits, and builds the part of the cache key that all rows share. The key
+ * includes today's date, because the date decides which rules for accepting filings are in
+ * force. */
 enum gz_err suit_list_context_begin(struct suit_list_context *l, struct bytes court)
 {
     DEFER(json_unref) json_t *cases = NULL;
@@ -62,8 +63,8 @@ static void decrypted_suit_fini(struct decrypted_suit *s)
 }
 
 /* Loads the suit's database row and the filer's encryption key. The row may be newer than the
- * in-memory index of suits. That is harmless: data cached under the older version number is rebuilt
- * later. */
+ * in-memory index of suits. That is harmless: whatever is cached from it is rebuilt once the index
+ * catches up. */
 static enum gz_err load_suit_row_and_filer_key(struct suit_list_context *l, int64_t id,
                                                struct decrypted_suit *s)
 {
@@ -195,7 +196,8 @@ static struct suit_summary_for_batch_acceptance summarise_batch_eligibility(
     return s;
 }
 
-/* Appends the suit's struct suit_summary_for_batch_acceptance, followed by its row as JSON. */
+/* Writes a suit's entry for the list cache: first the values needed to accept suits in bulk (struct
+ * suit_summary_for_batch_acceptance), then its list row as JSON. */
 static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
                                                const struct decrypted_suit *s, struct buf *out)
 {
@@ -232,17 +234,17 @@ static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
     return json_add_text(entry, out);
 }
 
-/* Reads the suit's batch acceptance summary and list row into l->text, from the cache if possible.
- * The row's warnings can change while the suit does not. So the cache key also covers today's date,
- * the comparison of the complaint with its evidence, other suits about the same loan, and cases
- * whose filing was lost in a restore from backup. */
+/* Reads the suit's entry for the list into l->text, from the cache if possible. Its warnings can
+ * change while the suit does not, so the cache key also covers:
+ * - today's date, and the comparison of the complaint with its evidence;
+ * - other suits about the same loan, and cases lost in a restore from backup. */
 static enum gz_err read_cached_list_row(struct suit_list_context     *l,
                                         const struct filing_list_row *r, struct decrypted_suit *s)
 {
     l->text.n = 0;
     TRY(buf_addf(&l->text, "%llu %d ", (unsigned long long)r->change_number, r->is_approved));
     TRY(buf_add(&l->text, buf_bytes(&l->common_cache_key)));
-    TRY(suit_evidence_comparison_cache_key(l->desk.db, r->id, &l->text));
+    TRY(build_cache_key_of_suit_evidence_check(l->desk.db, r->id, &l->text));
     const struct text_cache_key key = {r->id, CACHED_LIST_ROW,
                                        hash_of(SUITE_INTL, buf_bytes(&l->text))};
     l->text.n = 0;
@@ -266,9 +268,9 @@ enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct fili
                                sizeof(struct suit_summary_for_batch_acceptance) + 1, l->text.n));
 }
 
-enum gz_err listed_suit_batch_eligibility(struct suit_list_context                 *l,
-                                          const struct filing_list_row             *r,
-                                          struct suit_summary_for_batch_acceptance *out)
+enum gz_err listed_suit_read_batch_eligibility(struct suit_list_context                 *l,
+                                               const struct filing_list_row             *r,
+                                               struct suit_summary_for_batch_acceptance *out)
 {
     DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
     TRY(read_cached_list_row(l, r, &s));
@@ -278,7 +280,7 @@ enum gz_err listed_suit_batch_eligibility(struct suit_list_context              
 
 /* --- building and caching each case's list of next steps for court staff ---------------------- */
 
-bool listed_suit_belongs_in_case_list(const struct filing_list_row *r)
+bool suit_belongs_in_active_case_list(const struct filing_list_row *r)
 {
     return r->has_pending_follow_up || r->has_unfetched_document || r->was_appealed ||
            r->state == COURT_ACCEPTED || r->state == COURT_CONCLUDED;
@@ -317,8 +319,8 @@ bool cached_case_task_read_next(struct bytes *tasks, struct cached_case_task *ou
     return true;
 }
 
-static enum gz_err write_hearing_stage_row(const struct decoded_suit *c, json_t *case_summary,
-                                           struct buf *out)
+static enum gz_err write_task_row_for_joint_hearing(const struct decoded_suit *c,
+                                                    json_t *case_summary, struct buf *out)
 {
     const struct docket     *docket = &c->status.progress.docket;
     const enum hearing_stage stage = hearing_stage_of_case(c);
@@ -341,7 +343,7 @@ static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struc
         DEFER(json_unref) json_t *row = next_step_json(step);
         TRY(case_task_serialise_for_cache(head, row, out));
     }
-    return write_hearing_stage_row(c, head, out);
+    return write_task_row_for_joint_hearing(c, head, out);
 }
 
 /* Writes the case's next steps. The defendants' data is loaded only if one of them has acted,
@@ -358,9 +360,9 @@ static enum gz_err load_case_and_write_next_steps(struct suit_list_context *l,
     return write_case_task_list_rows(changes == 0 ? &plain : &whole.decoded, out);
 }
 
-/* Reads the case's next steps into l->text. The cache key includes whether a request is pending,
- * because a request can be resolved by an existing docket entry without any change to the suit's
- * row. */
+/* Reads the case's next steps into l->text, from the cache if possible. The cache key includes
+ * whether a plaintiff's request is pending, because that can change while the suit's database row
+ * stays the same. */
 static enum gz_err read_cached_case_tasks(struct suit_list_context     *l,
                                           const struct filing_list_row *r, struct decrypted_suit *s)
 {
@@ -376,8 +378,8 @@ static enum gz_err read_cached_case_tasks(struct suit_list_context     *l,
     return filing_text_cache_put(l->desk.court->kept, &key, buf_bytes(&l->text));
 }
 
-enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct filing_list_row *r,
-                                   struct bytes *out)
+enum gz_err listed_suit_read_next_steps(struct suit_list_context     *l,
+                                        const struct filing_list_row *r, struct bytes *out)
 {
     DEFER(decrypted_suit_fini) struct decrypted_suit s = {0};
     TRY(read_cached_case_tasks(l, r, &s));
@@ -400,7 +402,7 @@ static enum gz_err precache_all_list_rows_of_suit(struct suit_list_context *l, i
     TRY(supervision_precache_suit_events(&l->desk, &r));
     TRY(defendant_tasks_precache(&l->desk, &r));
     TRY(appeal_list_precache_row(&l->desk, &r));
-    return listed_suit_belongs_in_case_list(&r) ? read_cached_case_tasks(l, &r, &s) : GZ_OK;
+    return suit_belongs_in_active_case_list(&r) ? read_cached_case_tasks(l, &r, &s) : GZ_OK;
 }
 
 /* A suit whose row cannot be built is skipped. The error is reported when somebody lists that
@@ -414,7 +416,7 @@ enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64
     for (size_t i = 0; i < PREPARED_AT_ONCE; i++) {
         uint64_t next = *change_position;
         int64_t  id = 0;
-        TRY(next_suit_changed_after_change_number(db, &next, &id));
+        TRY(next_changed_suit_id(db, &next, &id));
         if (next > until) return GZ_MISSING;
         *change_position = next;
         if (precache_all_list_rows_of_suit(&l, id) != GZ_OK) return GZ_OK;

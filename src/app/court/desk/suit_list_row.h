@@ -1,5 +1,6 @@
-/* A suit's row in the court's lists, and its search terms. Both require decrypting the filing, so
- * both are cached (filing_text_cache.h). The first reader after a change rebuilds them. */
+/* Builds a suit's row in the court's lists, and the terms by which it can be searched. Both are
+ * cached, because they require decrypting the filing. After a change they are rebuilt on first
+ * use. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "app/court/filer_encryption_key.h"
@@ -41,15 +42,15 @@ struct suit_summary_for_batch_acceptance {
      * supplemented. */
     bool         is_eligible;
 };
-enum gz_err listed_suit_batch_eligibility(struct suit_list_context                 *l,
-                                          const struct filing_list_row             *r,
-                                          struct suit_summary_for_batch_acceptance *out);
+enum gz_err listed_suit_read_batch_eligibility(struct suit_list_context                 *l,
+                                               const struct filing_list_row             *r,
+                                               struct suit_summary_for_batch_acceptance *out);
 /* Whether the suit belongs in the list of cases: it is registered, was appealed, has a pending
  * request, or awaits a document from the case system. */
-bool        listed_suit_belongs_in_case_list(const struct filing_list_row *r);
+bool        suit_belongs_in_active_case_list(const struct filing_list_row *r);
 /* One pending task of a case, as the cache stores it. The JSON stays unparsed, so that a list
- * parses only the rows that it shows. A case that can be heard together with others has an extra
- * task, whose `group` is its hearing stage. */
+ * parses only the rows that it shows.
+ * A case that can be heard with others has an extra entry, with its hearing stage in `group`. */
 struct cached_case_task {
     const char *group, *assignee_role, *judge;
     const char *sort_key; /* sort key for strcmp: starts with the date; undated steps sort last */
@@ -61,10 +62,9 @@ enum gz_err case_task_serialise_for_cache(json_t *case_summary, json_t *task, st
  * left. */
 bool        cached_case_task_read_next(struct bytes *tasks, struct cached_case_task *out);
 /* Sets *out to the suit's next steps, which stay valid until the next use of `l`. */
-enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct filing_list_row *r,
-                                   struct bytes *out);
-/* Builds and caches suits' list rows in advance, so that no clerk has to wait. Handles some of the
- * suits that changed after *change_position and up to `until`, and advances *change_position.
- * GZ_MISSING: none is left. */
+enum gz_err listed_suit_read_next_steps(struct suit_list_context     *l,
+                                        const struct filing_list_row *r, struct bytes *out);
+/* Caches suits' list rows in advance, so that no clerk has to wait. Each call handles a few changed
+ * suits and advances *change_position, but not past `until`. GZ_MISSING: none is left. */
 enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64_t until,
                                     uint64_t *change_position);

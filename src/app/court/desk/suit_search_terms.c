@@ -29,12 +29,12 @@ static enum gz_err add_search_term(enum search_term_kind kind, const char *text,
 
 /* Adds the identity number of a sole trader's operator as a search term. The filing has no field
  * for the number, so it is extracted from the text of the party's entity type. */
-static enum gz_err add_operator_id_search_term(const char *type, struct buf *out)
+static enum gz_err add_sole_trader_id_as_search_term(const char *entity_type, struct buf *out)
 {
     char number[IDENTITY_NUMBER_LENGTH + 1] = "";
-    for (size_t n; type != NULL && *type != 0; type += n + (n == 0)) {
-        n = strspn(type, "0123456789Xx");
-        if (n == IDENTITY_NUMBER_LENGTH) memcpy(number, type, n);
+    for (size_t n; entity_type != NULL && *entity_type != 0; entity_type += n + (n == 0)) {
+        n = strspn(entity_type, "0123456789Xx");
+        if (n == IDENTITY_NUMBER_LENGTH) memcpy(number, entity_type, n);
     }
     return add_search_term(SEARCH_NUMBER, number, out);
 }
@@ -49,7 +49,7 @@ static enum gz_err add_complaint_field_search_terms(const json_t *owner, struct 
         if (is_field_or_numbered_variant(name, "contract_number"))
             TRY(add_search_term(SEARCH_NUMBER, json_string_value(value), out));
         if (is_field_or_numbered_variant(name, "entity_type"))
-            TRY(add_operator_id_search_term(json_string_value(value), out));
+            TRY(add_sole_trader_id_as_search_term(json_string_value(value), out));
     }
     return GZ_OK;
 }

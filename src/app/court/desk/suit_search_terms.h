@@ -1,6 +1,5 @@
-/* The names and numbers by which court staff search for a suit. They are normalised by
- * name_character_variants.h and folded_number.h, so character variants, width, case and punctuation
- * do not matter. */
+/* Builds and matches the names and numbers by which court staff search for a suit. Variants of
+ * Chinese characters, full or half width, letter case and punctuation are ignored. */
 #pragma once
 #include <jansson.h>
 

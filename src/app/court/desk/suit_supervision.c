@@ -58,8 +58,9 @@ static struct suit_events_for_supervisor find_docket_events_to_show_supervisor(
     return steps;
 }
 
-static enum gz_err add_appeal_deadline(struct court_staff_context d, const struct filing_row *suit,
-                                       struct suit_events_for_supervisor *out)
+static enum gz_err find_earliest_appeal_task_deadline(struct court_staff_context         d,
+                                                      const struct filing_row           *suit,
+                                                      struct suit_events_for_supervisor *out)
 {
     DEFER(court_filer_fini) struct court_filer   filer = {0};
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
@@ -93,7 +94,7 @@ static enum gz_err read_suit_events_for_supervisor(const struct court_staff_cont
     DEFER(json_unref) json_t *status = filing_status_load(&f);
     TRY(docket_decode(status, &docket));
     *out = find_docket_events_to_show_supervisor(&docket, f.state);
-    if (r->was_appealed && !r->is_follow_up) TRY(add_appeal_deadline(*d, &f, out));
+    if (r->was_appealed && !r->is_follow_up) TRY(find_earliest_appeal_task_deadline(*d, &f, out));
     return filing_text_cache_put(d->court->kept, &key,
                                  (struct bytes){(const uint8_t *)out, sizeof *out});
 }
@@ -187,7 +188,7 @@ enum gz_err supervision_visit_suits_with_overdue_import(const struct court_staff
                                                         supervised_suit_visitor visit, void *ctx)
 {
     struct supervision_scan w = begin_supervision_scan(d, (struct bytes){0}, visit, ctx);
-    return list_all_suits_awaiting_import(d->db, report_overdue_case_system_import, &w);
+    return list_all_suits_awaiting_manual_import(d->db, report_overdue_case_system_import, &w);
 }
 
 enum gz_err supervision_append_responsible_staff_name(const struct court_staff_context         *d,

@@ -6,8 +6,8 @@
 enum { WATCH_DAYS = 30 };
 
 enum reason_to_flag_suit_for_supervisor {
-    /* Every value from here to WATCH_UNIMPORTED means that the court still has to do something in
-     * the suit by a deadline. */
+    /* The values up to WATCH_UNIMPORTED flag a suit in which the court has a task with a
+     * deadline. */
     WATCH_UNDER_REVIEW, /* the court is still reviewing whether to accept the suit */
     /* The deadline for reviewing the suit has passed, and it has no case number */
     WATCH_REVIEW_OVERDUE,
@@ -29,12 +29,13 @@ enum reason_to_flag_suit_for_supervisor {
 struct suit_flagged_for_supervisor {
     enum reason_to_flag_suit_for_supervisor kind;
     int64_t                                 suit_id;
-    struct bytes court, other_court; /* borrowed; other_court is empty except for a transfer */
-    int64_t      due_day; /* for an ongoing condition: its deadline in days since 1970; else 0 */
-    int64_t      at_ms;   /* for a past event: the time of its docket entry; else 0 */
+    /* The suit's court and, for a transfer, the other court involved; borrowed */
+    struct bytes                            court, other_court;
+    int64_t due_day; /* for an ongoing condition: its deadline in days since 1970; else 0 */
+    int64_t at_ms;   /* for a past event: the time of its docket entry; else 0 */
     /* For an overdue appeal: true if serving it is overdue, false if sending the case file to the
      * appellate court is. */
-    bool         is_appeal_unserved;
+    bool    is_appeal_unserved;
 };
 typedef enum gz_err (*supervised_suit_visitor)(void                                     *ctx,
                                                const struct suit_flagged_for_supervisor *s);
@@ -50,9 +51,9 @@ enum gz_err supervision_visit_court_transfers(const struct court_staff_context *
  * courts that the user may not access. */
 enum gz_err supervision_visit_suits_with_overdue_import(const struct court_staff_context *d,
                                                         supervised_suit_visitor visit, void *ctx);
-/* Appends the name of the staff member who is responsible for a supervised suit: the one who
- * returned it, transferred it or asked for another supplement, or else the clerk who last opened or
- * accepted it. Appends nothing if there is none. */
+/* Appends the name of the staff member responsible for a flagged suit, if there is one. That is
+ * whoever took the flagged action, such as returning the suit, or else the clerk who handled it
+ * last. */
 enum gz_err supervision_append_responsible_staff_name(const struct court_staff_context         *d,
                                                       const struct suit_flagged_for_supervisor *s,
                                                       struct buf *out);

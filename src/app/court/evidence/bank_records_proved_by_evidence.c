@@ -16,8 +16,8 @@ void proved_records_fini(struct bank_records_proved_by_evidence *p)
 
 /* --- collecting the verified records ---------------------------------------------------------- */
 
-/* Adds a verified record to the list, or updates which item of evidence a listed record came from.
- * A record without "fields" has failed verification and is skipped. */
+/* Adds a verified bank record to the list. If it is listed already, only updates which item of
+ * evidence it came from. A record without "fields" has failed verification and is skipped. */
 static void add_record_with_its_evidence_number(const json_t *item, const json_t *record,
                                                 struct bank_records_proved_by_evidence *p)
 {
@@ -51,8 +51,8 @@ static int compare_sources_by_seq(const void *a, const void *b)
     return (x->seq > y->seq) - (x->seq < y->seq);
 }
 
-static enum gz_err collect_record_sources(const json_t                           *evidence,
-                                          struct bank_records_proved_by_evidence *p)
+static enum gz_err collect_bank_records_from_evidence(const json_t *evidence,
+                                                      struct bank_records_proved_by_evidence *p)
 {
     size_t room = 1;
     JSON_EACH(item, evidence) room += 1 + json_array_size(json_object_get(item, "records"));
@@ -95,8 +95,8 @@ static struct voucher_record *find_earlier_record_by_id(
     return NULL;
 }
 
-/* Links a correction to the bank record that it corrects. If correction B corrects correction A, B
- * is linked to the original record, unless B only changes the time at which A was made. */
+/* Links a correction to the bank record that it corrects. A correction of an earlier correction is
+ * linked to the original record, unless it only changes the earlier correction's own timestamp. */
 static void link_correction_to_record(const struct bank_records_proved_by_evidence *p, size_t index)
 {
     const struct bytes     correction = BYTES_LIT("evidence.correction");
@@ -161,7 +161,7 @@ enum gz_err proved_records_from_evidence(const json_t                           
                                          struct bank_records_proved_by_evidence *out)
 {
     DEFER(proved_records_fini) struct bank_records_proved_by_evidence p = {0};
-    TRY(collect_record_sources(evidence, &p));
+    TRY(collect_bank_records_from_evidence(evidence, &p));
     return convert_json_records_to_structs(&p, out);
 }
 

@@ -1,5 +1,5 @@
-/* The verified bank records in a filing's evidence. They use the same structs as the bank's own
- * printouts, so corrections apply exactly as they do at the bank. */
+/* The verified bank records in a filing's evidence. They are held in the structs that the bank's
+ * side uses to print records, so that both sides apply later corrections with the same code. */
 #pragma once
 #include <jansson.h>
 
@@ -37,9 +37,9 @@ void proved_records_fini(
  * points into that JSON. */
 enum gz_err  proved_records_from_evidence(const json_t                           *evidence,
                                           struct bank_records_proved_by_evidence *out);
-/* Builds the list of verified records from a JSON array that has each record once, in the format of
- * "records" in verify_filed_evidence.h. The order is kept. The records are treated as a complete
- * set, and are not tied to any item of evidence. */
+/* Builds the list of verified bank records from a JSON array without duplicates, keeping its order.
+ * The array is taken to be complete, and its records belong to no item of evidence.
+ * verify_filed_evidence.h describes their format. */
 enum gz_err  proved_records_from_json_array(const json_t                           *records,
                                             struct bank_records_proved_by_evidence *out);
 /* Returns a field's value after corrections. Empty if `r` is NULL or does not disclose the

@@ -101,10 +101,11 @@ static const json_t *find_record_by_field(const json_t *records, const char *fie
     return NULL;
 }
 
-/* Includes one cited record in the item's recording delay, the days between event and recording. A
- * correction's delay runs from the event date of the record that it corrects. */
-static void extend_recording_delay_by_cited_record(const json_t                  *record,
-                                                   struct verified_evidence_item *item)
+/* Adds one cited bank record to the item's statistics on how long after their events its records
+ * were put on the chain. For a correction, the delay is counted from the event in the corrected
+ * record. */
+static void add_cited_record_to_delay_statistics(const json_t                  *record,
+                                                 struct verified_evidence_item *item)
 {
     const bool is_correction =
         bytes_eq(json_string_member_bytes(record, "kind"), BYTES_LIT("evidence.correction"));
@@ -144,7 +145,7 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
     }
     item->recording_delay.basis.is_checked = is_whole;
     for (size_t i = 0; i < submitted->records_n; i++)
-        extend_recording_delay_by_cited_record(json_array_get(item->records, i), item);
+        add_cited_record_to_delay_statistics(json_array_get(item->records, i), item);
     return GZ_OK;
 }
 

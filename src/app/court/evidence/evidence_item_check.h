@@ -1,5 +1,5 @@
-/* Verifies one item of evidence: its certificate and file, and the records that it cites. For an
- * exhibit made for the suit, those records determine whether it was recorded promptly. */
+/* Verifies one item of evidence: its certificate, its file, and the bank records that it cites. An
+ * exhibit compiled for the suit counts as promptly recorded if those bank records were. */
 #pragma once
 #include <jansson.h>
 

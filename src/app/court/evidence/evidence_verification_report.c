@@ -92,7 +92,8 @@ static enum gz_err append_submitters_claims_of_authenticity(const struct verify_
     return absent.n == 0 ? GZ_OK : buf_add_str(out, "\n");
 }
 
-static enum gz_err add_id_and_log_index(const struct verified_certificate *c, struct buf *out)
+static enum gz_err append_evidence_number_and_chain_index(const struct verified_certificate *c,
+                                                          struct buf                        *out)
 {
     const struct verify_report *r = &c->report;
     TRY(buf_addf(out, "  证据编号：%.*s\n  链上序号：%llu\n", (int)r->entry.id.n,
@@ -186,7 +187,7 @@ enum gz_err evidence_report_add_item(const struct filing_evidence *item, const s
     TRY(buf_addf(out, "  文件：%llu 字节，SM3 %s\n", (unsigned long long)file->size, sm3));
     if (!found->certificate.has_report)
         return buf_add_str(out, "  无可核验的存证证书，由法官依其他证据审查。\n");
-    if (r->quorum_time > 0) TRY(add_id_and_log_index(&found->certificate, out));
+    if (r->quorum_time > 0) TRY(append_evidence_number_and_chain_index(&found->certificate, out));
     TRY(append_tampering_checks(r, out));
     TRY(append_submitters_claims_of_authenticity(r, out));
     return append_cited_records(found->records, out);

@@ -15,8 +15,8 @@ struct evidence_result {
     /* The days between the event and its recording on the chain, as JSON; may be NULL. */
     const json_t *recording_delay;
     const char   *recording_delay_text; /* the recording delay as a short sentence */
-    /* The rating of the delay between the event and its recording on the chain: acceptable, or
-     * doubtful. */
+    /* Whether the delay between the event and its recording on the chain is rated as acceptable,
+     * and whether as doubtful. */
     bool          is_timely, is_doubtful;
     /* The item was recorded on the chain long after the event that it documents */
     bool          is_late;

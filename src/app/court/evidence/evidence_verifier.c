@@ -62,9 +62,9 @@ void evidence_verifier_fini(struct evidence_verifier *g)
     *g = (struct evidence_verifier){0};
 }
 
-/* Loads every version of the trust policy, which says which keys are trusted and how many must
- * sign. The members of a consortium chain can change it. A log that the bank runs and the courts
- * only cosign keeps its first policy. */
+/* Loads the current and all earlier lists of trusted signing keys, with how many must sign. The
+ * members of a consortium chain can change these. If a single bank runs the log, they never
+ * change. */
 static enum gz_err load_history_of_trusted_signer_rules(struct evidence_verifier *g)
 {
     const struct bank *records = g->court->records;

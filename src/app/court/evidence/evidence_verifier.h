@@ -45,8 +45,8 @@ struct evidence_verifier {
      * must sign), as text and decoded. */
     struct buf            policy_text, policy_memory;
     struct policy_history history;
-    /* The trusted keys and required number of signatures, used if these can never change and so
-     * have no history. */
+    /* The trusted keys and the required number of signatures, for a chain on which they never
+     * change. */
     struct policy_version only_policy;
     struct verify_cache  *cache;
     /* How much longer to wait for the court's copy of the chain to catch up */

@@ -13,17 +13,17 @@
 
 /* A filing with evidence that could not be verified yet. */
 struct filing_with_pending_evidence {
-    const struct court   *court;
-    struct db            *db;
-    struct filing_row     filed;
-    struct court_filer    filer;
-    struct buf            filing_json;
-    struct checked_filing rechecked; /* the result of checking the filing again */
-    bool                  is_changed;
+    const struct court                   *court;
+    struct db                            *db;
+    struct filing_row                     filed;
+    struct court_filer                    filer;
+    struct buf                            filing_json;
+    struct filing_with_validation_results rechecked; /* the result of checking the filing again */
+    bool                                  is_changed;
 };
 static void filing_with_pending_evidence_fini(struct filing_with_pending_evidence *w)
 {
-    checked_filing_fini(&w->rechecked);
+    filing_validation_results_fini(&w->rechecked);
     wiped_buf_fini(&w->filing_json);
     court_filer_fini(&w->filer);
     filing_row_fini(&w->filed);

@@ -14,14 +14,14 @@
 
 enum { MARK_TEXT_MAX = 512 };
 
-void checked_filing_fini(struct checked_filing *f)
+void filing_validation_results_fini(struct filing_with_validation_results *f)
 {
     buf_fini(&f->memory);
     buf_fini(&f->report);
     filing_row_fini(&f->related_suit);
     free(f->uploads);
     json_decref(f->evidence);
-    *f = (struct checked_filing){0};
+    *f = (struct filing_with_validation_results){0};
 }
 
 bool filing_is_suit(struct bytes kind)
@@ -29,7 +29,8 @@ bool filing_is_suit(struct bytes kind)
     return bytes_eq(kind, BYTES_LIT("first_instance"));
 }
 
-enum gz_err filing_parse_submitted_json(struct bytes json, struct checked_filing *out)
+enum gz_err filing_parse_submitted_json(struct bytes                           json,
+                                        struct filing_with_validation_results *out)
 {
     const size_t room = filing_decode_arena_size(json.n);
     out->json = json;
@@ -43,11 +44,11 @@ enum gz_err filing_parse_submitted_json(struct bytes json, struct checked_filing
 /* --- checking the filing's files -------------------------------------------------------------- */
 
 struct filing_file_check_context {
-    const struct filing_check_context *batch;
-    const struct court_filing_rules   *policy;
-    struct filing_rules_court          court;
-    struct checked_filing             *filing;
-    uint64_t                           total_bytes;
+    const struct filing_check_context     *batch;
+    const struct court_filing_rules       *policy;
+    struct filing_rules_court              court;
+    struct filing_with_validation_results *filing;
+    uint64_t                               total_bytes;
 };
 
 static enum gz_err add_file_validation_error(struct filing_file_check_context *c,
@@ -157,9 +158,9 @@ static enum gz_err check_filing_evidence_items(struct filing_file_check_context 
     return GZ_OK;
 }
 
-static enum gz_err check_all_filing_files(const struct filing_check_context *b,
-                                          const struct court_filing_rules   *policy,
-                                          struct checked_filing             *f)
+static enum gz_err check_all_filing_files(const struct filing_check_context     *b,
+                                          const struct court_filing_rules       *policy,
+                                          struct filing_with_validation_results *f)
 {
     struct filing_file_check_context c = {.batch = b, .policy = policy, .filing = f};
     const struct json_location       at = {.name = BYTES_LIT("documents")};
@@ -187,16 +188,16 @@ static bool was_reference_seen_earlier_in_dry_run(const struct filing_check_cont
     return false;
 }
 
-static enum gz_err add_error_about_parent_suit(struct checked_filing *f, const char *code,
-                                               const char *detail)
+static enum gz_err add_error_about_parent_suit(struct filing_with_validation_results *f,
+                                               const char *code, const char *detail)
 {
     const struct json_location at = {.name = BYTES_LIT("about")};
     return filing_errors_add(&f->defects, &at, code, detail, BLOCKS_RECEIPT);
 }
 
 /* A supplement is allowed only while the court is asking for one. */
-static enum gz_err check_court_asked_for_supplement(enum court_filing_state s,
-                                                    struct checked_filing  *f)
+static enum gz_err check_court_asked_for_supplement(enum court_filing_state                s,
+                                                    struct filing_with_validation_results *f)
 {
     if (s == COURT_SUPPLEMENT_DUE) return GZ_OK;
     if (s == COURT_RECEIVED)
@@ -207,7 +208,8 @@ static enum gz_err check_court_asked_for_supplement(enum court_filing_state s,
 
 /* New evidence must use new numbers. Evidence on file may already have been argued about, so it is
  * replaced only when the court asks for a supplement. */
-static enum gz_err check_evidence_numbers_unused(const json_t *status, struct checked_filing *f)
+static enum gz_err check_evidence_numbers_unused(const json_t                          *status,
+                                                 struct filing_with_validation_results *f)
 {
     const struct json_location list = {.name = BYTES_LIT("evidence")};
     for (size_t i = 0; i < f->filing.evidence_n; i++) {
@@ -225,7 +227,7 @@ static enum gz_err check_evidence_numbers_unused(const json_t *status, struct ch
 
 /* Checks that the suit's state allows this kind of filing. In a dry run the suit may be an earlier
  * filing in the same request, and then has no status yet. */
-static enum gz_err check_suit_allows_filing_kind(struct checked_filing *f)
+static enum gz_err check_suit_allows_filing_kind(struct filing_with_validation_results *f)
 {
     DEFER(json_unref)
     json_t *status = f->related_suit.id == 0 ? NULL : filing_status_load(&f->related_suit);
@@ -241,8 +243,8 @@ static enum gz_err check_suit_allows_filing_kind(struct checked_filing *f)
     return obstacle == NULL ? GZ_OK : add_error_about_parent_suit(f, "too_late", obstacle);
 }
 
-static enum gz_err check_referenced_suit(const struct filing_check_context *b,
-                                         struct checked_filing             *f)
+static enum gz_err check_referenced_suit(const struct filing_check_context     *b,
+                                         struct filing_with_validation_results *f)
 {
     const struct bytes about = f->filing.about;
     if (about.n == 0) return GZ_OK;
@@ -269,17 +271,18 @@ struct duplicate_suit_hash hash_for_detecting_duplicate_suits(const struct court
     return mark;
 }
 
-static void add_hash_for_detecting_duplicate_suits(const struct filing_check_context *b,
-                                                   enum duplicate_suit_hash_role      role,
-                                                   struct bytes text, struct checked_filing *f)
+static void add_hash_for_detecting_duplicate_suits(const struct filing_check_context     *b,
+                                                   enum duplicate_suit_hash_role          role,
+                                                   struct bytes                           text,
+                                                   struct filing_with_validation_results *f)
 {
     assert(f->identity_hashes_n < COUNT_OF(f->identity_hashes));
     f->identity_hashes[f->identity_hashes_n++] =
         hash_for_detecting_duplicate_suits(b->court, role, text);
 }
 
-static void compute_duplicate_suit_hashes(const struct filing_check_context *b,
-                                          struct checked_filing             *f)
+static void compute_duplicate_suit_hashes(const struct filing_check_context     *b,
+                                          struct filing_with_validation_results *f)
 {
     f->identity_hashes_n = 0;
     for (size_t i = 0; i < f->filing.parties_n; i++) {
@@ -299,8 +302,8 @@ static void compute_duplicate_suit_hashes(const struct filing_check_context *b,
 /* Rejects a duplicate suit (LAW 最高人民法院关于适用民事诉讼法的解释#247). The check is broader
  * than that rule, since the program cannot compare claims. So the filer may explain in
  * `earlier_suit`, and the clerk then decides. */
-static enum gz_err check_for_duplicate_suit(const struct filing_check_context *b,
-                                            struct checked_filing             *f)
+static enum gz_err check_for_duplicate_suit(const struct filing_check_context     *b,
+                                            struct filing_with_validation_results *f)
 {
     const struct json_location at = {.name = BYTES_LIT("subject")};
     bool                       found = false;
@@ -312,8 +315,8 @@ static enum gz_err check_for_duplicate_suit(const struct filing_check_context *b
         "就同一标的对同一被告已有起诉：确有理由再次起诉的，请填写 earlier_suit", BLOCKS_RECEIPT);
 }
 
-enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context *b,
-                                                      struct checked_filing             *f)
+enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context     *b,
+                                                      struct filing_with_validation_results *f)
 {
     filing_row_fini(&f->related_suit);
     f->related_suit = (struct filing_row){0};
@@ -321,8 +324,8 @@ enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_
     return check_for_duplicate_suit(b, f);
 }
 
-enum gz_err filing_validate_submission(const struct filing_check_context *b,
-                                       struct checked_filing             *f)
+enum gz_err filing_validate_submission(const struct filing_check_context     *b,
+                                       struct filing_with_validation_results *f)
 {
     const struct court_filing_rules *policy =
         court_rules_in_force_on(b->court->rules, date_in_beijing(b->now));

@@ -10,7 +10,7 @@
 
 enum { FILING_MARKS_MAX = FILING_PARTIES_MAX + FILING_SUBJECTS_MAX };
 
-struct checked_filing {
+struct filing_with_validation_results {
     struct buf                      memory; /* storage for `filing` and `defects` */
     struct arena                    arena;
     /* The submitted filing's JSON, without the final newline; borrowed */
@@ -30,7 +30,8 @@ struct checked_filing {
     json_t                    *evidence;
     struct buf                 report; /* the verification report's text on each evidence item */
 };
-void checked_filing_fini(struct checked_filing *f); /* Frees its contents. Use with DEFER. */
+void filing_validation_results_fini(
+    struct filing_with_validation_results *f); /* Frees its contents. Use with DEFER. */
 
 /* The context for checking the filings of one request. */
 struct filing_check_context {
@@ -47,15 +48,16 @@ struct filing_check_context {
 
 bool        filing_is_suit(struct bytes kind);
 /* Parses a submitted filing's JSON, and checks only its format. */
-enum gz_err filing_parse_submitted_json(struct bytes json, struct checked_filing *out);
+enum gz_err filing_parse_submitted_json(struct bytes                           json,
+                                        struct filing_with_validation_results *out);
 /* Checks a parsed filing against the acceptance rules, its files, its evidence and other suits.
  * Runs even if the format check has already found errors. */
-enum gz_err filing_validate_submission(const struct filing_check_context *b,
-                                       struct checked_filing             *f);
-/* Repeats the checks whose outcome other requests may have changed: on the suit that the filing
- * refers to, and on duplicate suits. Adds any errors, and reloads f->related_suit. */
-enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context *b,
-                                                      struct checked_filing             *f);
+enum gz_err filing_validate_submission(const struct filing_check_context     *b,
+                                       struct filing_with_validation_results *f);
+/* Checks again the two things that a concurrent request may have changed: the suit that the filing
+ * refers to, and whether a duplicate suit exists. Adds any errors, and reloads f->related_suit. */
+enum gz_err filing_recheck_parent_suit_and_duplicates(const struct filing_check_context     *b,
+                                                      struct filing_with_validation_results *f);
 /* Returns the keyed hash by which duplicate suits are found. `text` is a party's identity number or
  * a subject of the dispute, and must be within the length limits of a filing. */
 struct duplicate_suit_hash hash_for_detecting_duplicate_suits(const struct court           *c,

@@ -4,12 +4,14 @@
 #pragma once
 #include "app/court/filing_content.h"
 
-/* `filing` is f's filing with its supplements. *out is a new array with one object per item:
+/* Verifies each item of evidence of the filing `f`; `filing` is its content with all supplements.
+ * *out is a new array with one object per item:
  * {"number","result","id","fixing","kind","kind_label","seq","fields":{name: text},"records"}
- * "fixing" is the recording delay. "records" lists the records that an exhibit cites, each as:
+ * - "fixing": the delay between the event and its recording on the chain.
+ * - "kind", "fields": only if the result is `matches` or `late`. Corrections are not applied.
+ * - "original_fixed": only for an altered file; the date on which the genuine file was recorded.
+ * - "records": the bank records that the item cites, complete if fixing.basis.checked is set:
  * {"result","id","happened","fixed","kind","kind_label","seq","corrects","is_corrected","fields"}
- * Kind and fields are present only if the result is `matches` or `late`. Fields are uncorrected; a
- * correction is a separate record. "records" is known to be complete only if fixing.basis.checked
- * is set. An altered file has "original_fixed", the date on which the genuine file was recorded. */
+ */
 enum gz_err filed_evidence_verify(const struct court_staff_context *d, const struct filing_row *f,
                                   const struct filing_content *filing, json_t **out);

@@ -31,7 +31,7 @@ bool case_file_item_awaits_transfer(const struct case_file_item_row *r)
     return !r->is_struck_out && r->state != FILE_SENT && r->state != FILE_IMPORTED;
 }
 
-/* --- encrypting an item's name and note ------------------------------------------------------- */
+/* --- encrypting the name and note of an entry in a case's file list --------------------------- */
 
 static struct bytes aead_associated_data_of_file_item(const struct case_file_item_row *r,
                                                       char buffer[BINDING_SIZE])

@@ -6,8 +6,8 @@
 #include "litigation/memory_pool.h"
 #include "store/court/case_file_documents.h"
 
-/* Document types that exist only in a case's file list. Every other item keeps the type of the
- * document that it was made from, such as "notice", "ruling" or "judgment". */
+/* The types of the documents that appear only in a case's file list. A document taken from the
+ * docket keeps its own type, such as "notice", "ruling" or "judgment". */
 #define FILE_SLOT_EVIDENCE     "evidence"
 #define FILE_SLOT_RECEIPT      "receipt"
 #define FILE_SLOT_REPORT       "report"

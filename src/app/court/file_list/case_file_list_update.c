@@ -24,8 +24,8 @@ struct new_file_list_item {
 
 struct file_list_update_context {
     struct case_with_defendants         party_case;
-    /* Whether the file list is up to date. It is read before the case is loaded, so that a
-     * concurrent change of the case is noticed. */
+    /* Change counters that show whether the file list is up to date. They are read before the case
+     * is loaded, so that a concurrent change of the case is noticed. */
     struct case_file_list_change_counts list;
     struct case_file_documents          papers;
     struct case_file_items              items;
@@ -86,8 +86,8 @@ static enum gz_err build_certificates_zip(const struct file_list_update_context 
     return GZ_OK;
 }
 
-/* Generates a receipt, a verification report or the ZIP of certificates. The report may be served
- * on every defendant, so it is printed for a reader without access to any defendant's exhibits. */
+/* Generates a receipt, a verification report or the ZIP of certificates. The report omits all
+ * defendants' exhibits, because it may be served on any defendant. */
 static enum gz_err generate_case_file_document(const struct file_list_update_context *u,
                                                const struct case_file_document *p, struct buf *out)
 {
@@ -177,7 +177,7 @@ static enum gz_err update_struck_and_restricted_flags(const struct file_list_upd
         has_changed |= item->row.is_restricted != p->is_restricted;
         item->row.is_restricted = p->is_restricted;
         item->row.is_struck_out = p->is_struck;
-        TRY(case_file_item_row_set_flags(u->party_case.desk.db, &item->row));
+        TRY(case_file_item_set_restricted_and_struck(u->party_case.desk.db, &item->row));
     }
     if (!has_changed) return GZ_OK;
     /* Saving the suit's row makes the staff's cached task lists rebuild this suit's tasks. */

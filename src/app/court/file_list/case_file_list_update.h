@@ -1,5 +1,5 @@
-/* Brings the suits' file lists up to date. A change of a suit or of a later filing only marks the
- * list as outdated (filing_row_update), so that no registration waits while PDFs are generated. */
+/* Brings each suit's list of case file documents up to date. A change of the suit only marks its
+ * list as outdated, so that registering a suit never waits for PDFs to be generated. */
 #pragma once
 #include "app/court/court_platform_context.h"
 

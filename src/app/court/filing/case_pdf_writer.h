@@ -1,7 +1,6 @@
 /* Writes a PDF/A about a suit, such as a receipt, with the court, case number and parties in its
- * header. The PDF is generated on demand, because a suit gets its case number only after its
- * receipt and verification report exist. The header is the same for every reader and at any
- * time. */
+ * header. It is generated on demand, so that it can show a case number that was assigned later. The
+ * header does not depend on the reader or the current time. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 #include "document/paper_head.h"
@@ -12,7 +11,8 @@ struct case_pdf_writer {
     const struct court_staff_context *desk;
     const char                       *title;
     const struct decoded_suit        *suit;
-    /* If the PDF is about a later filing, these two members hold the suit that it belongs to. */
+    /* If the PDF is about a follow-up filing, such as a motion: the database row of its suit, and
+     * that suit decoded. */
     struct filing_row                 parent_row;
     struct decoded_suit               parent_suit;
 };

@@ -14,14 +14,14 @@ enum supplement_check_result { SUPPLEMENT_MISSING, SUPPLEMENT_UNCHECKED, SUPPLEM
 
 /* The interim result of checking whether a supplement fixes one of the defects that the court
  * named. */
-struct result_of_checking_defect_is_fixed {
+struct defect_fix_check_result {
     enum supplement_check_result result;
     char                         note[NOTE_SIZE];
     json_t                      *files;
 };
 
-static void set_result_unless_worse(struct result_of_checking_defect_is_fixed *check,
-                                    enum supplement_check_result result, const char *note)
+static void improve_defect_check_result(struct defect_fix_check_result *check,
+                                        enum supplement_check_result result, const char *note)
 {
     if (result < check->result) return;
     check->result = result;
@@ -37,13 +37,13 @@ static bool is_new_file(const struct supplement_comparison_input *in, const char
 
 static void mark_defect_fixed_if_file_is_new(const struct supplement_comparison_input *in,
                                              struct filed_document file, bool is_new,
-                                             struct result_of_checking_defect_is_fixed *check)
+                                             struct defect_fix_check_result *check)
 {
     const struct bytes at = bytes_str(json_member_str(in->earlier_files, file.sm3));
     struct date        day;
     char               note[NOTE_SIZE];
     if (is_new) {
-        set_result_unless_worse(check, SUPPLEMENT_RECEIVED, "");
+        improve_defect_check_result(check, SUPPLEMENT_RECEIVED, "");
         (void)json_array_append_new(check->files,
                                     json_pack("{s:s, s:s}", "name", file.name, "sm3", file.sm3));
         return;
@@ -51,24 +51,22 @@ static void mark_defect_fixed_if_file_is_new(const struct supplement_comparison_
     if (at.n < DATE_TEXT_SIZE || date_decode(bytes_slice(at, 0, DATE_TEXT_SIZE - 1), &day) != GZ_OK)
         return;
     (void)snprintf(note, sizeof note, "所提交文件与 %d月%d日提交的完全相同", day.month, day.day);
-    set_result_unless_worse(check, SUPPLEMENT_MISSING, note);
+    improve_defect_check_result(check, SUPPLEMENT_MISSING, note);
 }
 
-static void check_supplied_documents(const struct supplement_comparison_input  *in,
-                                     const char                                *document_type,
-                                     struct result_of_checking_defect_is_fixed *f)
+static void check_supplied_documents(const struct supplement_comparison_input *in,
+                                     const char *document_type, struct defect_fix_check_result *f)
 {
     POOL_EACH(paper, in->supplement->documents)
         if (strcmp(paper->document_type, document_type) == 0)
             mark_defect_fixed_if_file_is_new(in, *paper, is_new_file(in, paper->sm3), f);
 }
 
-/* Checks whether the supplement replaces an item of evidence; a replacement has the old item's
- * number. If the court objected to a failed verification, a new certificate also counts, and so
- * does a file that was submitted before under another number. */
-static void check_replaced_evidence(const struct supplement_comparison_input  *in,
-                                    bool                                       failed_verification,
-                                    struct result_of_checking_defect_is_fixed *check)
+/* Checks whether the supplement replaces an item of evidence, which it does by reusing that item's
+ * number. If the court had objected to a failed verification, the file need not be new: a new
+ * certificate is enough, or a file submitted earlier under another number. */
+static void check_replaced_evidence(const struct supplement_comparison_input *in,
+                                    bool failed_verification, struct defect_fix_check_result *check)
 {
     POOL_EACH(item, in->supplement->evidence) {
         const struct filed_evidence_item *old =
@@ -78,8 +76,8 @@ static void check_replaced_evidence(const struct supplement_comparison_input  *i
         const bool                  is_other = old != NULL && (strcmp(old->sm3, item->sm3) != 0 ||
                                               strcmp(old->certificate, item->certificate) != 0);
         if (old == NULL && is_new)
-            set_result_unless_worse(check, SUPPLEMENT_UNCHECKED,
-                                    "所提交证据使用了新序号，是否为要求补正的证据，需人工审查");
+            improve_defect_check_result(check, SUPPLEMENT_UNCHECKED,
+                                        "所提交证据使用了新序号，是否为要求补正的证据，需人工审查");
         else
             mark_defect_fixed_if_file_is_new(
                 in, file, old != NULL && (failed_verification ? is_other : is_new), check);
@@ -88,8 +86,8 @@ static void check_replaced_evidence(const struct supplement_comparison_input  *i
 
 /* When the court has asked for evidence that passes verification, the request is not met while any
  * item still fails, or has been resubmitted without its certificate. */
-static void check_evidence_now_verifies(const struct supplement_comparison_input  *in,
-                                        struct result_of_checking_defect_is_fixed *f)
+static void check_evidence_now_verifies(const struct supplement_comparison_input *in,
+                                        struct defect_fix_check_result           *f)
 {
     POOL_EACH(found, *in->results) {
         const enum evidence_verification_result g = found->result;
@@ -131,12 +129,12 @@ static const char *changed_defendant_field_label(const json_t *old, const json_t
 
 /* Looks for changed details of a defendant. Defendants are matched by number or name, because the
  * list may be in a different order. */
-static void check_defendant_changes(const struct supplement_comparison_input  *in,
-                                    struct result_of_checking_defect_is_fixed *f)
+static void check_defendant_changes(const struct supplement_comparison_input *in,
+                                    struct defect_fix_check_result           *f)
 {
     const json_t *earlier = in->suit_before->participants_json;
     char          note[NOTE_SIZE];
-    set_result_unless_worse(f, SUPPLEMENT_MISSING, "被告的名称、证件号码、住址和电话均未变更");
+    improve_defect_check_result(f, SUPPLEMENT_MISSING, "被告的名称、证件号码、住址和电话均未变更");
     JSON_EACH(party, in->supplement->participants_json) {
         if (!json_member_is(party, "role", "defendant")) continue;
         const char   *number = json_member_str(party, "id_number");
@@ -147,7 +145,7 @@ static void check_defendant_changes(const struct supplement_comparison_input  *i
         const char *change = changed_defendant_field_label(old, party);
         if (change == NULL) continue;
         (void)snprintf(note, sizeof note, "被告的%s已修改，见起诉状", change);
-        set_result_unless_worse(f, SUPPLEMENT_RECEIVED, note);
+        improve_defect_check_result(f, SUPPLEMENT_RECEIVED, note);
     }
 }
 
@@ -194,8 +192,8 @@ static bool has_service_address(const struct filing_content *filing, struct byte
     return false;
 }
 
-static void check_service_address_change(const struct supplement_comparison_input  *in,
-                                         struct result_of_checking_defect_is_fixed *f)
+static void check_service_address_change(const struct supplement_comparison_input *in,
+                                         struct defect_fix_check_result           *f)
 {
     struct service_address_iterator all = make_service_address_iterator(in->supplement);
     char                            note[NOTE_SIZE];
@@ -204,14 +202,13 @@ static void check_service_address_change(const struct supplement_comparison_inpu
         if (has_service_address(in->suit_before, one)) continue;
         const int n = snprintf(note, sizeof note, "被告的送达地址已修改：%.*s", (int)one.n,
                                (const char *)one.p);
-        set_result_unless_worse(f, SUPPLEMENT_RECEIVED,
-                                n < NOTE_SIZE ? note : "被告的送达地址已修改，见起诉状");
+        improve_defect_check_result(f, SUPPLEMENT_RECEIVED,
+                                    n < NOTE_SIZE ? note : "被告的送达地址已修改，见起诉状");
     }
 }
 
-static void check_complaint_field_changed(const struct supplement_comparison_input  *in,
-                                          const char                                *name,
-                                          struct result_of_checking_defect_is_fixed *f)
+static void check_complaint_field_changed(const struct supplement_comparison_input *in,
+                                          const char *name, struct defect_fix_check_result *f)
 {
     const json_t *element =
         find_json_row_by_field(json_object_get(in->acceptance_rules, "elements"), "name", name);
@@ -222,13 +219,13 @@ static void check_complaint_field_changed(const struct supplement_comparison_inp
                    element == NULL ? name : json_member_str(element, "label"),
                    is_changed ? "已修改，见起诉状" : "未变更");
     if (is_changed || f->note[0] == 0)
-        set_result_unless_worse(f, is_changed ? SUPPLEMENT_RECEIVED : SUPPLEMENT_MISSING, note);
+        improve_defect_check_result(f, is_changed ? SUPPLEMENT_RECEIVED : SUPPLEMENT_MISSING, note);
 }
 
 /* Checks a supplement against the court's request to clarify the claims. Changed amounts or a new
  * calculation table also meet that request. */
-static void check_claims_changed(const struct supplement_comparison_input  *in,
-                                 struct result_of_checking_defect_is_fixed *f)
+static void check_claims_changed(const struct supplement_comparison_input *in,
+                                 struct defect_fix_check_result           *f)
 {
     static const char *const elements[] = {
         "principal",   "interest",          "term_interest",  "penalty_interest", "penalty_rate",
@@ -236,7 +233,7 @@ static void check_claims_changed(const struct supplement_comparison_input  *in,
     for (size_t i = 0; i < COUNT_OF(elements); i++)
         check_complaint_field_changed(in, elements[i], f);
     if (has_field_changed(in->suit_before->stored, in->supplement->stored, "amount"))
-        set_result_unless_worse(f, SUPPLEMENT_RECEIVED, "标的总额已修改，见起诉状");
+        improve_defect_check_result(f, SUPPLEMENT_RECEIVED, "标的总额已修改，见起诉状");
     check_supplied_documents(in, "interest_table", f);
     check_supplied_documents(in, "calculation", f);
 }
@@ -246,9 +243,8 @@ static void check_claims_changed(const struct supplement_comparison_input  *in,
 /* Checks whether the supplement fixes the defect with this reason code. A court may define new
  * reasons at any time, and one that names neither a document nor a field is reported as
  * unchecked. */
-static void check_supplement_fixes_defect(const struct supplement_comparison_input  *in,
-                                          const char                                *code,
-                                          struct result_of_checking_defect_is_fixed *f)
+static void check_supplement_fixes_defect(const struct supplement_comparison_input *in,
+                                          const char *code, struct defect_fix_check_result *f)
 {
     static const char elements[] = "/elements/";
     const json_t     *reason =
@@ -263,8 +259,8 @@ static void check_supplement_fixes_defect(const struct supplement_comparison_inp
     else if (bytes_starts(bytes_str(pointer), BYTES_LIT(elements)))
         check_complaint_field_changed(in, pointer + strlen(elements), f);
     else
-        set_result_unless_worse(f, SUPPLEMENT_UNCHECKED,
-                                "系统无法判断该项应提交的内容，需人工审查");
+        improve_defect_check_result(f, SUPPLEMENT_UNCHECKED,
+                                    "系统无法判断该项应提交的内容，需人工审查");
     if (strcmp(code, "claims_unclear") == 0) check_claims_changed(in, f);
     if (strcmp(code, "defendant_unclear") == 0) check_service_address_change(in, f);
     if (is_for_verifying) check_evidence_now_verifies(in, f);
@@ -274,11 +270,11 @@ static enum gz_err report_whether_defect_was_fixed(const struct supplement_compa
                                                    const char *code, json_t *items,
                                                    size_t *received_count)
 {
-    static const char *const  results[][2] = {[SUPPLEMENT_MISSING] = {"missing", "未提交"},
-                                              [SUPPLEMENT_UNCHECKED] = {"unchecked", "无法核对"},
-                                              [SUPPLEMENT_RECEIVED] = {"came", "已提交"}};
-    DEFER(json_unref) json_t *files = json_array();
-    struct result_of_checking_defect_is_fixed f = {.files = files};
+    static const char *const       results[][2] = {[SUPPLEMENT_MISSING] = {"missing", "未提交"},
+                                                   [SUPPLEMENT_UNCHECKED] = {"unchecked", "无法核对"},
+                                                   [SUPPLEMENT_RECEIVED] = {"came", "已提交"}};
+    DEFER(json_unref) json_t      *files = json_array();
+    struct defect_fix_check_result f = {.files = files};
     check_supplement_fixes_defect(in, code, &f);
     *received_count += f.result == SUPPLEMENT_RECEIVED;
     const json_t *reply =

@@ -1,6 +1,5 @@
-/* A case's registered values: cause of action, amount and the parties' details. A clerk may correct
- * them. The submitted filing never changes. Corrections are stored encrypted beside it, and applied
- * whenever it is read. */
+/* Lets a clerk correct a case's cause of action, amount and party details. The submitted filing
+ * never changes. Corrections are stored encrypted beside it, and applied whenever it is read. */
 #pragma once
 #include "app/court/court_staff_context.h"
 
@@ -24,8 +23,8 @@ enum gz_err case_corrections_apply_stored(const struct court_staff_context *d,
  * Call inside a transaction. */
 enum gz_err suit_update_party_id_hashes(const struct court_staff_context *d,
                                         const struct filing_row *f, json_t *filing_json);
-/* Replaces the parties' names, numbers and addresses in `text` with labels such as 被告一. The text
- * goes into the status, which must hold no personal data. */
+/* Replaces the parties' names, numbers and addresses in `text` with labels such as 被告一 (first
+ * defendant). The text goes into the filing's status, which must hold no personal data. */
 enum gz_err mask_party_personal_data(const json_t *filing_json, struct buf *text);
 
 /* Whether a clerk has referred the suit to a judge to review its acceptance, and the outcome,

@@ -51,10 +51,10 @@ const char *case_operative_part_why_not_confirmable(const struct decoded_suit *c
                : NULL;
 }
 
-/* Confirming the operative part (what the decision orders) is no longer needed once enforcement has
- * begun. For an appellate decision it is needed only if court staff entered that decision and no
- * retrial has begun. */
-bool case_operative_part_is_due(const struct decoded_suit *c)
+/* Whether the judge still has to confirm what the decision orders. That is unnecessary once
+ * enforcement has begun. It is also unnecessary for an appellate decision that court staff did not
+ * enter, or that has led to a retrial. */
+bool case_operative_part_needs_confirming(const struct decoded_suit *c)
 {
     const struct docket                          *docket = &c->status.progress.docket;
     const struct docket_entries_of_court_decision decision =

@@ -26,4 +26,4 @@ enum gz_err case_docket_file_read(const struct decoded_suit *c, const char *sm3,
  * can. */
 const char *case_operative_part_why_not_confirmable(const struct decoded_suit *c);
 /* Whether the judge's to-do list (待处理) should ask him to confirm the case's operative part. */
-bool        case_operative_part_is_due(const struct decoded_suit *c);
+bool        case_operative_part_needs_confirming(const struct decoded_suit *c);

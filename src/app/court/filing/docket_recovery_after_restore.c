@@ -149,8 +149,9 @@ static bool is_valid_supplement_reason(const json_t *value)
            json_object_size(value) == 4;
 }
 
-/* Validates the court's request for a supplement, as the filer's copy of the status has it. An
- * unanswered request has its details in the status itself, not in its docket entry. */
+/* Validates the court's request for a supplement (deadline and reasons), as found in the copy of
+ * the filing's status that the filer has sent back. The docket entry of an unanswered request lacks
+ * these details. */
 static bool is_valid_supplement_request(const json_t *asked)
 {
     const size_t members = json_member_bool(asked, "takes_replies") ? 3 : 2;
@@ -230,12 +231,12 @@ static bool is_made_by_staff(const struct docket_entry *e)
     return e->actor == BY_CLERK || e->actor == BY_JUDGE;
 }
 
-/* Whether staff must re-enter this docket step if a restore from backup has lost it. That holds
+/* Whether staff must re-enter this docket entry if a restore from backup has lost it. They must
  * for:
- * - every step that staff made;
- * - a defendant's online refusal of a settlement plan, or his earlier consent would count again (a
- * lost consent is simply asked for again);
- * - an online appeal and the cancellation that it caused, or the judgment would become final. */
+ * - every entry that staff made;
+ * - a defendant's refusal of a settlement plan, since otherwise his earlier consent would count;
+ * - an online appeal and the entries that it struck out, since otherwise the judgment would become
+ * final. */
 static bool needs_reentry_after_restore(const struct docket_entry *e)
 {
     if (e->actor == BY_PLATFORM &&
@@ -246,8 +247,8 @@ static bool needs_reentry_after_restore(const struct docket_entry *e)
 }
 
 /* Returns the index of the last docket entry in which somebody other than court staff changed the
- * filing's state, or 0. That change is recovered automatically after a restore from backup. So when
- * staff re-enter an older entry, it must not change the state again. */
+ * filing's state, or 0. When staff re-enter an older entry after a restore from backup, that entry
+ * must not overwrite this newer state. */
 static size_t index_of_last_non_staff_state_change(const json_t *docket)
 {
     enum court_filing_state state;
@@ -324,8 +325,8 @@ enum gz_err lost_docket_entries_queue_for_review(
         if (is_current && e->code == DOCKET_SUPPLEMENT_DUE && !is_valid_supplement_request(asked))
             continue;
         TRY(link_files_of_lost_entry_to_filing(db, f, &step, &has_all));
-        /* Counts the lost verification reports. Each was also recorded on the chain, so it is one
-         * more chain record to recover after the restore from backup. */
+        /* Count the verification reports that the restore from backup has lost. Each of them also
+         * has a record on the chain that must be recovered. */
         records += e->actor == BY_PLATFORM && e->code == DOCKET_VERIFIED &&
                    json_array_size(step.files) > 0;
         if (!needs_reentry_after_restore(e)) continue;
@@ -527,8 +528,8 @@ static enum gz_err redo_state_change_lost_in_restore(const struct lost_docket_en
                : GZ_MEMORY;
 }
 
-/* Whether the lost docket entry has the acceptance notice attached. The entry's code does not show
- * that, because a ruling on a request also has the code `notice`. */
+/* Whether the notice that the suit was accepted is attached to this lost docket entry. The
+ * attachments are searched because the entry's code, `notice`, is also used for other documents. */
 static bool has_acceptance_notice(const struct docket_entry_lost_in_restore *step)
 {
     JSON_EACH(paper, step->files)

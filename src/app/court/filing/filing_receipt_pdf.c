@@ -8,8 +8,9 @@
 #include "litigation/filing_receipt.h"
 #include "store/evidence/record.h"
 
-static enum gz_err write_receipt_facts(struct case_pdf_writer *s, const struct printed_receipt *p,
-                                       struct time received_at)
+static enum gz_err write_receipt_time_and_contents(struct case_pdf_writer            *s,
+                                                   const struct receipt_pdf_contents *p,
+                                                   struct time                        received_at)
 {
     DEFER(buf_fini) struct buf sentence = {0}, minute = {0};
     const bool                 is_on_paper = p->paper_received_on.year != 0;
@@ -33,7 +34,7 @@ static enum gz_err write_receipt_facts(struct case_pdf_writer *s, const struct p
         "扫描二维码，或在核验网址输入其下方的 16 位查询码，可查询回执的存证时间。");
 }
 
-static enum gz_err write_receipt_annex(struct writing *w, struct bytes note)
+static enum gz_err write_signed_receipt_text_as_annex(struct writing *w, struct bytes note)
 {
     static const char *const labels[] = {"格式",         "账本",     "签发机构",   "法院代字",
                                          "提交方",       "申请编号", "材料的 SM3", "收件时间",
@@ -53,7 +54,7 @@ static enum gz_err write_receipt_annex(struct writing *w, struct bytes note)
     return GZ_OK;
 }
 
-enum gz_err receipt_pdf(const struct decoded_suit *suit, const struct printed_receipt *p,
+enum gz_err receipt_pdf(const struct decoded_suit *suit, const struct receipt_pdf_contents *p,
                         struct buf *out)
 {
     DEFER(case_pdf_writer_fini) struct case_pdf_writer s = {0};
@@ -68,8 +69,8 @@ enum gz_err receipt_pdf(const struct decoded_suit *suit, const struct printed_re
     if (found != GZ_MISSING) TRY(found);
     TRY(case_pdf_begin(&s, suit, "收件回执"));
     TRY(case_pdf_write_header(&s, receipt.court_code, found == GZ_OK ? &record.fingerprint : NULL));
-    TRY(write_receipt_facts(&s, p, receipt.received_at));
-    TRY(write_receipt_annex(&s.writer, p->signed_note));
+    TRY(write_receipt_time_and_contents(&s, p, receipt.received_at));
+    TRY(write_signed_receipt_text_as_annex(&s.writer, p->signed_note));
     const struct pdf_attachment attached = {"receipt.txt", "text/plain", "法院签名的回执原文",
                                             p->signed_note, receipt.received_at.s};
     return case_pdf_finish(&s, &attached, out);
@@ -111,8 +112,8 @@ enum gz_err filing_receipt_pdf(const struct court_staff_context *d, const struct
     TRY(buf_add_str(&description, json_member_str(labels, f->kind)));
     TRY(add_document_labels(line.documents, labels, &description));
     if (line.evidence.n > 0) TRY(buf_addf(&description, "；证据 %zu 份", line.evidence.n));
-    const struct printed_receipt p = {.signed_note = bytes_str(c.status.receipt),
-                                      .description = buf_bytes(&description),
-                                      .submitter = BYTES_LIT("原告")};
+    const struct receipt_pdf_contents p = {.signed_note = bytes_str(c.status.receipt),
+                                           .description = buf_bytes(&description),
+                                           .submitter = BYTES_LIT("原告")};
     return receipt_pdf(&c, &p, out);
 }

@@ -72,7 +72,7 @@ bool checklist_row_needs_attention(const struct checklist_row *point)
     return point->severity >= POINT_WARN;
 }
 
-bool complaint_vs_evidence_check_has_warning(const json_t *check)
+bool evidence_comparison_needs_attention(const json_t *check)
 {
     return severity_of_comparison_with_evidence(check) >= POINT_WARN;
 }
@@ -288,12 +288,12 @@ static enum gz_err add_jurisdiction_rows(const struct checklist_builder *r)
                               .json_pointer = "/elements/jurisdiction_clause",
                               .left_to_check = is_agreed ? "系统不解析条款含义，未核对" : NULL};
     TRY(add_checklist_row(r, &p));
-    /* Omit the checklist row on duplicate suits if the comparison with the evidence has already
-     * checked for them. That comparison is more reliable, because this row depends on numbers that
-     * the filer stated. */
+    /* Omit the checklist row on duplicate suits if they were already searched for by the numbers in
+     * the evidence. That search is more reliable than this row, which uses the numbers that the
+     * filer stated. */
     const json_t *other = find_json_row_by_field(r->in->comparisons, "at", "/subject");
     if (earlier[0] == 0 && other != NULL &&
-        (r->lists_automatic_checks || complaint_vs_evidence_check_has_warning(other)))
+        (r->lists_automatic_checks || evidence_comparison_needs_attention(other)))
         return GZ_OK;
     p = (struct checklist_row){.group = "管辖",
                                .label = "重复起诉",
@@ -395,7 +395,7 @@ static enum gz_err add_doubtful_evidence_rows(const struct checklist_builder *r)
 static enum gz_err add_warnings_on_mismatches_with_evidence(const struct checklist_builder *r)
 {
     JSON_EACH(c, r->in->comparisons) {
-        if (!complaint_vs_evidence_check_has_warning(c)) continue;
+        if (!evidence_comparison_needs_attention(c)) continue;
         TRY(add_checklist_row(
             r, &(struct checklist_row){.group = "核对",
                                        .label = json_member_str(c, "what"),

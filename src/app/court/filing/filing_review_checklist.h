@@ -1,8 +1,7 @@
-/* The checklist with which a clerk reviews a filing: each field, with the result of the program's
- * checks. A failed check names the reason from the acceptance rules with which the filing would be
- * sent back. A check is not a judicial finding. This module checks the filing's internal
- * consistency and the format of its numbers, and merges in the comparisons that other modules have
- * made. */
+/* Builds the checklist with which a clerk reviews a filing: each field, with the result of the
+ * program's checks. A failed check gives the reason for which the filing could be sent back. This
+ * module checks number formats and internal consistency itself; comparisons with the evidence are
+ * passed in. */
 #pragma once
 #include "app/court/evidence/evidence_verification_results.h"
 #include "app/court/filing_content.h"
@@ -58,10 +57,10 @@ json_t     *review_checklist_json(const struct review_checklist *points);
 json_t     *automatic_check_results_json(const struct review_checklist *checks);
 
 const char *checklist_row_severity_name(enum checklist_row_severity severity);
-/* Whether a checklist row needs the clerk's attention. complaint_vs_evidence_check_has_warning
- * answers the same for one JSON result from suit_evidence_comparison.h. */
+/* These two functions tell whether a clerk must look at a row of his checklist, or at one JSON
+ * result of comparing the complaint with its evidence. */
 bool        checklist_row_needs_attention(const struct checklist_row *point);
-bool        complaint_vs_evidence_check_has_warning(const json_t *check);
+bool        evidence_comparison_needs_attention(const json_t *check);
 /* Returns the code's Chinese label in the acceptance rules, or else the code itself. */
 const char *label_of_code_in_acceptance_rules(const json_t *policy, const char *code);
 /* Writes a party's Chinese label: its role, followed by its ordinal number if several parties have

@@ -129,9 +129,9 @@ static enum gz_err merge_later_filings(struct filing_merge_context j, const stru
     return GZ_OK;
 }
 
-enum gz_err merged_filing_json_except(const struct court_staff_context *d,
-                                      const struct filing_row *f, int64_t excluded_filing_id,
-                                      json_t **out)
+enum gz_err merged_filing_json_omitting_one_filing(const struct court_staff_context *d,
+                                                   const struct filing_row          *f,
+                                                   int64_t excluded_filing_id, json_t **out)
 {
     return merge_later_filings((struct filing_merge_context){d, .excluded_id = excluded_filing_id},
                                f, out);
@@ -151,7 +151,7 @@ enum gz_err merged_filing_json(const struct court_staff_context *d, const struct
                                json_t **out)
 {
     DEFER(json_unref) json_t *filing_json = NULL;
-    TRY(merged_filing_json_except(d, f, 0, &filing_json));
+    TRY(merged_filing_json_omitting_one_filing(d, f, 0, &filing_json));
     TRY(case_corrections_apply_stored(d, f, filing_json));
     *out = json_incref(filing_json);
     return GZ_OK;
@@ -195,8 +195,9 @@ struct party_masking_context {
     struct buf                       *text;
 };
 
-/* Masks the parties' personal data as this filing states it. A later filing may list the parties in
- * another order, so their labels follow the suit's list. */
+/* Replaces the personal data of this filing's parties with labels such as "first defendant". The
+ * labels follow the order of the parties in the suit, even if a follow-up filing lists them
+ * differently. */
 static enum gz_err mask_parties_of_filing(void *ctx, const struct filing_row *f)
 {
     const struct party_masking_context *m = ctx;
@@ -224,13 +225,13 @@ enum gz_err merged_filing_mask_parties(const struct court_staff_context *d,
 
 /* --- comparing a suit's newest supplement with what the court asked for ----------------------- */
 
-struct suit_before_and_newest_supplement {
+struct supplement_replay_state {
     const struct court_staff_context *desk;
     json_t                           *suit_before, *earlier_files;
     json_t *last_supplement; /* the latest supplement, not yet merged into the suit's JSON */
     int64_t last_received_ms;
 };
-static void suit_before_and_newest_supplement_fini(struct suit_before_and_newest_supplement *a)
+static void supplement_replay_state_fini(struct supplement_replay_state *a)
 {
     json_decref(a->suit_before);
     json_decref(a->earlier_files);
@@ -252,11 +253,11 @@ static enum gz_err record_file_receipt_times(json_t *received_at_by_hash, const 
     return failed != 0 ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err advance_to_next_supplement(void *ctx, const struct filing_row *f)
+static enum gz_err merge_previous_supplement_and_load_next(void *ctx, const struct filing_row *f)
 {
-    struct suit_before_and_newest_supplement *a = ctx;
-    const char                               *member;
-    json_t                                   *value;
+    struct supplement_replay_state *a = ctx;
+    const char                     *member;
+    json_t                         *value;
     if (strcmp(f->kind, "supplement") != 0) return GZ_OK;
     TRY(record_file_receipt_times(a->earlier_files, a->last_supplement, a->last_received_ms));
     json_object_foreach(a->last_supplement, member, value)
@@ -272,10 +273,9 @@ enum gz_err compare_newest_supplement_with_request(const struct court_staff_cont
                                                    const struct court_status        *status,
                                                    const json_t *policy, json_t **out)
 {
-    DEFER(suit_before_and_newest_supplement_fini)
-    struct suit_before_and_newest_supplement a = {.desk = d};
-    const struct docket                     *docket = &status->progress.docket;
-    const struct docket_entry               *asked =
+    DEFER(supplement_replay_state_fini) struct supplement_replay_state a = {.desk = d};
+    const struct docket       *docket = &status->progress.docket;
+    const struct docket_entry *asked =
         docket_find_last_entry(docket, DOCKET_BIT(SUPPLEMENT_DUE), 0);
     const struct docket_entry *received = docket_find_last_entry(docket, DOCKET_BIT(RECEIVED), 0);
     const json_t              *came = docket_entry_stored_json(status->stored, received);
@@ -284,7 +284,7 @@ enum gz_err compare_newest_supplement_with_request(const struct court_staff_cont
     a.earlier_files = json_object();
     TRY(staff_decrypt_filing_json(d, f, &a.suit_before));
     TRY(record_file_receipt_times(a.earlier_files, a.suit_before, f->received_ms));
-    TRY(filing_row_list_follow_ups(d->db, f->id, advance_to_next_supplement, &a));
+    TRY(filing_row_list_follow_ups(d->db, f->id, merge_previous_supplement_and_load_next, &a));
     if (a.last_supplement == NULL) return GZ_OK;
     DEFER(filing_content_fini) struct filing_content     before = {0}, answer = {0};
     DEFER(evidence_results_fini) struct evidence_results results = {0};

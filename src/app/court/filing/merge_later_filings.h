@@ -18,9 +18,9 @@ enum gz_err merged_filing_decode(const struct court_staff_context *d, const stru
                                  struct filing_content *out);
 /* Sets *out to the suit's JSON merged with its later filings, except the filing
  * `excluded_filing_id`. The clerk's corrections are not applied. */
-enum gz_err merged_filing_json_except(const struct court_staff_context *d,
-                                      const struct filing_row *f, int64_t excluded_filing_id,
-                                      json_t **out);
+enum gz_err merged_filing_json_omitting_one_filing(const struct court_staff_context *d,
+                                                   const struct filing_row          *f,
+                                                   int64_t excluded_filing_id, json_t **out);
 /* Sets *out to the filing as it would be if this amendment were granted, without dropped
  * parties. */
 enum gz_err merged_filing_json_if_amended(const struct court_staff_context *d,
@@ -34,12 +34,11 @@ json_t     *filing_without_dropped_parties(const json_t *filing_json);
 enum gz_err merged_filing_mask_parties(const struct court_staff_context *d,
                                        const struct filing_row *suit, const json_t *filing_json,
                                        struct buf *text);
-/* Puts an item of evidence, or its result, into the list, replacing any with the same number.
- * Returns nonzero if out of memory. */
+/* Adds an item of evidence, or its verification result, to the JSON list. It replaces any element
+ * with the same evidence number. Returns nonzero if out of memory. */
 int         evidence_list_add_or_replace(json_t *list, json_t *item);
-/* Checks how the suit's last supplement meets the court's request
- * (supplement_compare_with_request), and adds the times "asked_at" and "came_at". *out is NULL if
- * no supplement has arrived, or another is awaited. */
+/* Sets *out to a JSON report on whether the suit's last supplement provides what the court asked
+ * for, with the times of both. *out is NULL if no supplement has arrived, or another is awaited. */
 enum gz_err compare_newest_supplement_with_request(const struct court_staff_context *d,
                                                    const struct filing_row          *f,
                                                    const struct court_status        *status,

@@ -1,5 +1,5 @@
-/* Determines which documents that the case system failed to deliver are still missing. A document
- * may have arrived in another way, or its docket entry may have been struck. */
+/* Tracks court documents that the case system announced but failed to deliver. Such a document no
+ * longer counts as missing once it arrives in another way, or its docket entry is struck out. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 #include "store/court/court_documents_to_fetch.h"

@@ -166,9 +166,9 @@ struct pending_plaintiff_request_search {
     int64_t     found_id;
 };
 
-/* Whether the plaintiff asked to renew an asset freeze after the day of the freeze that is now
- * being entered. That entry is then a late report of the original freeze, and does not grant the
- * renewal. */
+/* Whether the request asks to renew an asset freeze, and arrived after the date of the freeze in
+ * the new docket entry. If so, the entry is only a late report of the original freeze, and does not
+ * grant the renewal. */
 static bool was_renewal_requested_after_asset_freeze(
     const struct pending_plaintiff_request_search *s, const struct filing_row *f,
     const struct asset_to_freeze *asset)
@@ -177,8 +177,9 @@ static bool was_renewal_requested_after_asset_freeze(
     return asset->is_renewal && date_to_days(s->step_date) < date_to_days(came);
 }
 
-/* Whether the docket entry came with an invalid asset number, which was discarded. Without that
- * number, an asset freeze would wrongly count as granting any pending request to freeze assets. */
+/* Whether this docket entry about an asset freeze had an invalid asset number, which was discarded.
+ * Such an entry must not be taken as granting a pending request, because it may concern another
+ * asset. */
 static bool was_invalid_asset_number_discarded(const json_t *docket_entry)
 {
     JSON_EACH(member, json_object_get(docket_entry, "set_aside"))
@@ -203,7 +204,7 @@ static enum gz_err match_pending_request_by_kind_and_asset(void *ctx, const stru
     return GZ_OK;
 }
 
-enum gz_err suit_mark_carried_out_requests_accepted(const struct court *c, struct db *db,
+enum gz_err suit_accept_requests_fulfilled_by_entry(const struct court *c, struct db *db,
                                                     const struct filing_row         *suit,
                                                     const struct docket_entry_draft *docket_step)
 {

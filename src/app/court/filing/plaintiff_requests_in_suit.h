@@ -1,7 +1,6 @@
-/* The requests that a filer makes in an existing suit. A judge grants or refuses withdrawal,
- * amendment and preservation. Appeal and enforcement are registered. For a mediation statement
- * (调解书), see settlement_request_filing.h. A request has the state `received` until it is
- * decided. */
+/* Handles the plaintiff's requests in an existing suit. A judge grants or refuses a request to
+ * withdraw, to amend or to freeze assets. An appeal or a request for enforcement is only
+ * registered. A request has the state `received` until it is decided. */
 #pragma once
 #include "app/court/filing_status.h"
 
@@ -19,7 +18,7 @@ enum gz_err suit_request_apply_ruling(const struct court *c, struct db *db,
 /* Marks a plaintiff's pending request as accepted when a new docket entry shows that it was carried
  * out: its asset was frozen, its appeal was accepted, or enforcement has begun. Call inside a
  * transaction. */
-enum gz_err suit_mark_carried_out_requests_accepted(const struct court *c, struct db *db,
+enum gz_err suit_accept_requests_fulfilled_by_entry(const struct court *c, struct db *db,
                                                     const struct filing_row         *suit,
                                                     const struct docket_entry_draft *docket_step);
 /* Whether the filing requests a mediation statement (调解书). */

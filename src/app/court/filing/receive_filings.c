@@ -31,7 +31,7 @@ enum { LINE_RESULT = 32 };
 /* The state of one submitted filing (one line of JSON) while it is processed. */
 struct filing_intake_context {
     struct filing_check_context           *batch;
-    struct checked_filing                  checked;
+    struct filing_with_validation_results  checked;
     /* The filing's new database row, or the stored one with the same reference */
     struct filing_row                      row;
     /* The filer's own copy of this filing's status, uploaded after the court restored a backup. Its
@@ -42,7 +42,7 @@ struct filing_intake_context {
 static void filing_intake_context_fini(struct filing_intake_context *t)
 {
     filing_status_uploaded_by_filer_fini(&t->filer_status_copy);
-    checked_filing_fini(&t->checked);
+    filing_validation_results_fini(&t->checked);
     filing_row_fini(&t->row);
 }
 
@@ -131,10 +131,10 @@ static bool has_receipt_from_before_restore(const struct filing_intake_context *
     return t->filer_status_copy.upload_id != 0;
 }
 
-/* Whether a validation error is still reported for a filing that is resubmitted after a restore
- * from backup. The court has already signed a receipt for that filing. So of the errors that
- * prevent a receipt, only a missing file or an unknown suit still counts. */
-static bool is_error_reported_even_after_restore(const struct filing_validation_error *d)
+/* Whether this validation error still applies to a filing that is resubmitted after a restore from
+ * backup. The court has already issued a receipt for it. So errors that would prevent a receipt are
+ * ignored, except a missing file or an unknown suit. */
+static bool error_applies_to_resubmitted_filing(const struct filing_validation_error *d)
 {
     return !d->blocks_receipt || strcmp(d->code, "file_missing") == 0 ||
            strcmp(d->code, "about_unknown") == 0;
@@ -150,7 +150,7 @@ static enum gz_err queue_docket_entries_lost_in_restore(struct filing_intake_con
                                                 t->checked.filing.reference);
 }
 
-static enum gz_err commit_recovered_entries_if_resubmitted(struct filing_intake_context *t)
+static enum gz_err recover_lost_docket_from_resubmission(struct filing_intake_context *t)
 {
     DEFER(db_rollback) struct db *open = NULL;
     if (!has_receipt_from_before_restore(t) || !hash_eq(t->row.sm3, t->checked.sm3)) return GZ_OK;
@@ -191,9 +191,9 @@ static int64_t review_deadline_of(struct time from)
     return date_to_days(deadline_of_duty_started_on(LAST_DAY_ACCEPT, date_in_beijing(from)).date);
 }
 
-/* Whether a request in a suit must wait for a judge's ruling. Normally that depends on the kind of
- * request and on whether the suit is registered. A restore from backup can lose the registration,
- * so the request also waits if the filer's copy of its status shows it as waiting. */
+/* Whether a request in a suit must wait for a judge's ruling. That depends on the kind of request
+ * and on whether the suit is registered. A request that is resubmitted after a restore from backup
+ * also waits if it was waiting before. */
 static bool filing_needs_judge_ruling(const struct filing_intake_context *t)
 {
     const json_t *first =
@@ -226,7 +226,7 @@ static void fill_new_filing_row(struct filing_intake_context *t, struct time now
     if (f->about.n == 0) to->review_deadline_day = review_deadline_of(now);
 }
 
-static enum gz_err link_uploads_and_index_for_duplicate_check(struct filing_intake_context *t)
+static enum gz_err store_upload_links_and_duplicate_hashes(struct filing_intake_context *t)
 {
     struct db *db = t->batch->db;
     for (size_t i = 0; i < t->checked.uploads_n; i++)
@@ -266,7 +266,7 @@ static void withdraw_suit(struct filing_row *suit, struct docket_entry_draft *e)
 /* Returns the reason codes of the court's request for a supplement. The request is removed from the
  * status once the supplement arrives, so the caller saves the codes in the docket for a later
  * comparison. */
-static json_t *supplement_reason_codes(const json_t *status)
+static json_t *reason_codes_of_supplement_request(const json_t *status)
 {
     json_t *codes = json_array();
     JSON_EACH(reason, json_object_get(json_object_get(status, "supplement"), "reasons"))
@@ -321,7 +321,7 @@ static enum gz_err update_parent_suit(struct filing_intake_context *t, struct ti
     if (is_supplement && suit->state == COURT_SUPPLEMENT_DUE) {
         TRY(court_filing_state_transition(&suit->state, BY_PLATFORM, COURT_RECEIVED));
         suit->review_deadline_day = review_deadline_of(now);
-        e.extra_fields = more = supplement_reason_codes(status);
+        e.extra_fields = more = reason_codes_of_supplement_request(status);
         e.by = BY_PLATFORM;
         e.code = court_filing_state_name(suit->state);
     }
@@ -362,7 +362,7 @@ static enum gz_err store_new_filing(struct filing_intake_context *t, struct time
                    &sealed));
     TRY(filing_row_add(t->batch->db, &t->row, buf_bytes(&sealed)));
     audit_note_add_accessed_filing(t->row.reference, t->row.id);
-    TRY(link_uploads_and_index_for_duplicate_check(t));
+    TRY(store_upload_links_and_duplicate_hashes(t));
     if (t->row.parent_filing_id != 0)
         TRY(follow_up_queue_put(t->batch->db, &(struct queued_follow_up_filing){
                                                   t->row.id, .next_ms = time_to_ms(now)}));
@@ -384,7 +384,7 @@ static enum gz_err receive_filing_in_transaction(struct filing_intake_context *t
     if (t->result_code != NULL) return GZ_OK;
     TRY(filing_recheck_parent_suit_and_duplicates(t->batch, &t->checked));
     if (has_receipt_from_before_restore(t))
-        filing_errors_filter(&t->checked.defects, is_error_reported_even_after_restore);
+        filing_errors_filter(&t->checked.defects, error_applies_to_resubmitted_filing);
     if (t->checked.defects.blocking_receipt_n > 0) return GZ_OK;
     fill_new_filing_row(t, now);
     TRY(store_new_filing(t, now));
@@ -407,11 +407,11 @@ static enum gz_err validate_and_receive_filing(struct filing_intake_context *t, 
     if (filing_has_reference(t)) TRY(find_filers_copy_of_filing_status(t));
     if (filing_has_reference(t)) TRY(find_filing_with_same_reference(t));
     if (t->result_code != NULL)
-        return mode == FILING_SUBMIT ? commit_recovered_entries_if_resubmitted(t) : GZ_OK;
+        return mode == FILING_SUBMIT ? recover_lost_docket_from_resubmission(t) : GZ_OK;
     TRY(filing_validate_submission(t->batch, &t->checked));
     TRY(check_settlement_plan(t));
     if (has_receipt_from_before_restore(t))
-        filing_errors_filter(&t->checked.defects, is_error_reported_even_after_restore);
+        filing_errors_filter(&t->checked.defects, error_applies_to_resubmitted_filing);
     if (t->checked.defects.blocking_receipt_n == 0 && mode == FILING_SUBMIT)
         TRY(receive_filing_in_transaction(t));
     if (t->result_code != NULL) return GZ_OK;

@@ -186,7 +186,7 @@ static enum gz_err run_script_step(const struct decoded_suit *c, struct filing_r
     if (strcmp(step->code, "accepted") == 0) TRY(assign_case_number(c));
     if (strcmp(step->code, "fee_paid") == 0)
         (void)json_object_set(fee, "paid", json_object_get(fee, "amount"));
-    TRY(suit_mark_carried_out_requests_accepted(c->desk->court, c->desk->db, suit, &e));
+    TRY(suit_accept_requests_fulfilled_by_entry(c->desk->court, c->desk->db, suit, &e));
     if (strcmp(step->code, "accepted") == 0) TRY(attach_sample_acceptance_notice(c, &e.files));
     TRY(filing_status_apply_change(suit, c->status.stored, &e));
     TRY(filing_row_update(c->desk->db, suit));
@@ -225,7 +225,7 @@ enum gz_err sandbox_script_run_next_steps(const struct court *c, struct db *db,
     for (;;) {
         uint64_t          next = *change_cursor;
         int64_t           id = 0;
-        const enum gz_err e = next_suit_changed_after_change_number(db, &next, &id);
+        const enum gz_err e = next_changed_suit_id(db, &next, &id);
         if (e == GZ_MISSING || (e == GZ_OK && next > last)) return GZ_OK;
         TRY(e);
         const enum gz_err played = run_next_script_step_of_suit(c, db, id);

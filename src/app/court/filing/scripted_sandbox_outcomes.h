@@ -5,7 +5,7 @@
 #pragma once
 #include "app/court/court_platform_context.h"
 
-/* Runs the next step for each scripted suit that has changed since the change number
- * *change_cursor, and advances that number. */
+/* Runs the next step of the test script in each sandbox suit that has changed since the last call.
+ * *change_cursor remembers how far that call got. */
 enum gz_err sandbox_script_run_next_steps(const struct court *c, struct db *db,
                                           uint64_t *change_cursor);

@@ -63,9 +63,9 @@ bool settlement_filing_offers_plan(const struct settlement_filing *s)
     return s->has_plan && s->row.state != COURT_REFUSED;
 }
 
-enum plaintiff_consent settlement_filing_plaintiff_consent(const struct settlement_filing *s,
-                                                           const struct decoded_suit      *c,
-                                                           const struct judgment_orders   *terms)
+enum plaintiff_consent determine_plaintiff_settlement_consent(const struct settlement_filing *s,
+                                                              const struct decoded_suit      *c,
+                                                              const struct judgment_orders   *terms)
 {
     const struct court_case_progress *progress = &c->status.progress;
     if (settlement_filing_offers_plan(s) &&

@@ -52,9 +52,9 @@ enum plaintiff_consent {
 };
 /* Determines how the plaintiff has consented to these terms. Load `s` with
  * settlement_filing_load_newest_with_content first, even if the case has no settlement request. */
-enum plaintiff_consent settlement_filing_plaintiff_consent(const struct settlement_filing *s,
-                                                           const struct decoded_suit      *c,
-                                                           const struct judgment_orders   *terms);
+enum plaintiff_consent determine_plaintiff_settlement_consent(const struct settlement_filing *s,
+                                                              const struct decoded_suit      *c,
+                                                              const struct judgment_orders *terms);
 
 /* Whether the current reply of the defendant at this position is a consent to the plaintiff's
  * settlement request. */

@@ -87,8 +87,8 @@ static enum gz_err read_stored_verification_report(const struct stored_report_re
     return buf_add(&x->out->newest, buf_bytes(&text));
 }
 
-/* Reads the reports that are attached to the filing's docket entries. Each verification adds
- * one. */
+/* Reads the evidence verification reports that are attached to the filing's docket entries. There
+ * is one for each time that its evidence was verified. */
 static enum gz_err read_reports_attached_to_docket(void *ctx, const struct filing_row *f)
 {
     const struct stored_report_reader *x = ctx;

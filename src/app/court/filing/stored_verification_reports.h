@@ -1,6 +1,6 @@
-/* Reads the text reports (evidence_verification_report.h) of a filing and of the later filings that
- * changed its evidence. Other later filings are left out, because a defendant must not learn of a
- * motion for preservation. */
+/* Reads the stored reports on verifying a filing's evidence, including evidence added later.
+ * Reports of other follow-up filings are left out, so that a defendant does not learn of a motion
+ * to freeze his assets. */
 #pragma once
 #include "app/court/court_staff_context.h"
 

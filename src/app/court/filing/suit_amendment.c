@@ -60,7 +60,7 @@ enum gz_err suit_amendment_apply(const struct court_staff_context *d,
     TRY(staff_decrypt_filing_json(d, amendment, &line));
     const json_t *amended = json_object_get(line, "participants");
     if (amended == NULL) return GZ_OK;
-    TRY(merged_filing_json_except(d, suit, amendment->id, &before));
+    TRY(merged_filing_json_omitting_one_filing(d, suit, amendment->id, &before));
     TRY(suit_update_party_id_hashes(d, suit, line));
     return add_defendant_changes_to_docket(json_object_get(before, "participants"), amended, cause,
                                            suit, status);

@@ -1,6 +1,6 @@
-/* Updates a suit's status when a later filing takes effect. It adds the filing's evidence results
- * and, for an amendment, an entry for each defendant who is joined or dropped. The amended values
- * themselves are applied when the suit is read (merge_later_filings.h). */
+/* Updates a suit when a follow-up filing, such as an amendment, takes effect. The suit gets that
+ * filing's evidence results, and a docket entry for each defendant who is added or dropped. The
+ * amended values are not copied; they are merged in whenever the suit is read. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "app/court/filing_status.h"

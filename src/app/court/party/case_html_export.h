@@ -1,6 +1,4 @@
-/* Packs a case into one HTML file that verifies its own contents
- * (document/self_checking_evidence_page.h).
- */
+/* Packs a case's documents and evidence into one HTML file that can verify its own contents. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 

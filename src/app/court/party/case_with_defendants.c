@@ -152,8 +152,8 @@ static void mark_late_answers(struct case_defendant *d)
     }
 }
 
-/* Recomputes whether the defendant's appeal that awaits the judge is late, because the deadline can
- * change after it has arrived. Also notes in the case that his appeal is waiting. */
+/* If the defendant has an appeal that awaits the judge, recomputes whether it was late, since the
+ * deadline may have changed after it arrived. Also sets his bit in the case's `waiting_appeals`. */
 static void recompute_whether_appeal_is_late(struct case_with_defendants *c,
                                              struct case_defendant       *d)
 {
@@ -166,9 +166,9 @@ static void recompute_whether_appeal_is_late(struct case_with_defendants *c,
     c->decoded.waiting_appeals |= UINT64_C(1) << d->position;
 }
 
-/* Derives the defendant's service, deadlines and state from the docket. The docket's deadline for
- * evidence moves past holidays, as for the plaintiff. A later deadline that the judge has set for
- * this defendant takes precedence. */
+/* Reads from the docket whether the defendant was served, his deadlines and his state. His deadline
+ * for evidence is extended if it falls on a holiday. If the judge has granted him a later deadline,
+ * that one applies. */
 static void update_defendant_from_docket(const struct case_with_defendants *c,
                                          struct case_defendant             *d)
 {
@@ -176,8 +176,8 @@ static void update_defendant_from_docket(const struct case_with_defendants *c,
     const struct participant_numbers_of_one_defendant places = {UINT64_C(1) << d->position,
                                                                 c->defendants_n};
     struct date                                       proof_by = {0};
-    d->is_served =
-        defendant_case_status_on(progress, places, c->decoded.today, &d->service_status) == GZ_OK;
+    d->is_served = defendant_case_status_on_day(progress, places, c->decoded.today,
+                                                &d->service_status) == GZ_OK;
     DOCKET_EACH(e, &progress->docket)
         if (e->code == DOCKET_PROOF_DUE && (e->party == 0 || e->party == d->position))
             proof_by = e->until;

@@ -1,5 +1,5 @@
-/* The defendants of a suit, with their documents and agents. The docket alone says when a defendant
- * was served and whether his case is closed; the party tables hold everything else. */
+/* The defendants of a suit, with their documents and agents. When each was served, and whether his
+ * case is closed, comes from the docket; the rest is stored in separate database tables. */
 #pragma once
 #include "app/court/answer/defendant_details_in_complaint.h"
 #include "app/court/filer_encryption_key.h"
@@ -60,9 +60,9 @@ struct case_with_defendants {
     struct case_defendant *defendants;
     size_t                 defendants_n;
 };
-/* Loads a suit with its defendants. The caller has checked that the user may access this suit, for
- * example with staff_find_accessible_filing. A user of the higher court does not get the documents
- * that were never forwarded to the plaintiff, except confirmations of address. */
+/* Loads a suit with its defendants. The caller has checked that the user may access it. A user of
+ * the appellate court gets only the defendants' documents that were forwarded to the plaintiff, and
+ * their confirmations of address. */
 enum gz_err case_with_defendants_load(struct case_with_defendants      *c,
                                       const struct court_staff_context *d, int64_t suit_id);
 void        case_with_defendants_fini(
@@ -88,9 +88,9 @@ const struct submitted_document *defendant_newest_answer(const struct case_defen
 const struct submitted_document *defendant_newest_address_confirmation(
     const struct case_defendant *d);
 
-/* Builds the JSON summary for the top of a case's web page, with the change counters "version" and
- * "changes". If the page was closed while sending an action, it later compares the counters to
- * learn whether the action reached the server. */
+/* Builds the JSON summary for the top of a case's web page. It includes two change counters. If the
+ * connection is lost during an action, the page uses them to learn whether the action was carried
+ * out. */
 enum gz_err case_page_header_json(const struct case_with_defendants *c, json_t **out);
 /* Returns the suit's filing, court and case number in the form needed to build this defendant's
  * answer form and PDFs. */

@@ -1,5 +1,5 @@
-/* Parses a request body (defendant_case_actions.h) into an event of the defendant's state machine,
- * defendant_handle_event, and turns that machine's refusals into messages for the user. */
+/* Parses a request to act for a defendant, such as submitting an answer, into an event for his
+ * state machine. Also words that machine's refusals for the user. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 

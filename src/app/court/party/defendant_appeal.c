@@ -153,10 +153,9 @@ static enum gz_err add_timely_appeals_to_docket(const struct court_staff_context
     return filing_row_get_by_id(d->db, suit->id, suit);
 }
 
-/* Whether the docket calls the decision final although an appeal is pending. The court's case
- * system does not know of an appeal that this platform has received until the higher court accepts
- * it. If a judge has confirmed finality despite an appeal, he has given a reason, and his entry
- * stands. */
+/* Whether the docket calls the decision final although an appeal is pending. This happens because
+ * the court's case system learns late of appeals received by this platform. It does not count if a
+ * judge has knowingly confirmed finality. */
 static bool is_marked_final_despite_pending_appeal(const struct court_case_progress *c)
 {
     const struct docket_entry *effective =

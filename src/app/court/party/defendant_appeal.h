@@ -8,12 +8,12 @@
 /* Returns the defendant's newest notice of appeal against the decision in `right`, or NULL. */
 const struct submitted_document *defendant_appeal_newest_document(const struct case_defendant *d,
                                                                   const struct appeal_right *right);
-/* Returns the docket entries about this defendant's appeal against the decision in `right`. */
+/* Returns the docket entries about this defendant's appeal against the decision right->decision. */
 struct party_appeal_status defendant_appeal_docket_entries(const struct case_with_defendants *c,
                                                            int party_position,
                                                            const struct appeal_right *right);
-/* Returns the defendant's appeal if the judge has yet to admit or refuse it, or has refused it
- * although the docket now shows it to be timely. Otherwise returns NULL. */
+/* Returns the defendant's appeal if the judge must decide whether to admit it, or else NULL. That
+ * includes an appeal which was refused as late, but now turns out to be timely. */
 const struct submitted_document *defendant_appeal_awaiting_judge(
     const struct case_with_defendants *c, const struct case_defendant *d);
 /* Returns why the defendant cannot submit an appeal now, or NULL if he can. If the docket has his
@@ -27,10 +27,10 @@ const char *defendant_appeal_refusal_reason(const struct case_with_defendants *c
 enum gz_err defendant_appeal_add_to_docket(struct case_with_defendants *c, int party_position,
                                            const struct submitted_document *p,
                                            const struct forwarded_files    *files);
-/* Updates the appeals after staff or the case system have added a docket entry with the code
- * `entered`. Late appeals that a longer period has made timely are entered in the docket. An entry
- * that declares the decision final while an appeal is pending is cancelled. Keeps *suit up to date.
- * Call inside a transaction. */
+/* Rechecks a case's appeals after a docket entry with the code `entered` was added:
+ * - A late appeal that has become timely is entered in the docket.
+ * - An entry that calls the decision final despite a pending appeal is struck out.
+ * Keeps *suit up to date. Call inside a transaction. */
 enum gz_err recheck_appeals_after_docket_entry(const struct court_staff_context *d,
                                                enum docket_entry_code            entered,
                                                struct filing_row                *suit);

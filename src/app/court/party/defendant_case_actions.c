@@ -42,8 +42,8 @@ struct defendant_action_context {
      * copy that this struct loads into its member `owned_case`. */
     const struct case_with_defendants     *party_case;
     struct case_with_defendants            owned_case;
-    /* The defendant whom the action concerns. Applying the event updates his state machine, but not
-     * his loaded list of documents. */
+    /* The defendant whom the action concerns. The action updates his procedural state, but not his
+     * list of documents in memory. */
     struct case_defendant                 *defendant;
     /* A copy of the defendant for a dry run before the transaction */
     struct case_defendant                  trial_copy;
@@ -97,10 +97,9 @@ static bool is_by_general_agent(const struct defendant_action_context *a)
     return a->agent != NULL && a->agent->powers != AGENT_SPECIAL;
 }
 
-/* Whether an answer that is identical to the defendant's last one is a new submission and not a
- * retry. It is new if the sender's authority differs (a general agent or not), or if the suit has
- * changed since, for example by an amendment. The suit's change_number is the time of its last
- * change in milliseconds. */
+/* Whether a defendant's answer to the complaint counts as new although it equals his last one. It
+ * does if the suit has changed since, or if only one of the two came from an agent who may not
+ * admit claims. The suit's change_number is a time in milliseconds. */
 static bool repeated_answer_counts_as_new(const struct defendant_action_context *a,
                                           const struct submitted_document       *last)
 {
@@ -148,9 +147,9 @@ static enum gz_err check_agent_powers(struct defendant_action_context *a)
     return refuse(a->why, GZ_DENIED, "提出调解方案、撤回材料须有特别授权：请由被告本人办理");
 }
 
-/* Checks the plaintiff's item of evidence that a new document refers to, the defendant's upload
- * limits and the date of receipt. Withdrawn documents count towards the limits, because the court
- * keeps them. */
+/* Checks a defendant's new document: the plaintiff's evidence that it cites must exist, its date of
+ * receipt must be valid, and it must fit his upload limits. Withdrawn documents count towards the
+ * limits. */
 static enum gz_err check_cited_exhibit_and_upload_limits(struct defendant_action_context *a)
 {
     const struct case_defendant *d = a->defendant;
@@ -158,9 +157,9 @@ static enum gz_err check_cited_exhibit_and_upload_limits(struct defendant_action
     if (e->disputed_item != 0 &&
         filing_content_evidence_item(&a->party_case->decoded.filing, e->disputed_item) == NULL)
         return refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
-    /* defendant_handle_event rejects an objection to an evidence number above e->evidence_items_n.
-     * The cited item is known to exist, so its own number serves as the limit. The count of items
-     * would be too low if the numbering has gaps. */
+    /* The state machine checks the cited evidence number against this upper limit. The item is
+     * known to exist, so pass its own number; the count of items would be too low if the numbering
+     * has gaps. */
     e->evidence_items_n = e->disputed_item;
     if (!a->parsed.paper.is_hard_copy)
         return d->machine.last_document_no < PARTY_PAPERS_MAX &&
@@ -318,8 +317,8 @@ static enum gz_err store_document_and_receipt_files(struct defendant_action_cont
     TRY(court_attachment_encrypt_and_store(d->court, d->db, &a->party_case->suit, &a->staged,
                                            &n->receipt));
     if (is_settlement_reply(a) || is_appeal_action(a))
-        return stage_new_files_for_plaintiff(a->party_case, &n->paper, n->file.content, &a->staged,
-                                             &a->forwarded);
+        return stage_plaintiff_copy_of_new_document(a->party_case, &n->paper, n->file.content,
+                                                    &a->staged, &a->forwarded);
     if (a->parsed.event.kind != PARTY_SUBMIT_EVIDENCE) return GZ_OK;
     uuid_v7(d->now, n->paper.exhibit_id);
     (void)snprintf(n->exhibit_name, sizeof n->exhibit_name, "exhibit.%s",
@@ -365,7 +364,7 @@ static enum gz_err prepare_files_to_forward(struct defendant_action_context *a)
 {
     TRY(try_action_on_copy_of_defendant(a));
     if (a->is_repeat) return GZ_OK;
-    return stage_stored_files_for_plaintiff(
+    return stage_plaintiff_copy_of_stored_document(
         a->party_case, defendant_document_by_number(a->defendant, a->parsed.event.document_number),
         &a->staged, &a->forwarded);
 }
@@ -432,9 +431,8 @@ static enum gz_err mark_document_removed_if_withdrawn(const struct defendant_act
                                          time_to_ms(a->desk->now));
 }
 
-/* After a document was forwarded or decided, copies its new flags from the defendant's state
- * machine to the loaded document, and returns that document. These events remove no document, so it
- * has the same index in the state machine's list and in the loaded list. */
+/* Copies a document's new state, such as forwarded or decided, from the defendant's state machine
+ * to his loaded list of documents, and returns the document. Both lists have the same order. */
 static struct submitted_document *refresh_document_flags_after_event(
     struct defendant_action_context *a)
 {
@@ -473,7 +471,7 @@ static enum gz_err forward_appeal_to_plaintiff(struct defendant_action_context *
                                           &a->forwarded);
 }
 
-static enum gz_err store_ruling(struct defendant_action_context *a)
+static enum gz_err store_ruling_on_defendant_document(struct defendant_action_context *a)
 {
     const enum judge_ruling before =
         defendant_document_by_number(a->defendant, a->parsed.event.document_number)
@@ -519,16 +517,16 @@ static enum gz_err apply_state_machine_effect(struct defendant_action_context *a
      * which then show the judge that an appeal awaits his decision. */
     case DO_TELL_JUDGE_APPEAL: return filing_row_update(a->desk->db, &a->owned_case.suit);
     case DO_TELL_PARTY_DAY: return store_deadline_extension(a);
-    case DO_TELL_PARTY_DECIDED: return store_ruling(a);
-    /* No action in this file causes this effect. Service of the complaint is entered in the docket
-     * instead, and the defendant's web page shows the suit from then on. */
+    case DO_TELL_PARTY_DECIDED: return store_ruling_on_defendant_document(a);
+    /* This case never occurs here. Service of the complaint is entered in the docket, and the
+     * defendant's web page shows the suit from then on. */
     case DO_TELL_PARTY_SERVED:
     /* Nothing to send: the defendant's web page shows that the step, such as a hearing, has begun.
      * The court sends the summons or link separately. */
     case DO_INVITE_PARTY:
     case DO_SUMMON_PARTY:
-    /* These effects need no action: staff_tasks_for_defendants.c derives the staff's tasks from the
-     * stored state, and defendant_related_tasks.c lists them. */
+    /* Nobody needs to be notified here: the staff's task lists are derived from the stored
+     * state. */
     case DO_TELL_CLERK_SERVICE:
     case DO_TELL_JUDGE_WAY:
     case DO_TELL_JUDGE_JURISDICTION:

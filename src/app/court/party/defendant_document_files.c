@@ -92,7 +92,7 @@ enum gz_err defendant_document_receipt_pdf(const struct case_with_defendants *c,
     TRY(buf_add_str(&from, d->name));
     if (!p->is_hard_copy && strcmp(p->submitted_by, d->name) != 0)
         TRY(buf_add_all(&from, "（由", p->submitted_by, "提交）"));
-    const struct printed_receipt printed = {
+    const struct receipt_pdf_contents printed = {
         bytes_str(p->receipt), bytes_str(json_string_value(title)), buf_bytes(&from),
         p->is_hard_copy ? p->machine_state.received_on : (struct date){0}};
     return receipt_pdf(&c->decoded, &printed, out);
@@ -101,9 +101,9 @@ enum gz_err defendant_document_receipt_pdf(const struct case_with_defendants *c,
 /* Dates the exhibit from the day on which the defendant deposited the encrypted file, before the
  * suit. The court decrypted that file itself, so the deposit's record on the chain also proves the
  * exhibit. */
-static enum gz_err date_exhibit_from_its_upload_before_suit(const struct court_staff_context *d,
-                                                            int64_t                      deposit_id,
-                                                            struct exhibit_verification *check)
+static enum gz_err use_pre_suit_deposit_date_for_exhibit(const struct court_staff_context *d,
+                                                         int64_t                      deposit_id,
+                                                         struct exhibit_verification *check)
 {
     DEFER(deposited_exhibit_fini) struct deposited_exhibit k = {0};
     TRY(deposited_exhibit_load_and_verify(d, deposit_id, &k));
@@ -131,7 +131,7 @@ enum gz_err defendant_exhibit_verify(const struct court_staff_context *d,
     if (!evidence_result_proves_unaltered(out->result)) return GZ_OK;
     out->recorded_on = report_fixing(&certificate.report).fixed;
     return p->deposit_id == 0 ? GZ_OK
-                              : date_exhibit_from_its_upload_before_suit(d, p->deposit_id, out);
+                              : use_pre_suit_deposit_date_for_exhibit(d, p->deposit_id, out);
 }
 
 enum gz_err defendant_document_json_with_verification(const struct court_staff_context *d,

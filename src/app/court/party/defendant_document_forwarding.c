@@ -29,8 +29,8 @@ void forwarded_files_fini(struct forwarded_files *f)
     for (size_t i = 0; i < FORWARDED_FILES_MAX; i++) wiped_buf_fini(&f->list[i].content);
 }
 
-static struct forwarded_file *add_forwarded_file_slot(struct forwarded_files *f,
-                                                      const char             *document_type)
+static struct forwarded_file *append_empty_file_to_forward(struct forwarded_files *f,
+                                                           const char             *document_type)
 {
     assert(f->n < FORWARDED_FILES_MAX);
     f->list[f->n].document_type = document_type;
@@ -46,18 +46,18 @@ static enum gz_err add_exhibit_certificate_to_files(const struct court_staff_con
 {
     DEFER(wiped_buf_fini) struct buf certificate = {0}, why = {0};
     TRY(defendant_document_issue_certificate(d, record_id, &certificate, &why));
-    struct forwarded_file *f = add_forwarded_file_slot(files, "party_certificate");
+    struct forwarded_file *f = append_empty_file_to_forward(files, "party_certificate");
     (void)snprintf(f->name, sizeof f->name, "%s.gzcert", exhibit_label);
     return buf_add(&f->content, buf_bytes(&certificate));
 }
 
-static enum gz_err add_deposit_certificate(const struct court_staff_context *d,
-                                           const struct submitted_document  *p,
-                                           struct forwarded_files           *files)
+static enum gz_err add_certificate_of_pre_suit_deposit(const struct court_staff_context *d,
+                                                       const struct submitted_document  *p,
+                                                       struct forwarded_files           *files)
 {
     DEFER(deposited_exhibit_fini) struct deposited_exhibit k = {0};
     TRY(deposited_exhibit_load_and_verify(d, p->deposit_id, &k));
-    struct forwarded_file *f = add_forwarded_file_slot(files, "party_kept");
+    struct forwarded_file *f = append_empty_file_to_forward(files, "party_kept");
     (void)snprintf(f->name, sizeof f->name, "%s留存证书.gzcert", p->exhibit);
     return buf_add(&f->content, buf_bytes(&k.certificate.bytes));
 }
@@ -70,18 +70,18 @@ static enum gz_err collect_files_to_forward(const struct court_staff_context *d,
 {
     const bool             is_evidence = p->machine_state.kind == PARTY_PAPER_EVIDENCE;
     const char            *extension = defendant_file_extension(file);
-    struct forwarded_file *f = add_forwarded_file_slot(out, "party_paper");
-    /* An exhibit that is itself a certificate gets a suffix in its file name, because the court's
-     * own certificate of that exhibit takes the name without one. */
+    struct forwarded_file *f = append_empty_file_to_forward(out, "party_paper");
+    /* If the exhibit is itself a certificate, add a suffix to its name. Otherwise it would clash
+     * with the certificate that the court issues for the exhibit. */
     (void)snprintf(f->name, sizeof f->name, "%s%s.%s",
                    is_evidence ? p->exhibit : defendant_document_kind_label(p->machine_state.kind),
                    p->is_certificate ? "（原告记录的证书）" : "", extension);
     TRY(buf_add(&f->content, file));
-    f = add_forwarded_file_slot(out, "party_content");
+    f = append_empty_file_to_forward(out, "party_content");
     (void)snprintf(f->name, sizeof f->name, "content.json");
     TRY(json_add_text(p->content.json, &f->content));
     if (!is_evidence) return GZ_OK;
-    if (p->deposit_id != 0) TRY(add_deposit_certificate(d, p, out));
+    if (p->deposit_id != 0) TRY(add_certificate_of_pre_suit_deposit(d, p, out));
     const enum gz_err e = add_exhibit_certificate_to_files(d, p->exhibit, p->exhibit_id, out);
     out->lacks_certificate = e == GZ_CONFLICT;
     return out->lacks_certificate ? GZ_OK : e;
@@ -99,22 +99,23 @@ static enum gz_err store_files_to_forward(const struct court_staff_context *d,
     return GZ_OK;
 }
 
-enum gz_err stage_new_files_for_plaintiff(const struct case_with_defendants *c,
-                                          const struct submitted_document *p, struct bytes file,
-                                          struct staged_files *staged, struct forwarded_files *out)
+enum gz_err stage_plaintiff_copy_of_new_document(const struct case_with_defendants *c,
+                                                 const struct submitted_document   *p,
+                                                 struct bytes file, struct staged_files *staged,
+                                                 struct forwarded_files *out)
 {
     TRY(collect_files_to_forward(&c->desk, p, file, out));
     return store_files_to_forward(&c->desk, &c->suit, staged, out);
 }
 
-enum gz_err stage_stored_files_for_plaintiff(const struct case_with_defendants *c,
-                                             const struct submitted_document   *p,
-                                             struct staged_files               *staged,
-                                             struct forwarded_files            *out)
+enum gz_err stage_plaintiff_copy_of_stored_document(const struct case_with_defendants *c,
+                                                    const struct submitted_document   *p,
+                                                    struct staged_files               *staged,
+                                                    struct forwarded_files            *out)
 {
     DEFER(wiped_buf_fini) struct buf file = {0};
     TRY(defendant_file_read(&c->desk, p, &file));
-    return stage_new_files_for_plaintiff(c, p, buf_bytes(&file), staged, out);
+    return stage_plaintiff_copy_of_new_document(c, p, buf_bytes(&file), staged, out);
 }
 
 enum gz_err read_files_for_plaintiff(const struct case_with_defendants *c,

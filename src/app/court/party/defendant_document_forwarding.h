@@ -22,16 +22,17 @@ struct forwarded_files {
 void forwarded_files_fini(struct forwarded_files *f); /* Frees its contents. Use with DEFER. */
 
 /* Reads the document and stores its files for the plaintiff. Call before the transaction. */
-enum gz_err stage_stored_files_for_plaintiff(const struct case_with_defendants *c,
-                                             const struct submitted_document   *p,
-                                             struct staged_files               *staged,
-                                             struct forwarded_files            *out);
-/* Stores the plaintiff's copies of a defendant's document that is forwarded as soon as it is
- * submitted. The document is not stored yet, so the caller passes its bytes. Call before the
+enum gz_err stage_plaintiff_copy_of_stored_document(const struct case_with_defendants *c,
+                                                    const struct submitted_document   *p,
+                                                    struct staged_files               *staged,
+                                                    struct forwarded_files            *out);
+/* Stores the plaintiff's copy of a defendant's document that is forwarded at the moment of
+ * submission. The caller passes its bytes, because the original is not stored yet. Call before the
  * transaction. */
-enum gz_err stage_new_files_for_plaintiff(const struct case_with_defendants *c,
-                                          const struct submitted_document *p, struct bytes file,
-                                          struct staged_files *staged, struct forwarded_files *out);
+enum gz_err stage_plaintiff_copy_of_new_document(const struct case_with_defendants *c,
+                                                 const struct submitted_document   *p,
+                                                 struct bytes file, struct staged_files *staged,
+                                                 struct forwarded_files *out);
 /* Reads a document's files for the plaintiff without storing them, for a caller that is already in
  * a transaction. */
 enum gz_err read_files_for_plaintiff(const struct case_with_defendants *c,

@@ -5,8 +5,9 @@
 #include "litigation/personal_document_owner.h"
 #include "store/court/case_file_documents.h"
 
-/* The kinds that co-defendants may see. This is an allow-list, so a new kind is private by default.
- * LAW 最高人民法院关于适用民事诉讼法的解释#107: an offer to settle is not evidence. */
+/* Whether co-defendants may see this kind of document. Any kind not listed is private. Settlement
+ * offers are left out because they are not evidence (LAW
+ * 最高人民法院关于适用民事诉讼法的解释#107). */
 static bool is_kind_shareable_with_defendants(enum defendant_document_kind kind)
 {
     return kind == PARTY_PAPER_ANSWER || kind == PARTY_PAPER_CHALLENGE ||
@@ -15,7 +16,7 @@ static bool is_kind_shareable_with_defendants(enum defendant_document_kind kind)
 }
 
 /* A mobile number has 11 digits, and an identity number 18, or 17 and an X. */
-static bool text_has_personal_number(const char *text)
+static bool text_has_phone_or_id_number(const char *text)
 {
     for (const char *at = text; *at != 0;) {
         const size_t n = strspn(at, "0123456789");
@@ -26,13 +27,14 @@ static bool text_has_personal_number(const char *text)
     return false;
 }
 
-static bool has_personal_number(const json_t *form_input)
+static bool contains_phone_or_id_number(const json_t *form_input)
 {
     const char *key;
     json_t     *member;
-    if (json_is_string(form_input)) return text_has_personal_number(json_string_value(form_input));
+    if (json_is_string(form_input))
+        return text_has_phone_or_id_number(json_string_value(form_input));
     json_object_foreach((json_t *)(uintptr_t)form_input, key, member)
-        if (has_personal_number(member)) return true;
+        if (contains_phone_or_id_number(member)) return true;
     return false;
 }
 
@@ -58,7 +60,7 @@ struct default_document_sharing default_sharing_of_document(const struct submitt
     if (name_suggests_private_document(p->content.name))
         return (struct default_document_sharing){SHARING_ON_REVIEW,
                                                  "可能是住址、调解方案或委托材料，请查阅后决定"};
-    if (has_personal_number(p->content.json))
+    if (contains_phone_or_id_number(p->content.json))
         return (struct default_document_sharing){
             SHARING_ON_REVIEW, "文字中可能含有手机号码或身份证号码，请查阅后决定"};
     return (struct default_document_sharing){SHARING_BY_DEFAULT, NULL};

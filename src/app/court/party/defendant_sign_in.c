@@ -60,7 +60,7 @@ static enum gz_err select_suit_if_case_number_matches(void *ctx, int64_t suit_id
 static enum gz_err find_case_of_ticket_holder(const struct court_staff_context  *d,
                                               const struct party_sign_in_ticket *t,
                                               struct bytes                       case_number,
-                                              struct person_in_case_key         *out)
+                                              struct case_id_and_person_hash    *out)
 {
     DEFER(buf_fini) struct buf wanted = {0};
     TRY(append_normalised_case_number(case_number, &wanted));
@@ -71,8 +71,8 @@ static enum gz_err find_case_of_ticket_holder(const struct court_staff_context  
         TRY(list_suits_of_defendant_or_agent(d->db, &person, select_suit_if_case_number_matches,
                                              &s));
     }
-    *out =
-        (struct person_in_case_key){s.found_suit_id, party_id_number_hash(d->court, t->id_number)};
+    *out = (struct case_id_and_person_hash){s.found_suit_id,
+                                            party_id_number_hash(d->court, t->id_number)};
     return s.found_suit_id == 0 ? GZ_MISSING : GZ_OK;
 }
 
@@ -103,20 +103,20 @@ static enum event_refusal grant_access_to_defendant(struct party_session        
     char number[NUMBER_SIZE] = "";
     for (size_t i = 0; i + 1 < sizeof number && d->id_number[i] != 0; i++)
         number[i] = (char)toupper((unsigned char)d->id_number[i]);
-    const struct loan_or_case_party   party = {.id_number = bytes_str(number),
-                                               .is_closed =
-                                                   !case_is_pending_or_appealable(&v->party_case)};
-    const struct party_sign_in_event  e = {ENTRY_OPEN_SESSION,
-                                           .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
-    struct authorised_agent           agents[PARTY_AGENTS_MAX];
-    struct accessible_loan_or_case    sees[1 + PARTY_AGENTS_MAX];
-    struct party_sign_in_result       answer = {.accessible = sees};
-    struct parties_tickets_and_agents registry = {.parties = &party,
-                                                  .parties_n = 1,
-                                                  .tickets = &ticket,
-                                                  .tickets_n = 1,
-                                                  .agents = agents,
-                                                  .agents_n = d->agents_n};
+    const struct loan_or_case_party  party = {.id_number = bytes_str(number),
+                                              .is_closed =
+                                                  !case_is_pending_or_appealable(&v->party_case)};
+    const struct party_sign_in_event e = {ENTRY_OPEN_SESSION,
+                                          .by = {.at = v->party_case.desk.now, .role = ROLE_TIMER}};
+    struct authorised_agent          agents[PARTY_AGENTS_MAX];
+    struct accessible_loan_or_case   sees[1 + PARTY_AGENTS_MAX];
+    struct party_sign_in_result      answer = {.accessible = sees};
+    struct party_sign_in_state       registry = {.parties = &party,
+                                                 .parties_n = 1,
+                                                 .tickets = &ticket,
+                                                 .tickets_n = 1,
+                                                 .agents = agents,
+                                                 .agents_n = d->agents_n};
     for (size_t i = 0; i < d->agents_n; i++)
         agents[i] = party_agent_convert_for_sign_in_check(&d->agents[i]);
     const enum event_refusal refusal = party_sign_in_handle_event(&registry, &e, &answer);
@@ -162,8 +162,8 @@ void party_session_fini(struct party_session *v)
 
 /* Stores a new session under a random ID. GZ_MISSING: the ticket's holder may act for no defendant.
  * GZ_CONFLICT: the ticket has expired. Call inside a transaction. */
-static enum gz_err begin_party_session(const struct court_staff_context  *d,
-                                       const struct person_in_case_key   *person,
+static enum gz_err begin_party_session(const struct court_staff_context     *d,
+                                       const struct case_id_and_person_hash *person,
                                        const struct party_sign_in_ticket *t, const json_t *holder,
                                        int64_t *visit_id)
 {
@@ -212,9 +212,9 @@ static enum gz_err sign_in_with_ticket(const struct court_staff_context *d, cons
     DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
     const struct hash name = sign_in_ticket_hash(bytes_str(json_member_str(body, "ticket")));
     struct bytes      firms[TICKET_FIRMS_MAX];
-    struct person_in_case_key of;
-    int64_t                   issued_ms;
-    const enum gz_err         e = party_sign_in_ticket_get(d->db, &name, &issued_ms, &sealed);
+    struct case_id_and_person_hash of;
+    int64_t                        issued_ms;
+    const enum gz_err              e = party_sign_in_ticket_get(d->db, &name, &issued_ms, &sealed);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_CONFLICT : e;
     TRY(load_account_that_owns_defendant_files(d->court, d->db, &parties));
     TRY(vault_unseal(&parties.encryption_key, BYTES_OF(name.b), buf_bytes(&sealed), &text));
@@ -234,8 +234,9 @@ static enum gz_err sign_in_with_ticket(const struct court_staff_context *d, cons
 
 /* Hashes an access code with a secret key. Without the key, the code's twelve digits could be found
  * by brute force from a copy of the database. */
-static enum gz_err hash_access_code(const struct court *c, const struct person_in_case_key *person,
-                                    const char *code, struct hash *out)
+static enum gz_err hash_access_code(const struct court                   *c,
+                                    const struct case_id_and_person_hash *person, const char *code,
+                                    struct hash *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(buf_addf(&text, "code %lld ", (long long)person->filed_id));
@@ -265,8 +266,8 @@ enum gz_err party_access_code_issue(const struct court_staff_context      *d,
     if (o->agent_id != 0 && (agent == NULL || !party_agent_may_act(agent, c.decoded.today)))
         return refuse(why, GZ_CONFLICT, "该代理人尚未通过审核，或委托已经终止");
     const char *number = agent != NULL ? agent->id_number : defendant->id_number;
-    const struct person_in_case_key of = {c.suit.id,
-                                          party_id_number_hash(d->court, bytes_str(number))};
+    const struct case_id_and_person_hash of = {c.suit.id,
+                                               party_id_number_hash(d->court, bytes_str(number))};
     random_bytes((uint8_t *)random, sizeof random);
     (void)snprintf(code, PARTY_CODE_SIZE, "%04u-%04u-%04u", random[0] % GROUP, random[1] % GROUP,
                    random[2] % GROUP);
@@ -279,8 +280,9 @@ enum gz_err party_access_code_issue(const struct court_staff_context      *d,
 
 /* Loads the person's access code for a case. GZ_MISSING: he has no code, or too many wrong attempts
  * have disabled it. */
-static enum gz_err read_usable_access_code(struct db *db, const struct person_in_case_key *person,
-                                           struct party_access_code *out)
+static enum gz_err read_usable_access_code(struct db                            *db,
+                                           const struct case_id_and_person_hash *person,
+                                           struct party_access_code             *out)
 {
     TRY(party_access_code_get(db, person, out));
     return out->failed_attempts < TICKET_WRONG_CODES_MAX ? GZ_OK : GZ_MISSING;
@@ -296,7 +298,7 @@ static enum gz_err sign_in_with_code(const struct court_staff_context *d, const 
                                                {"code", "访问码", .type = TYPED_NUMBER},
                                                {0}};
     DEFER(form_fini) struct form   form = {.body = body};
-    struct person_in_case_key      of;
+    struct case_id_and_person_hash of;
     struct party_access_code       row;
     struct hash                    typed;
     TRY(form_read(&form, fields, why));

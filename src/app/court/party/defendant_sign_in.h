@@ -12,8 +12,9 @@ enum { PARTY_CODE_SIZE = sizeof "0000-0000-0000" };
  * agent. */
 struct hash party_id_number_hash(const struct court *c, struct bytes id_number);
 
-/* Issues a one-time ticket. `body` is {"number", "firms", "checked_at", "about"?}. GZ_MALFORMED
- * comes with a message in *why. */
+/* Issues a one-time sign-in ticket for a person whose identity was checked. `body` has his identity
+ * "number", his "firms", the time "checked_at", and optionally a suit ("about"). GZ_MALFORMED comes
+ * with a message in *why. */
 enum gz_err party_sign_in_ticket_issue(const struct court_staff_context *d, const json_t *body,
                                        char ticket[TICKET_TEXT_SIZE], struct buf *why);
 /* Issues an access code for the requested defendant, or for his agent if o->agent_id is set. The

@@ -93,7 +93,7 @@ static unsigned codes_to_bit_set(const json_t *list, int (*find)(const char *cod
     return bits;
 }
 
-static enum gz_err accept_positive_number(struct form_value *v)
+static enum gz_err require_positive_integer_field(struct form_value *v)
 {
     return v->number == 0 ? form_reject_value(v, "须大于 0")
                           : form_set_value(v, json_integer(v->number));
@@ -139,14 +139,14 @@ static void read_document_form_fields(enum defendant_document_kind kind, bool is
     if (is_evidence) READ_FIELD(form, "name", "证据名称", .max = NAME_MAX_CHARACTERS);
     if (is_evidence || kind == PARTY_PAPER_DISPUTE)
         READ_FIELD(form, "item", "原告证据的序号", .type = TYPED_WHOLE, .max = ITEM_MAX,
-                   .is_optional = is_evidence, .check = accept_positive_number);
+                   .is_optional = is_evidence, .check = require_positive_integer_field);
     if (kind == PARTY_PAPER_REQUEST)
         READ_FIELD(form, "what", "申请事项", .type = TYPED_CHOICE, .choices = requests);
     if (is_offer) {
         READ_FIELD(form, "months", "分期月数", .type = TYPED_WHOLE, .max = MONTHS_MAX,
                    .is_optional =
                        form_trim_whitespace(json_member_bytes(form->body, "monthly")).n == 0,
-                   .check = accept_positive_number);
+                   .check = require_positive_integer_field);
         READ_FIELD(form, "monthly", "每月还款金额", .type = TYPED_MONEY,
                    .is_optional = json_object_get(form->values, "months") == NULL);
     }

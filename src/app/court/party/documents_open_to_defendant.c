@@ -53,9 +53,9 @@ bool filing_kind_is_hidden_from_defendants(const char *kind)
     return strcmp(kind, "preservation") == 0 || strcmp(kind, "enforcement") == 0;
 }
 
-/* Proofs of service are withheld because they contain a defendant's address. Staff upload a
- * document about a freeze or a settlement offer as a plain notice, so only keywords in the entry's
- * text reveal that it must be withheld too. */
+/* Whether the docket entry is hidden from defendants. Proofs of service are, because they contain a
+ * defendant's address. So are entries about asset freezes and settlement offers; if staff entered
+ * one as a plain notice, keywords in its text identify it. */
 bool docket_entry_is_hidden_from_defendants(const struct docket_entry *e)
 {
     static const char *const keywords[] = {"保全", "查封",     "冻结",    "扣押",
@@ -171,9 +171,9 @@ static bool is_entry_visible_to_defendant(const struct case_with_defendants *c,
                                         DOCKET_BIT(JURISDICTION_WITHDRAWN) | DOCKET_BIT(DROPPED));
 }
 
-/* Whether the defendant may open the file attached to `entry_with_file`. A decision's PDF that
- * arrives late is attached to a separate notice entry, but access depends on the decision's entry.
- * Both entries point to the same hash string, so they are matched by comparing pointers. */
+/* Whether the defendant may open the file attached to `entry_with_file`. He may if he can see any
+ * docket entry that shares this file, such as the decision whose PDF arrived later in a separate
+ * entry. Entries that share a file have the same hash pointer. */
 static bool may_defendant_open_docket_attachment(const struct case_with_defendants *c,
                                                  const struct case_defendant       *d,
                                                  const struct docket_entry         *entry_with_file,
@@ -290,9 +290,9 @@ static bool evidence_names_only_this_defendant(const struct case_with_defendants
     return evidence_item_mentions_name(item, own) || evidence_item_mentions_name(item, d->name);
 }
 
-/* Returns the number and names by which personal_document_owner_of recognises a defendant's own
- * identity documents. A filing has the name of a firm's representative, but not his number. A name
- * that two defendants share identifies neither, and is left out. */
+/* Returns the identity number and names by which a defendant's own identity documents are
+ * recognised. For a firm these are its name and its representative's. A name that two defendants
+ * share is left out. */
 static struct document_viewer_identity identity_of_reading_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d)
 {
@@ -323,10 +323,9 @@ static enum personal_document_owner classify_personal_document_owner(
     return evidence_names_only_this_defendant(c, d, item) ? PERSONAL_OF_VIEWER : PERSONAL_OF_OTHER;
 }
 
-/* An exhibit that was produced for the suit, such as a printout, is private if a bank record that
- * it cites is private. All cited records are of one kind, so the check stops at the first one that
- * is not a personal document. This avoids reading the hundreds of records behind a list of
- * repayments. */
+/* A generated exhibit, such as a printout, is hidden if it cites another person's personal
+ * document. The check stops at the first cited record that is no personal document, because all are
+ * of one kind and there may be hundreds. */
 bool evidence_is_hidden_from_defendant(const struct case_with_defendants *c,
                                        const struct case_defendant       *d,
                                        const struct filed_evidence_item  *item)

@@ -31,14 +31,13 @@ const struct docket_entry *newest_decision_open_to_defendant(const struct case_w
  * may have come in a later entry than the case system's report of the decision. */
 const struct docket_entry *find_decision_pdf_readable_by_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d);
-/* Whether an item of the plaintiff's evidence is hidden from defendant `d`, because it holds a
- * personal document (litigation/personal_document_owner.h) that is not clearly his own. If the
- * records name no owner, the wording of the evidence list decides. An item whose certificate cannot
- * be read is hidden too. If `d` is NULL, anybody's personal document counts. */
+/* Whether an item of the plaintiff's evidence is hidden from defendant `d`. It is if it holds a
+ * personal document, such as an identity card, that is not clearly his own, or if its certificate
+ * cannot be read. With `d` NULL, every personal document is hidden. */
 bool        evidence_is_hidden_from_defendant(const struct case_with_defendants *c,
                                               const struct case_defendant       *d,
                                               const struct filed_evidence_item  *item);
-/* Appends the suit's file with this SM3 in hex. The caller has checked that the reader may open
- * it. */
+/* Appends the content of the suit's file that has this SM3 hash (in hex). The caller has checked
+ * that the reader may open it. */
 enum gz_err suit_file_read_by_sm3(const struct case_with_defendants *c, struct bytes sm3,
                                   struct buf *out);

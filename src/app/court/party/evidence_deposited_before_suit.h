@@ -4,10 +4,10 @@
 #include "app/court/evidence/evidence_verifier.h"
 #include "app/court/party/case_with_defendants.h"
 
-/* Takes a defendant's deposited evidence from the bank. The body is {about: the suit's reference,
- * sm3, certificate}; the last two are the hashes of the encrypted file and its certificate, both
- * already uploaded. GZ_MALFORMED: *why says what is wrong. GZ_BUSY: the court's copy of the chain
- * lacks the record yet. */
+/* Receives from the bank a file that a defendant saved in the bank's app before the suit. The body
+ * has "about" (the suit's reference), and "sm3" and "certificate", the hashes of the two uploaded
+ * files. GZ_MALFORMED: *why says what is wrong. GZ_BUSY: the court's copy of the chain lacks the
+ * record yet. */
 enum gz_err deposited_exhibit_receive(const struct court_staff_context *d,
                                       const struct court_filer *filer, const json_t *body,
                                       struct buf *why);

@@ -58,8 +58,8 @@ static enum gz_err end_agent_sessions_if_required(const struct case_with_defenda
                                                   struct bytes                       agent_number,
                                                   enum party_sign_in_side_effect     effect)
 {
-    const struct person_in_case_key agent = {c->suit.id,
-                                             party_id_number_hash(c->desk.court, agent_number)};
+    const struct case_id_and_person_hash agent = {
+        c->suit.id, party_id_number_hash(c->desk.court, agent_number)};
     switch (effect) {
     case DO_END_AGENT_SESSIONS: return party_case_session_end(c->desk.db, &agent);
     /* Agent events never issue an access code; party_access_code_issue does that. */
@@ -68,17 +68,17 @@ static enum gz_err end_agent_sessions_if_required(const struct case_with_defenda
     return GZ_OK;
 }
 
-/* Appoints, approves or revokes an agent through the sign-in state machine. The machine is given
- * only this defendant and his agents, so that the same lawyer can also be appointed by other
- * defendants. */
+/* Appoints, approves or revokes a defendant's agent, by the rules that also govern signing in.
+ * Those rules see only this defendant and his agents, so other defendants can appoint the same
+ * lawyer. */
 static enum gz_err apply_change_of_agent_appointment(const struct case_with_defendants *c,
                                                      const struct case_defendant       *d,
                                                      struct party_sign_in_event e, struct buf *why)
 {
-    const struct loan_or_case_party   principal = {.id_number = bytes_str(d->id_number)};
-    struct authorised_agent           agents[PARTY_AGENTS_MAX + 1];
-    struct parties_tickets_and_agents registry = {
-        .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
+    const struct loan_or_case_party principal = {.id_number = bytes_str(d->id_number)};
+    struct authorised_agent         agents[PARTY_AGENTS_MAX + 1];
+    struct party_sign_in_state      registry = {
+             .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
     struct party_sign_in_result answer = {0};
     for (size_t i = 0; i < d->agents_n; i++)
         agents[i] = party_agent_convert_for_sign_in_check(&d->agents[i]);

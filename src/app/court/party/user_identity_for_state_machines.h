@@ -1,6 +1,5 @@
-/* Converts a user's account to the actor that the state machines for defendants
- * (defendant_handle_event) and for sign-in (party_sign_in_handle_event) expect. Their tables say
- * which role may do what. */
+/* Describes the current user, with his role, in the form that the state machines for defendants and
+ * for sign-in need to decide what he may do. */
 #pragma once
 #include "app/court/party/defendant_sign_in.h"
 

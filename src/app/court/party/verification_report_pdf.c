@@ -226,7 +226,7 @@ static enum gz_err write_overall_verification_result(const struct decoded_suit  
     TRY(evidence_report_append_summary(c->results.stored, "\n", out));
     if (!repayment_review_contradicts_complaint(review)) return GZ_OK;
     TRY(buf_add_str(out, "\n" RECORDS_TITLE "："));
-    if (record_check_verdict_counts_against_bank(review->completeness.verdict))
+    if (verdict_says_loan_records_are_faulty(review->completeness.verdict))
         TRY(loan_records_completeness_append_text(&review->completeness, out));
     else
         TRY(repayment_total_append_chinese_text(

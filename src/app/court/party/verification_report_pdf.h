@@ -1,7 +1,7 @@
-/* The verification report (证据核验报告) as a PDF. It shows the stored results for the filing's
- * evidence and supplements, which are the same for every reader. Then follow the review of all
- * records of the loan, and the defendants' exhibits that the reader may open, both verified at the
- * time of printing. */
+/* Writes the evidence verification report (证据核验报告) as a PDF. First come the stored results
+ * for the plaintiff's evidence, which are the same for every reader. Then come the check of the
+ * loan's full records and of those defendants' exhibits that the reader may open, both done
+ * anew. */
 #pragma once
 #include "app/court/party/defendant_document_sharing.h"
 

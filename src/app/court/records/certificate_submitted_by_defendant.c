@@ -18,8 +18,8 @@ static struct bytes disclosed_contract_number(const struct verify_report *r)
 /* Whether a defendant's certificate concerns the loan in dispute. A matching contract number is
  * enough. The defendant must be able to present a record even if the bank has stored it apart from
  * the loan's other records. */
-static bool certificate_concerns_loan(const struct verified_entries *h,
-                                      const struct verify_report    *r)
+static bool certificate_concerns_loan(const struct verified_loan_log_entries *h,
+                                      const struct verify_report             *r)
 {
     const struct bytes        number = disclosed_contract_number(r);
     struct loan_record_groups matters;
@@ -44,10 +44,10 @@ enum gz_err defendant_certificate_verify_and_encrypt(const struct decoded_suit *
                                                      struct bytes               certificate,
                                                      struct buf *ciphertext, struct buf *why)
 {
-    DEFER(evidence_verifier_fini) struct evidence_verifier       gate = {0};
-    DEFER(verified_certificate_fini) struct verified_certificate checked = {0};
-    DEFER(verified_entries_fini) struct verified_entries         held = {0};
-    bool                                                         is_pending = false;
+    DEFER(evidence_verifier_fini) struct evidence_verifier        gate = {0};
+    DEFER(verified_certificate_fini) struct verified_certificate  checked = {0};
+    DEFER(verified_entries_fini) struct verified_loan_log_entries held = {0};
+    bool                                                          is_pending = false;
     TRY(evidence_verifier_init(c->desk->court, &gate));
     TRY(buf_add(&checked.bytes, certificate));
     TRY(evidence_verifier_check_loaded_cert(&gate, NULL, &checked));

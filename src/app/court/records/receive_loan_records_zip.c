@@ -24,7 +24,7 @@ struct loan_records_zip_import_context {
     struct filing_row                 suit;
     struct decoded_suit               decoded;
     struct upload                     zip;
-    struct verified_entries           entries;
+    struct verified_loan_log_entries  entries;
     struct evidence_verifier          verifier;
     struct memory_pool                pool;
     struct {

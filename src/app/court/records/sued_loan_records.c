@@ -15,9 +15,9 @@ void loan_records_fini(struct sued_loan_records_and_completeness *r)
     r->stored = NULL;
 }
 
-/* Returns the day up to which the loan's records must be complete: today, or else the day on which
- * the suit was decided or ended. The bank cannot send records after that day, so they must not
- * count as more outdated as time passes. */
+/* Returns the day up to which the loan's records must be complete. That is today while the suit is
+ * pending. Afterwards it is the day of the decision or ending, because the bank can send no later
+ * records. */
 static struct date last_day_to_submit_records(const struct court_case_progress *progress,
                                               struct date                       today)
 {
@@ -45,7 +45,7 @@ static struct date earliest_claimed_overdue_date(const struct filing_content *fi
     return first;
 }
 
-enum gz_err loan_records_check_completeness(struct verified_entries          *h,
+enum gz_err loan_records_check_completeness(struct verified_loan_log_entries *h,
                                             const struct filing_content      *filing,
                                             struct loan_record_groups        *matters,
                                             struct loan_records_completeness *out)
@@ -61,9 +61,9 @@ enum gz_err loan_records_check_completeness(struct verified_entries          *h,
     return record_completeness_check(&q, matters, out);
 }
 
-static enum gz_err list_records_affecting_claim(const struct verified_entries   *h,
-                                                const struct loan_record_groups *matters,
-                                                json_t                          *out)
+static enum gz_err list_records_affecting_claim(const struct verified_loan_log_entries *h,
+                                                const struct loan_record_groups        *matters,
+                                                json_t                                 *out)
 {
     for (size_t i = 0; i < h->n; i++) {
         const struct verified_entry *e = &h->all[i];
@@ -80,9 +80,9 @@ enum gz_err loan_records_read(const struct court_staff_context *d, const struct 
                               const struct filing_content               *filing,
                               struct sued_loan_records_and_completeness *out)
 {
-    DEFER(verified_entries_fini) struct verified_entries entries = {0};
-    struct loan_record_groups                            matters;
-    bool                                                 is_pending = false;
+    DEFER(verified_entries_fini) struct verified_loan_log_entries entries = {0};
+    struct loan_record_groups                                     matters;
+    bool                                                          is_pending = false;
     *out = (struct sued_loan_records_and_completeness){0};
     const enum gz_err e = get_whether_suit_has_all_loan_records(
         d->db, suit->id, &(struct loan_records_completeness_check){0});
@@ -95,15 +95,15 @@ enum gz_err loan_records_read(const struct court_staff_context *d, const struct 
     return proved_records_from_json_array(out->stored, &out->counted);
 }
 
-enum gz_err loan_records_store_those_filed_as_evidence(const struct court_staff_context *d,
-                                                       const struct filing_row          *suit,
-                                                       const struct filing_content      *filing)
+enum gz_err loan_records_save_entries_from_evidence(const struct court_staff_context *d,
+                                                    const struct filing_row          *suit,
+                                                    const struct filing_content      *filing)
 {
-    DEFER(verified_entries_fini) struct verified_entries entries = {0};
-    DEFER(buf_fini) struct buf                           sealed = {0};
-    bool                                                 is_pending = false;
-    const enum gz_err                                    e = get_whether_suit_has_all_loan_records(
-                                           d->db, suit->id, &(struct loan_records_completeness_check){0});
+    DEFER(verified_entries_fini) struct verified_loan_log_entries entries = {0};
+    DEFER(buf_fini) struct buf                                    sealed = {0};
+    bool                                                          is_pending = false;
+    const enum gz_err e = get_whether_suit_has_all_loan_records(
+        d->db, suit->id, &(struct loan_records_completeness_check){0});
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(verified_entries_load_for_suit(&entries, d, suit));
     TRY(verified_entries_add_from_evidence(&entries, filing, &is_pending));

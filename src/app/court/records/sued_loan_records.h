@@ -9,35 +9,33 @@ struct sued_loan_records_and_completeness {
     struct loan_records_completeness
         completeness; /* whether the records are complete as of today */
     /* The loan's records that affect the claimed amount, with their corrections, in the order of
-     * the log. They carry no evidence numbers. Empty if the bank has not submitted the loan's full
-     * records. */
+     * the log. They are not linked to items of evidence. Empty if the bank has not sent the loan's
+     * full records. */
     struct bank_records_proved_by_evidence counted;
     json_t                                *stored; /* the JSON that owns the records' strings */
 };
 void loan_records_fini(
     struct sued_loan_records_and_completeness *r); /* Frees its contents. Use with DEFER. */
 
-/* Loads the loan's records and checks whether they are complete. `filing` is the suit's filing with
- * its supplements (merged_filing_decode). The function writes nothing and does not verify the
- * bank's ZIPs again, so web pages may call it, even inside a transaction. It costs one query if the
- * bank has sent no ZIP of records. */
+/* Loads the loan's records that the court holds, and checks whether they are complete. `filing` is
+ * the suit's filing with its supplements. It only reads the database and verifies no ZIP again, so
+ * it may be called inside a transaction. */
 enum gz_err loan_records_read(const struct court_staff_context *d, const struct filing_row *suit,
                               const struct filing_content               *filing,
                               struct sued_loan_records_and_completeness *out);
 
-/* Stores the log entries that the plaintiff's evidence has added since the bank's last ZIP of
- * records. They are then not verified again, and a contradiction among them stays visible even if
- * an item of evidence is replaced. Does nothing if the bank has sent no ZIP. Call outside a
- * transaction. */
-enum gz_err loan_records_store_those_filed_as_evidence(const struct court_staff_context *d,
-                                                       const struct filing_row          *suit,
-                                                       const struct filing_content      *filing);
+/* Stores the loan's log entries that are known only from the plaintiff's evidence, so that they
+ * need not be verified again and survive if that evidence is replaced. Does nothing unless the bank
+ * has sent a ZIP of the loan's records. Call outside a transaction. */
+enum gz_err loan_records_save_entries_from_evidence(const struct court_staff_context *d,
+                                                    const struct filing_row          *suit,
+                                                    const struct filing_content      *filing);
 
 /* loan_records_check_completeness tests whether the log entries in memory form the loan's complete
  * history. Modules call it after they have added entries. */
-struct verified_entries;
+struct verified_loan_log_entries;
 struct loan_record_groups;
-enum gz_err loan_records_check_completeness(struct verified_entries          *h,
+enum gz_err loan_records_check_completeness(struct verified_loan_log_entries *h,
                                             const struct filing_content      *filing,
                                             struct loan_record_groups        *matters,
                                             struct loan_records_completeness *out);

@@ -22,7 +22,7 @@ enum { BINDING_SIZE = sizeof "records/" + ENTRY_ID_SIZE, DAY_S = 24 * 3600 };
 static const char *const source_flags[] = {
     [FROM_RECORDS_ZIP] = "is_delivered", [FROM_EVIDENCE] = "is_evidence"};
 
-void verified_entries_fini(struct verified_entries *h)
+void verified_entries_fini(struct verified_loan_log_entries *h)
 {
     court_filer_fini(&h->filer);
     json_decref(h->by_fingerprint);
@@ -31,7 +31,7 @@ void verified_entries_fini(struct verified_entries *h)
     json_decref(h->unsaved_seen);
     free(h->all);
     free(h->links);
-    *h = (struct verified_entries){0};
+    *h = (struct verified_loan_log_entries){0};
 }
 
 /* --- converting a verified log entry to the JSON that the court stores ------------------------ */
@@ -66,11 +66,10 @@ static struct date earlier_of_date_and_timestamp(struct date day, uint64_t unix_
     return date_in_beijing((struct time){(int64_t)unix_s, 0});
 }
 
-/* Returns the earliest day on which the certificate's log entry is proven to have existed. That is
- * the day of the first known signed checkpoint that includes the entry; a later one would make an
- * old entry seem recent. The court's copy of the log misses checkpoints while it is offline. So for
- * a certificate from the bank's ZIP, the log server may be asked too. */
-static struct date find_earliest_proven_date(struct verified_entries           *h,
+/* Returns the earliest day by which the certificate's log entry provably existed: the date of the
+ * first signed checkpoint that includes it. For a certificate from the bank's ZIP the log server
+ * may be asked, since the court's copy of the log can lack that checkpoint. */
+static struct date find_earliest_proven_date(struct verified_loan_log_entries  *h,
                                              const struct verified_certificate *c,
                                              enum verified_entry_source         source)
 {
@@ -89,7 +88,7 @@ static struct date find_earliest_proven_date(struct verified_entries           *
     return earlier_of_date_and_timestamp(day, first.time);
 }
 
-static json_t *certificate_to_stored_entry_json(struct verified_entries           *h,
+static json_t *certificate_to_stored_entry_json(struct verified_loan_log_entries  *h,
                                                 const struct verified_certificate *c,
                                                 enum verified_entry_source         source)
 {
@@ -136,7 +135,8 @@ struct bytes verified_entry_field(const struct verified_entry *e, const char *na
 
 /* Merges an entry into the verified ones. Two certificates of one entry may disclose different
  * fields, so all their fields are kept, with the earlier of their proven dates. */
-static enum gz_err merge_verified_entry(struct verified_entries *h, json_t *entry, bool *is_new)
+static enum gz_err merge_verified_entry(struct verified_loan_log_entries *h, json_t *entry,
+                                        bool *is_new)
 {
     const char *key = json_member_str(entry, "fingerprint");
     json_t     *entries = json_object_get(h->by_fingerprint, key);
@@ -155,7 +155,7 @@ static enum gz_err merge_verified_entry(struct verified_entries *h, json_t *entr
 
 /* --- loading the verified log entries that were stored earlier -------------------------------- */
 
-static struct bytes format_records_encryption_context(const struct verified_entries *h,
+static struct bytes format_records_encryption_context(const struct verified_loan_log_entries *h,
                                                       char out[BINDING_SIZE])
 {
     (void)snprintf(out, BINDING_SIZE, "records/%s", h->suit->receipt_id);
@@ -165,10 +165,10 @@ static struct bytes format_records_encryption_context(const struct verified_entr
 static enum gz_err decrypt_and_merge_stored_log_entries(void                             *ctx,
                                                         const struct loan_evidence_batch *p)
 {
-    struct verified_entries         *h = ctx;
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    char                             binding[BINDING_SIZE];
-    bool                             is_new;
+    struct verified_loan_log_entries *h = ctx;
+    DEFER(wiped_buf_fini) struct buf  text = {0};
+    char                              binding[BINDING_SIZE];
+    bool                              is_new;
     TRY(vault_unseal(&h->filer.encryption_key, format_records_encryption_context(h, binding),
                      p->encrypted_entries, &text));
     DEFER(json_unref) json_t *part = json_parse(buf_bytes(&text));
@@ -179,16 +179,16 @@ static enum gz_err decrypt_and_merge_stored_log_entries(void                    
     return GZ_OK;
 }
 
-enum gz_err verified_entries_load_for_suit(struct verified_entries          *h,
+enum gz_err verified_entries_load_for_suit(struct verified_loan_log_entries *h,
                                            const struct court_staff_context *d,
                                            const struct filing_row          *suit)
 {
-    *h = (struct verified_entries){.desk = d,
-                                   .suit = suit,
-                                   .by_fingerprint = json_object(),
-                                   .seen_certificates = json_object(),
-                                   .unsaved_entries = json_pack("[[], []]"),
-                                   .unsaved_seen = json_array()};
+    *h = (struct verified_loan_log_entries){.desk = d,
+                                            .suit = suit,
+                                            .by_fingerprint = json_object(),
+                                            .seen_certificates = json_object(),
+                                            .unsaved_entries = json_pack("[[], []]"),
+                                            .unsaved_seen = json_array()};
     if (h->by_fingerprint == NULL || h->seen_certificates == NULL || h->unsaved_entries == NULL ||
         h->unsaved_seen == NULL)
         return GZ_MEMORY;
@@ -196,7 +196,7 @@ enum gz_err verified_entries_load_for_suit(struct verified_entries          *h,
     return loan_evidence_batch_each(d->db, suit->id, decrypt_and_merge_stored_log_entries, h);
 }
 
-enum gz_err verified_entries_encrypt_unsaved(const struct verified_entries *h,
+enum gz_err verified_entries_encrypt_unsaved(const struct verified_loan_log_entries *h,
                                              enum verified_entry_source source, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -220,10 +220,11 @@ bool certificate_is_valid_and_on_audit_log(const struct verified_certificate *c)
     return evidence_result_proves_unaltered(c->result) || c->result == GATE_KEY_REVOKED;
 }
 
-/* The list of unsaved entries gets a deep copy, because the original changes in memory when another
- * certificate for the same log entry is merged into it. */
-enum gz_err verified_entries_add(struct verified_entries *h, const struct verified_certificate *c,
-                                 enum verified_entry_source source)
+/* A new log entry is deep-copied into the list of entries to store, because the original changes if
+ * another certificate for it arrives. */
+enum gz_err verified_entries_add(struct verified_loan_log_entries  *h,
+                                 const struct verified_certificate *c,
+                                 enum verified_entry_source         source)
 {
     DEFER(json_unref) json_t *entry = certificate_to_stored_entry_json(h, c, source);
     bool                      is_new = false;
@@ -233,18 +234,18 @@ enum gz_err verified_entries_add(struct verified_entries *h, const struct verifi
                   : GZ_OK;
 }
 
-struct filed_certificate_reader {
-    struct verified_entries *entries;
-    struct evidence_verifier verifier;
-    bool                     is_verifier_ready, is_pending;
+struct evidence_certificate_verify_context {
+    struct verified_loan_log_entries *entries;
+    struct evidence_verifier          verifier;
+    bool                              is_verifier_ready, is_pending;
 };
-static void filed_certificate_reader_fini(struct filed_certificate_reader *x)
+static void evidence_certificate_context_fini(struct evidence_certificate_verify_context *x)
 {
     evidence_verifier_fini(&x->verifier);
 }
 
-static enum gz_err verify_filed_certificate(struct filed_certificate_reader *x, const char *sm3,
-                                            struct verified_certificate *out)
+static enum gz_err verify_filed_certificate(struct evidence_certificate_verify_context *x,
+                                            const char *sm3, struct verified_certificate *out)
 {
     const struct court_staff_context *d = x->entries->desk;
     struct hash                       digest;
@@ -262,11 +263,11 @@ static enum gz_err verify_filed_certificate(struct filed_certificate_reader *x, 
 
 /* Verifies the filed certificate with this SM3, and adds its entry. A case must open even if one of
  * its files is lost, so an unreadable certificate counts as pending. */
-static enum gz_err verify_certificate_and_add_its_log_entry(struct filed_certificate_reader *x,
-                                                            const char                      *sm3)
+static enum gz_err verify_certificate_and_add_its_log_entry(
+    struct evidence_certificate_verify_context *x, const char *sm3)
 {
     DEFER(verified_certificate_fini) struct verified_certificate c = {0};
-    struct verified_entries                                     *h = x->entries;
+    struct verified_loan_log_entries                            *h = x->entries;
     if (sm3 == NULL || sm3[0] == 0 || json_object_get(h->seen_certificates, sm3) != NULL)
         return GZ_OK;
     const enum gz_err e = verify_filed_certificate(x, sm3, &c);
@@ -282,11 +283,12 @@ static enum gz_err verify_certificate_and_add_its_log_entry(struct filed_certifi
     return json_append(h->unsaved_seen, json_string(sm3));
 }
 
-enum gz_err verified_entries_add_from_evidence(struct verified_entries     *h,
-                                               const struct filing_content *filing,
-                                               bool                        *is_pending)
+enum gz_err verified_entries_add_from_evidence(struct verified_loan_log_entries *h,
+                                               const struct filing_content      *filing,
+                                               bool                             *is_pending)
 {
-    DEFER(filed_certificate_reader_fini) struct filed_certificate_reader x = {.entries = h};
+    DEFER(evidence_certificate_context_fini)
+    struct evidence_certificate_verify_context x = {.entries = h};
     POOL_EACH(item, filing->evidence) {
         TRY(verify_certificate_and_add_its_log_entry(&x, item->certificate));
         JSON_EACH(sm3, item->records)
@@ -304,8 +306,8 @@ static int compare_entries_by_log_index(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-static bool has_correction_not_submitted_to_court(const struct verified_entries *h,
-                                                  const struct verified_entry   *e)
+static bool has_correction_not_submitted_to_court(const struct verified_loan_log_entries *h,
+                                                  const struct verified_entry            *e)
 {
     struct verified_entry by = {.index = e->index};
     while (log_find_next_correction_of_entry(h->desk->court->records->log, e->index, &by.index))
@@ -314,11 +316,10 @@ static bool has_correction_not_submitted_to_court(const struct verified_entries 
     return false;
 }
 
-/* Includes a correction in the check that the loan's records are complete, if the corrected record
- * is included. When a correction changes the value of an earlier correction, the court may see the
- * new value only if it may see the old one. */
-static void add_correction_to_completeness_check(const struct verified_entries *h,
-                                                 size_t correction_index, size_t corrected_index)
+/* Marks a correction as affecting the claim if the record that it corrects does. Also notes whether
+ * its new value must be disclosed to the court. */
+static void mark_correction_as_affecting_claim(const struct verified_loan_log_entries *h,
+                                               size_t correction_index, size_t corrected_index)
 {
     const struct bytes                 kind = h->all[corrected_index].entry.kind;
     const struct loan_record_at_court *old = &h->links[corrected_index];
@@ -333,7 +334,7 @@ static void add_correction_to_completeness_check(const struct verified_entries *
 }
 
 static struct loan_record_at_court convert_log_entry_for_completeness_check(
-    const struct verified_entries *h, size_t index)
+    const struct verified_loan_log_entries *h, size_t index)
 {
     const struct verified_entry *e = &h->all[index];
     const struct bytes           origin = h->desk->court->records->origin;
@@ -359,7 +360,7 @@ static struct loan_record_at_court convert_log_entry_for_completeness_check(
     return l;
 }
 
-enum gz_err verified_entries_sort_and_link_corrections(struct verified_entries *h)
+enum gz_err verified_entries_sort_and_link_corrections(struct verified_loan_log_entries *h)
 {
     DEFER(json_unref) json_t *by_id = json_object();
     const size_t              n = json_object_size(h->by_fingerprint);
@@ -380,7 +381,7 @@ enum gz_err verified_entries_sort_and_link_corrections(struct verified_entries *
             json_object_getn(by_id, (const char *)e->supersedes.p, e->supersedes.n);
         h->links[i] = convert_log_entry_for_completeness_check(h, i);
         if (h->links[i].kind == LOAN_KIND_CORRECTION && corrected != NULL)
-            add_correction_to_completeness_check(h, i, (size_t)json_integer_value(corrected));
+            mark_correction_as_affecting_claim(h, i, (size_t)json_integer_value(corrected));
         TRY(json_put(by_id, (const char *)e->id.p, json_integer((json_int_t)i)));
     }
     return GZ_OK;

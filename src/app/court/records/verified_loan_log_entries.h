@@ -26,14 +26,15 @@ struct verified_entry {
  * disclosed. */
 struct bytes verified_entry_field(const struct verified_entry *e, const char *name);
 
-struct verified_entries {
+struct verified_loan_log_entries {
     const struct court_staff_context *desk;
     const struct filing_row          *suit;
     struct court_filer                filer;
     json_t                           *by_fingerprint;
     /* The SM3 hashes of the evidence certificates that are already verified */
     json_t                           *seen_certificates;
-    /* New log entries that are not stored yet, grouped by their source */
+    /* Verified log entries that are not stored yet: one JSON array for each enum
+     * verified_entry_source */
     json_t                           *unsaved_entries;
     json_t                           *unsaved_seen;
     /* True once the log server has failed to say when an entry was first cosigned. It is then not
@@ -44,32 +45,33 @@ struct verified_entries {
     struct verified_entry            *all;
     struct loan_record_at_court      *links;
 };
-void verified_entries_fini(struct verified_entries *h); /* Frees its contents. Use with DEFER. */
+void verified_entries_fini(
+    struct verified_loan_log_entries *h); /* Frees its contents. Use with DEFER. */
 
 /* Loads the suit's log entries that the court has already verified and stored. `d` and `suit` are
  * borrowed. */
-enum gz_err verified_entries_load_for_suit(struct verified_entries          *h,
+enum gz_err verified_entries_load_for_suit(struct verified_loan_log_entries *h,
                                            const struct court_staff_context *d,
                                            const struct filing_row          *suit);
 /* Whether the court's copy of the log has the certificate's entry, and the certificate is valid. */
 bool        certificate_is_valid_and_on_audit_log(const struct verified_certificate *c);
-/* Adds, in memory, the entry of a valid certificate (certificate_is_valid_and_on_audit_log) of the
- * suit's filer. For the source FROM_RECORDS_ZIP this may query the log, so call it outside a
- * transaction. */
-enum gz_err verified_entries_add(struct verified_entries *h, const struct verified_certificate *c,
-                                 enum verified_entry_source source);
+/* Adds to `h` the log entry that a certificate proves. The certificate must be valid and come from
+ * the suit's filer. With the source FROM_RECORDS_ZIP this may query the log server, so call it
+ * outside a transaction. */
+enum gz_err verified_entries_add(struct verified_loan_log_entries  *h,
+                                 const struct verified_certificate *c,
+                                 enum verified_entry_source         source);
 /* Verifies and adds those certificates of the plaintiff's evidence that were not seen before.
  * *is_pending is set if one cannot be verified yet. */
 struct filing_content;
-enum gz_err verified_entries_add_from_evidence(struct verified_entries     *h,
-                                               const struct filing_content *filing,
-                                               bool                        *is_pending);
+enum gz_err verified_entries_add_from_evidence(struct verified_loan_log_entries *h,
+                                               const struct filing_content      *filing,
+                                               bool                             *is_pending);
 /* Decodes all entries and sorts them in the order of the log. Links each correction to the record
  * that it corrects. */
-enum gz_err verified_entries_sort_and_link_corrections(struct verified_entries *h);
+enum gz_err verified_entries_sort_and_link_corrections(struct verified_loan_log_entries *h);
 
-/* Encrypts the entries that were newly added from this source, and appends them to `out` for
- * storing (store/court/loan_evidence_batches_held_by_court.h). Appends nothing if nothing is new.
- * GZ_LIMIT: they are too large. */
-enum gz_err verified_entries_encrypt_unsaved(const struct verified_entries *h,
+/* Encrypts the loan's log entries that came from `source` and are not stored yet, and appends them
+ * to `out` for storing. Appends nothing if there are none. GZ_LIMIT: they are too large. */
+enum gz_err verified_entries_encrypt_unsaved(const struct verified_loan_log_entries *h,
                                              enum verified_entry_source source, struct buf *out);

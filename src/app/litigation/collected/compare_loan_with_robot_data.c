@@ -11,7 +11,7 @@
 #include "litigation/repayment_method_wording.h"
 #include "litigation/lenient_text_compare.h"
 
-struct loan_comparison {
+struct loan_vs_robot_data_context {
     const struct loan_facts       *f;
     const struct loan_calc_result *calculation;
     const struct voucher_record   *contract;
@@ -74,8 +74,8 @@ static const struct loan_term_comparison_rule {
      NULL},
 };
 
-static enum gz_err compare_loan_term(const struct loan_comparison           *x,
-                                     const struct loan_term_comparison_rule *term)
+static enum gz_err compare_loan_term(const struct loan_vs_robot_data_context *x,
+                                     const struct loan_term_comparison_rule  *term)
 {
     DEFER(data_conflict_fini) struct data_conflict c = {.id = term->id, .mask = MASK_NONE};
     const struct bytes in_record = loan_field_value(x->f, x->contract, term->record_field);
@@ -86,7 +86,7 @@ static enum gz_err compare_loan_term(const struct loan_comparison           *x,
     if (recorded.n == 0 || external.n == 0 || term->is_same(recorded, external)) return GZ_OK;
     TRY(buf_add_all(&c.message, term->label, "不一致"));
     TRY(data_conflict_add_source_value(&c, recorded,
-                                       record_as_conflict_source_json(x->f, x->contract)));
+                                       describe_record_as_source_of_value(x->f, x->contract)));
     TRY(data_conflict_add_source_value(&c, external,
                                        origin_of_robot_or_scan_values_json(x->ledger_loan)));
     if (external_value_is_outdated(x->f, x->contract, term->record_field, external,
@@ -99,7 +99,8 @@ static enum gz_err compare_loan_term(const struct loan_comparison           *x,
 
 /* --- comparing the loan's litigation status --------------------------------------------------- */
 
-static enum gz_err report_if_ledger_shows_sued_or_settled(const struct loan_comparison *x)
+static enum gz_err report_if_ledger_shows_sued_or_settled(
+    const struct loan_vs_robot_data_context *x)
 {
     static const struct {
         const char                 *state;
@@ -161,7 +162,7 @@ static bool means_no_guarantor(struct bytes name)
     return name.n < 2 || bytes_eq(name, BYTES_LIT("无")) || bytes_starts(name, BYTES_LIT("无保证"));
 }
 
-static bool is_recorded_guarantor(const struct loan_comparison *x, struct bytes name)
+static bool is_recorded_guarantor(const struct loan_vs_robot_data_context *x, struct bytes name)
 {
     for (size_t i = 0; i < x->f->rows.records_n; i++) {
         const struct voucher_record *r = &x->f->rows.records[i];
@@ -176,7 +177,8 @@ static bool is_recorded_guarantor(const struct loan_comparison *x, struct bytes 
 
 /* Returns true if the records name this guarantor, or staff have added the guarantor to the suit by
  * hand. */
-static bool is_guarantor_in_records_or_suit(const struct loan_comparison *x, struct bytes name)
+static bool is_guarantor_in_records_or_suit(const struct loan_vs_robot_data_context *x,
+                                            struct bytes                             name)
 {
     JSON_EACH(d, json_object_get(x->suit, "defendants"))
         if (strcmp(json_member_str(d, "role"), "guarantor") == 0 &&
@@ -185,7 +187,7 @@ static bool is_guarantor_in_records_or_suit(const struct loan_comparison *x, str
     return is_recorded_guarantor(x, name);
 }
 
-static enum gz_err report_guarantor_conflict(const struct loan_comparison *x,
+static enum gz_err report_guarantor_conflict(const struct loan_vs_robot_data_context *x,
                                              const json_t *collected_guarantor, struct bytes name)
 {
     DEFER(data_conflict_fini)
@@ -193,7 +195,7 @@ static enum gz_err report_guarantor_conflict(const struct loan_comparison *x,
     const struct bytes   recorded = is_recorded_guarantor(x, name) ? name : (struct bytes){0};
     TRY(buf_add_str(&c.message, "保证人不一致"));
     TRY(data_conflict_add_source_value(&c, recorded,
-                                       record_as_conflict_source_json(x->f, x->contract)));
+                                       describe_record_as_source_of_value(x->f, x->contract)));
     TRY(data_conflict_add_source_value(&c, collected_value_by_name(x->ledger_loan, "保证人"),
                                        origin_of_robot_or_scan_values_json(x->ledger_loan)));
     if (collected_guarantor != NULL)
@@ -202,9 +204,9 @@ static enum gz_err report_guarantor_conflict(const struct loan_comparison *x,
     return data_conflict_add_to_screening(x->out, &c, NULL);
 }
 
-/* Checks that the ledger's guarantor page, the guarantor field of its loan page, and the records
- * all name the same people. */
-static enum gz_err compare_guarantors(const struct loan_comparison *x)
+/* Checks that the loan's records name the same guarantors as the bank's ledger system, both on its
+ * guarantor page and on its loan page. */
+static enum gz_err compare_guarantors(const struct loan_vs_robot_data_context *x)
 {
     const struct bytes line = collected_value_by_name(x->ledger_loan, "保证人");
     JSON_EACH(card, x->collected_value_sets) {
@@ -259,9 +261,8 @@ static void update_last_repayment_date(struct repayment_total_and_last_date *p,
 
 /* Sums the ledger's repayments on a loan note up to the date `until` (empty: all). Reversals (冲正)
  * are subtracted, whichever sign the ledger gives them. */
-static struct repayment_total_and_last_date sum_ledger_repayments(const struct loan_comparison *x,
-                                                                  struct bytes note,
-                                                                  struct bytes until)
+static struct repayment_total_and_last_date sum_ledger_repayments(
+    const struct loan_vs_robot_data_context *x, struct bytes note, struct bytes until)
 {
     static const char *const             parts[] = {"还本", "还息", "还罚息", "还复利"};
     struct repayment_total_and_last_date p = {0};
@@ -281,9 +282,8 @@ static struct repayment_total_and_last_date sum_ledger_repayments(const struct l
     return p;
 }
 
-static struct repayment_total_and_last_date sum_recorded_repayments(const struct loan_comparison *x,
-                                                                    struct bytes note,
-                                                                    struct bytes until)
+static struct repayment_total_and_last_date sum_recorded_repayments(
+    const struct loan_vs_robot_data_context *x, struct bytes note, struct bytes until)
 {
     struct repayment_total_and_last_date p = {0};
     for (size_t i = 0; i < x->calculation->entries_n; i++) {
@@ -310,8 +310,8 @@ static struct bytes money_text(int64_t fen, char out[32])
 
 /* Reports repayments or reversals that the ledger has after the last recorded repayment, and sets
  * *is_newer if there are any. Without them the suit would claim too much or too little. */
-static enum gz_err report_repayments_only_in_ledger(const struct loan_comparison *x,
-                                                    struct bytes                  note_number,
+static enum gz_err report_repayments_only_in_ledger(const struct loan_vs_robot_data_context *x,
+                                                    struct bytes note_number,
                                                     struct repayment_total_and_last_date external,
                                                     struct repayment_total_and_last_date recorded,
                                                     bool                                *is_newer)
@@ -328,7 +328,7 @@ static enum gz_err report_repayments_only_in_ledger(const struct loan_comparison
     TRY(buf_addf(&c.message, "借据%.*s有新的还款或冲正尚未存证", (int)note_number.n,
                  (const char *)note_number.p));
     TRY(data_conflict_add_source_value(&c, (struct bytes){0},
-                                       record_as_conflict_source_json(x->f, x->contract)));
+                                       describe_record_as_source_of_value(x->f, x->contract)));
     TRY(data_conflict_add_source_value(&c, money_text(external.amount_fen - known, a),
                                        origin_of_robot_or_scan_values_json(x->ledger_loan)));
     return data_conflict_add_to_screening(
@@ -337,7 +337,8 @@ static enum gz_err report_repayments_only_in_ledger(const struct loan_comparison
 
 /* Compares a loan note's repayments in the ledger and in the records, up to the last date that both
  * cover. Later repayments that only the records have are harmless. */
-static enum gz_err compare_loan_note_repayments(const struct loan_comparison *x, const json_t *note)
+static enum gz_err compare_loan_note_repayments(const struct loan_vs_robot_data_context *x,
+                                                const json_t                            *note)
 {
     DEFER(data_conflict_fini)
     struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
@@ -359,7 +360,7 @@ static enum gz_err compare_loan_note_repayments(const struct loan_comparison *x,
     TRY(buf_addf(&c.message, "借据%.*s到%.*s为止的还款不一致", (int)note_number.n,
                  (const char *)note_number.p, (int)until.n, (const char *)until.p));
     TRY(data_conflict_add_source_value(&c, money_text(own, a),
-                                       record_as_conflict_source_json(x->f, x->contract)));
+                                       describe_record_as_source_of_value(x->f, x->contract)));
     TRY(data_conflict_add_source_value(&c, money_text(other, b),
                                        origin_of_robot_or_scan_values_json(x->ledger_loan)));
     return data_conflict_add_to_screening(x->out, &c, NULL);
@@ -367,7 +368,7 @@ static enum gz_err compare_loan_note_repayments(const struct loan_comparison *x,
 
 /* --- checking that collected documents belong to this loan ------------------------------------ */
 
-static bool is_number_of_loan_party(const struct loan_comparison *x, struct bytes number)
+static bool is_number_of_loan_party(const struct loan_vs_robot_data_context *x, struct bytes number)
 {
     for (size_t i = 0; i < x->f->rows.records_n; i++) {
         const struct voucher_record *r = &x->f->rows.records[i];
@@ -383,7 +384,7 @@ static bool is_number_of_loan_party(const struct loan_comparison *x, struct byte
 
 /* Reports a collected identity card or licence of someone who is not a party to the loan, or a file
  * that is recorded for another loan and not for this one. */
-static enum gz_err report_scans_belonging_to_other_loans(const struct loan_comparison *x)
+static enum gz_err report_scans_belonging_to_other_loans(const struct loan_vs_robot_data_context *x)
 {
     const json_t *files = json_object_get(x->collected, "files");
     for (size_t i = 0; i < json_array_size(x->collected_value_sets); i++) {
@@ -422,14 +423,15 @@ enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_
     const json_t                            *cards = json_object_get(collected, "cards");
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
 
-    const struct loan_comparison x = {.f = f,
-                                      .contract = loan_newest_record_of_kind(f, "loan.contract", 0),
-                                      .calculation = &claim.calculation,
-                                      .suit = suit,
-                                      .collected = collected,
-                                      .collected_value_sets = cards,
-                                      .ledger_loan = collected_first_item_of_type(cards, CARD_LOAN),
-                                      .out = out};
+    const struct loan_vs_robot_data_context x = {
+        .f = f,
+        .contract = loan_newest_record_of_kind(f, "loan.contract", 0),
+        .calculation = &claim.calculation,
+        .suit = suit,
+        .collected = collected,
+        .collected_value_sets = cards,
+        .ledger_loan = collected_first_item_of_type(cards, CARD_LOAN),
+        .out = out};
     TRY(report_scans_belonging_to_other_loans(&x));
     if (x.ledger_loan == NULL) return GZ_OK;
     TRY(loan_claim_classify_records_by_loan_note(f, &claim));

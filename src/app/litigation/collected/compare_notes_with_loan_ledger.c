@@ -5,7 +5,7 @@
 #include "base/money.h"
 #include "host/json_type_conversions.h"
 
-struct loan_note_comparison {
+struct loan_note_vs_ledger_context {
     const struct loan_facts  *f;
     const json_t             *collected_value_sets;
     struct screening_results *out;
@@ -36,10 +36,10 @@ static const struct compared_loan_note_field {
     {"到期日", "term.end", "借据到期日", is_same_day},
 };
 
-static enum gz_err compare_loan_note_field(const struct loan_note_comparison     *x,
-                                           const struct voucher_record           *r,
-                                           const json_t                          *ledger_note,
-                                           const struct compared_loan_note_field *field)
+static enum gz_err compare_loan_note_field(const struct loan_note_vs_ledger_context *x,
+                                           const struct voucher_record              *r,
+                                           const json_t                             *ledger_note,
+                                           const struct compared_loan_note_field    *field)
 {
     DEFER(data_conflict_fini)
     struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE, .mask = MASK_NONE};
@@ -49,7 +49,7 @@ static enum gz_err compare_loan_note_field(const struct loan_note_comparison    
     if (recorded.n == 0 || external.n == 0 || field->is_same(recorded, external)) return GZ_OK;
     TRY(buf_addf(&c.message, "借据%.*s的%s不一致", (int)note_number.n, (const char *)note_number.p,
                  field->label));
-    TRY(data_conflict_add_source_value(&c, recorded, record_as_conflict_source_json(x->f, r)));
+    TRY(data_conflict_add_source_value(&c, recorded, describe_record_as_source_of_value(x->f, r)));
     TRY(data_conflict_add_source_value(&c, external,
                                        origin_of_robot_or_scan_values_json(ledger_note)));
     if (!external_value_is_outdated(x->f, r, field->record_field, external, field->is_same))
@@ -58,8 +58,8 @@ static enum gz_err compare_loan_note_field(const struct loan_note_comparison    
     return data_conflict_add_to_screening(x->out, &c, conflict_outdated_remedy);
 }
 
-static const struct voucher_record *find_drawdown(const struct loan_note_comparison *x,
-                                                  struct bytes                       note_number)
+static const struct voucher_record *find_drawdown(const struct loan_note_vs_ledger_context *x,
+                                                  struct bytes note_number)
 {
     for (size_t i = 0; i < x->f->rows.records_n; i++) {
         const struct voucher_record *r = &x->f->rows.records[i];
@@ -70,8 +70,8 @@ static const struct voucher_record *find_drawdown(const struct loan_note_compari
     return NULL;
 }
 
-static const json_t *find_ledger_loan_note(const struct loan_note_comparison *x,
-                                           struct bytes                       note_number)
+static const json_t *find_ledger_loan_note(const struct loan_note_vs_ledger_context *x,
+                                           struct bytes                              note_number)
 {
     JSON_EACH(card, x->collected_value_sets)
         if (collected_item_has_type(card, CARD_NOTE) &&
@@ -89,8 +89,8 @@ static bool is_loan_note_outstanding(const json_t *ledger_note)
 }
 
 /* Reports an unpaid note that the ledger has and the records lack. The claim would omit it. */
-static enum gz_err report_unrecorded_loan_note(const struct loan_note_comparison *x,
-                                               const json_t                      *ledger_note)
+static enum gz_err report_unrecorded_loan_note(const struct loan_note_vs_ledger_context *x,
+                                               const json_t *ledger_note)
 {
     DEFER(data_conflict_fini)
     struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE, .mask = MASK_NONE};
@@ -98,8 +98,8 @@ static enum gz_err report_unrecorded_loan_note(const struct loan_note_comparison
     TRY(buf_addf(&c.message, "借据%.*s未存证", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(
         &c, (struct bytes){0},
-        record_as_conflict_source_json(x->f,
-                                       loan_newest_record_of_kind(x->f, "loan.contract", 0))));
+        describe_record_as_source_of_value(x->f,
+                                           loan_newest_record_of_kind(x->f, "loan.contract", 0))));
     TRY(data_conflict_add_source_value(&c, collected_value_by_name(ledger_note, "借据金额"),
                                        origin_of_robot_or_scan_values_json(ledger_note)));
     return data_conflict_add_to_screening(
@@ -108,7 +108,7 @@ static enum gz_err report_unrecorded_loan_note(const struct loan_note_comparison
 
 /* Reports a recorded note that the ledger lacks. Only notes in the suit are checked, because a
  * ledger may drop repaid ones. */
-static enum gz_err report_note_not_in_ledger(const struct loan_note_comparison *x,
+static enum gz_err report_note_not_in_ledger(const struct loan_note_vs_ledger_context *x,
                                              const struct voucher_record *r, const json_t *loan)
 {
     DEFER(data_conflict_fini)
@@ -116,7 +116,7 @@ static enum gz_err report_note_not_in_ledger(const struct loan_note_comparison *
     const struct bytes   note_number = loan_field_value(x->f, r, "note_no");
     TRY(buf_addf(&c.message, "台账中无借据%.*s", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(&c, loan_field_value(x->f, r, "amount"),
-                                       record_as_conflict_source_json(x->f, r)));
+                                       describe_record_as_source_of_value(x->f, r)));
     TRY(data_conflict_add_source_value(&c, (struct bytes){0},
                                        origin_of_robot_or_scan_values_json(loan)));
     return data_conflict_add_to_screening(x->out, &c, NULL);
@@ -126,7 +126,7 @@ enum gz_err compare_notes_with_loan_ledger(const struct loan_facts *f, const jso
                                            const json_t             *collected_value_sets,
                                            struct screening_results *out)
 {
-    const struct loan_note_comparison x = {f, collected_value_sets, out};
+    const struct loan_note_vs_ledger_context x = {f, collected_value_sets, out};
     const json_t *first = collected_first_item_of_type(collected_value_sets, CARD_NOTE);
     JSON_EACH(card, collected_value_sets) {
         const struct bytes loan_note_no = collected_value_by_name(card, "借据编号");

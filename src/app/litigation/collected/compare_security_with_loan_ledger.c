@@ -79,7 +79,7 @@ enum gz_err compare_security_with_loan_ledger(const struct loan_facts *f, const 
             continue;
         if (party == NULL) party = loan_newest_record_of_kind(f, "loan.contract", 0);
         TRY(report_security_conflict(s, bytes_str(is_in_suit_data ? s->kind : ""),
-                                     record_as_conflict_source_json(f, party), loan, out));
+                                     describe_record_as_source_of_value(f, party), loan, out));
     }
     return GZ_OK;
 }

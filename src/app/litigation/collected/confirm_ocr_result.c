@@ -77,10 +77,11 @@ static enum gz_err correct_ocr_fields(json_t *ocr_result, const json_t *correcti
     return GZ_OK;
 }
 
-static bool is_confirmed_as_printed(const struct scan_confirmation *a, const json_t *name)
+static bool is_invalid_value_confirmed_by_user(const struct scan_confirmation *a,
+                                               const json_t                   *field_name)
 {
     JSON_EACH(confirmed_name, a->accepted_invalid_fields)
-        if (json_equal(confirmed_name, name)) return true;
+        if (json_equal(confirmed_name, field_name)) return true;
     return false;
 }
 
@@ -97,7 +98,7 @@ static enum gz_err reject_unconfirmed_invalid_values(const struct scan_confirmat
     JSON_EACH(fault, faults) {
         json_t *name = json_object_get(fault, "name");
         if (json_array_append(names, name) != 0) return GZ_MEMORY;
-        if (is_confirmed_as_printed(a, name)) continue;
+        if (is_invalid_value_confirmed_by_user(a, name)) continue;
         return refusef(why, GZ_MALFORMED,
                        "%s：%s，逐位核对。与原件一致的，请点击“与原件一致，按原样存证”",
                        json_string_value(name), json_string_value(json_object_get(fault, "why")));
@@ -168,17 +169,19 @@ enum gz_err scan_check_corrections(const struct litigation_context *l,
 
 /* --- discarding a scan or reading it again --- */
 
-static enum gz_err set_unconfirmed_scan_state(const struct litigation_context *l,
-                                              const struct account *by, int64_t id,
-                                              enum scan_processing_state state, const char *member,
-                                              const char *text, struct time now, struct buf *why)
+static enum gz_err discard_or_requeue_unconfirmed_scan(const struct litigation_context *l,
+                                                       const struct account *by, int64_t id,
+                                                       enum scan_processing_state state,
+                                                       const char                *metadata_key,
+                                                       const char *metadata_value, struct time now,
+                                                       struct buf *why)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     DEFER(scanned_document_row_fini) struct scanned_document_row p = {0};
     DEFER(json_unref) json_t                                    *metadata = NULL;
     DB_BEGIN(l->db);
     TRY(open_unconfirmed_scan(l, id, &p, &metadata, why));
-    json_object_set_new(metadata, member, json_string(text));
+    json_object_set_new(metadata, metadata_key, json_string(metadata_value));
     json_object_set_new(metadata, "person", json_string(by->person));
     p.state = state;
     p.decided_by = by->id;
@@ -196,8 +199,8 @@ enum gz_err scan_requeue_as_document_kind(const struct litigation_context *l,
     const enum ocr_document_type k = ocr_document_type_from_name(bytes_str(kind));
     if (k == RECOGNITION_KINDS_N || k == RECOGNITION_UNKNOWN)
         return refuse(why, GZ_MALFORMED, "请从列表中选择材料类型");
-    return set_unconfirmed_scan_state(l, by, id, SCANNED_WAITING, "as",
-                                      ocr_document_type_identifier(k), now, why);
+    return discard_or_requeue_unconfirmed_scan(l, by, id, SCANNED_WAITING, "as",
+                                               ocr_document_type_identifier(k), now, why);
 }
 
 enum gz_err scan_discard(const struct litigation_context *l, const struct account *by, int64_t id,
@@ -206,5 +209,5 @@ enum gz_err scan_discard(const struct litigation_context *l, const struct accoun
     if (form_trim_whitespace(bytes_str(reason)).n == 0 ||
         strlen(reason) > (size_t)4 * SCAN_REASON_MAX)
         return refusef(why, GZ_MALFORMED, "请填写不予采用的原因，%d 字以内", SCAN_REASON_MAX);
-    return set_unconfirmed_scan_state(l, by, id, SCANNED_DROPPED, "why", reason, now, why);
+    return discard_or_requeue_unconfirmed_scan(l, by, id, SCANNED_DROPPED, "why", reason, now, why);
 }

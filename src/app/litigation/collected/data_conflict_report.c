@@ -43,14 +43,14 @@ enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct
 
 const char conflict_outdated_remedy[] = "存证记录已更正，起诉状采用更正后的内容；请通知该系统改正";
 
-struct value_before_correction_search {
+struct outdated_external_value_search {
     struct bytes           external;
     conflict_equality_test is_same;
 };
 
 static bool matches_value_before_correction(const void *ctx, struct bytes value)
 {
-    const struct value_before_correction_search *s = ctx;
+    const struct outdated_external_value_search *s = ctx;
     return s->is_same(value, s->external);
 }
 
@@ -59,13 +59,14 @@ bool external_value_is_outdated(const struct loan_facts *f, const struct voucher
                                 conflict_equality_test is_same)
 {
     const struct voucher_text value = loan_field_value_and_its_correction(f, r, field);
-    const struct value_before_correction_search s = {external, is_same};
+    const struct outdated_external_value_search s = {external, is_same};
     return value.by != NULL &&
-           (value.original.n == 0 || loan_field_any_version_matches_if_corrected(
+           (value.original.n == 0 || loan_corrected_field_ever_passed_test(
                                          f, r, field, matches_value_before_correction, &s));
 }
 
-json_t *record_as_conflict_source_json(const struct loan_facts *f, const struct voucher_record *r)
+json_t *describe_record_as_source_of_value(const struct loan_facts     *f,
+                                           const struct voucher_record *r)
 {
     const struct bytes at = loan_field_value(f, r, "occurred_at");
     const struct bytes kind = r == NULL ? (struct bytes){0} : r->kind_label;

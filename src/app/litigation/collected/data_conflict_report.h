@@ -1,5 +1,6 @@
-/* Builds a screening result for a conflict between the bank's records and data collected from other
- * systems. It gathers each source's masked value, both as a sentence and as rows for the web UI. */
+/* Builds the warning or blocking result for a value on which the bank's records and another system
+ * disagree. It lists each source's value, with personal data masked, as a sentence and as rows for
+ * the web UI. */
 #pragma once
 #include "app/litigation/screening_results.h"
 #include "app/loan/loan_facts_from_records.h"
@@ -46,7 +47,8 @@ extern const char conflict_outdated_remedy[];
 /* Describes one of the loan's records as a source for data_conflict_add_source_value. Returns a new
  * reference.
  */
-json_t *record_as_conflict_source_json(const struct loan_facts *f, const struct voucher_record *r);
+json_t      *describe_record_as_source_of_value(const struct loan_facts     *f,
+                                                const struct voucher_record *r);
 /* Returns the named value from one set of values collected from another system or a scan. The
  * result is empty if the value is missing or `name` is NULL. */
 struct bytes collected_value_by_name(const json_t *value_set, const char *name);

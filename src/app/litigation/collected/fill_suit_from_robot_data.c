@@ -107,8 +107,8 @@ static const char *json_text_at_nested_path(const json_t *object, const char *pa
     return text == NULL ? "" : text;
 }
 
-/* Returns the newest set of collected values of the type `source_type` that belongs to the party
- * with `party_number` and contains `value_name`. Newer sets come later in the array. */
+/* Returns the newest values about one party that were collected from a source of this type and
+ * include `value_name`. `party_number` is his identity number or credit code. */
 static const json_t *find_newest_values_of_party(const json_t            *collected,
                                                  enum collected_item_type source_type,
                                                  const char *party_number, const char *value_name)
@@ -185,10 +185,9 @@ static enum gz_err fill_defendant_field(const struct suit_fill_context *x, size_
     return json_put(owner, last, json_string(value));
 }
 
-/* Fills in a guarantor's guarantee from the clause in the loan contract, if that states the mode
- * (joint or general). If the robot did not read the period, it is left out so that staff are asked;
- * null would mean that none was agreed. Nothing is filled in for a separate guarantee contract,
- * because staff must enter its title, date and any limit. */
+/* Fills in a guarantor's terms from the loan contract's guarantee clause, as a robot read it. The
+ * clause must say whether the guarantee is joint or general. An unread guarantee period is omitted,
+ * so that staff are asked. A separate guarantee contract is left for staff to enter. */
 static enum gz_err fill_guarantee_from_collected_data(const struct suit_fill_context *x,
                                                       size_t defendant_index)
 {

@@ -6,10 +6,9 @@
 
 #include "base/err.h"
 
-/* Fills the suit's missing fields with the data that robots have collected; `collected` may be
- * NULL. Unless `listed_values` is NULL, every available value is appended to that array, whether it
- * was needed or not, as {"at": "/defendants/0/employer", "who", "label", "value", "source":
- * {"system","page","at","picture"}}. */
+/* Fills the suit's empty fields with the data that robots have collected; `collected` may be NULL.
+ * `listed_values`, unless NULL, receives every available value, used or not, with its JSON pointer
+ * ("at"), person ("who"), "label", "value" and "source". */
 enum gz_err fill_suit_from_robot_data(const json_t *collected, json_t *suit, json_t *listed_values);
 /* Lists in `listed_values` every value that the robots have collected for the suit, without
  * changing the suit. The format is that of fill_suit_from_robot_data, plus "is_used": whether

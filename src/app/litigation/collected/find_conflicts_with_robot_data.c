@@ -34,10 +34,9 @@ static bool is_customer_in_collected_data(const struct party_comparison_context 
     return false;
 }
 
-/* Whether this set of values, collected from another system or a scan, describes the party. A
- * customer with the same name but another identity number is taken for a different person. The
- * exception is when no customer has the party's number, because then one of the two numbers is
- * wrong. */
+/* Whether these values from another system or a scan are about this party. A namesake with another
+ * identity number normally is not. But if no collected customer has the party's number, the
+ * namesake counts, so that the wrong number is reported. */
 static bool collected_values_describe_party(const struct party_comparison_context *x,
                                             const json_t                          *value_set,
                                             const struct voucher_record           *party)
@@ -114,8 +113,8 @@ static const struct party_field_comparison_rule {
      NULL, NULL},
     {SCREENING_CONFLICT_ADDRESS, MASK_ADDRESS, "住所", "address", "地址", "地址", "登记地址",
      "户籍所在地", NULL, NULL, NULL},
-    /* The borrower's type of identity document is compared with the contract's record, not the
-     * party's, because a firm's party record gives its business licence as the document type. */
+    /* The borrower's type of identity document is taken from the contract's record. The party's
+     * record would not do, because for a firm it says "business licence". */
     {SCREENING_CONFLICT_ID_TYPE, MASK_NONE, "证件类型", "id_type", NULL, "身份证件", NULL, NULL,
      NULL, NULL, NULL},
 };
@@ -184,7 +183,7 @@ static enum gz_err compare_party_field(const struct party_comparison_context    
             TRY(add_masked_party_name(x, party, &found));
             TRY(buf_add_all(&found.message, "的", c->label, "不一致"));
             TRY(data_conflict_add_source_value(&found, recorded,
-                                               record_as_conflict_source_json(x->f, party)));
+                                               describe_record_as_source_of_value(x->f, party)));
         }
         TRY(data_conflict_add_source_value(&found, external,
                                            origin_of_robot_or_scan_values_json(card)));
@@ -220,7 +219,7 @@ static enum gz_err report_newer_address(const struct party_comparison_context *x
         TRY(add_masked_party_name(x, party, &found));
         TRY(buf_add_str(&found.message, "在签约后登记了新地址"));
         TRY(data_conflict_add_source_value(&found, recorded,
-                                           record_as_conflict_source_json(x->f, party)));
+                                           describe_record_as_source_of_value(x->f, party)));
         TRY(data_conflict_add_source_value(&found, external,
                                            origin_of_robot_or_scan_values_json(card)));
         TRY(data_conflict_add_to_screening(x->out, &found, NULL));

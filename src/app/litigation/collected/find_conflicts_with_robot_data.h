@@ -4,8 +4,8 @@
 #include "app/litigation/screening_results.h"
 #include "app/loan/loan_facts_from_records.h"
 
-/* Adds screening results with the codes conflict_…, each with an extra field "values": [{"value"
- * (masked), "source"}]. `suit` is the composed suit. `collected` is described in
- * app/record/robot_collected_data.h, and may be NULL. */
+/* Compares the loan and its drafted `suit` with the data that robots have collected from other
+ * systems (`collected`, may be NULL). Each conflict becomes a screening result that lists the
+ * differing values, masked, with their sources. */
 enum gz_err find_conflicts_with_robot_data(const struct loan_facts *f, const json_t *suit,
                                            const json_t *collected, struct screening_results *out);

@@ -8,10 +8,8 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Returns a scan's OCR values as {name: text}. The record has them all in one text field
- * (READ_FIELDS), and some also in dedicated fields. The dedicated fields take precedence:
- * corrections apply to them, and in older records the combined text cannot always be split
- * correctly. */
+/* Returns a scan's OCR values as {name: text}. The record holds them all in one combined text, and
+ * some also in separate fields. The separate fields win, because only they receive corrections. */
 static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct voucher_record *r,
                                     enum ocr_document_type kind)
 {
@@ -28,9 +26,9 @@ static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct vou
     return values;
 }
 
-/* Returns true if this OCR record was made while preparing a suit, and not when the loan was
- * granted; such older images would be staler than what the robots have collected. A record
- * qualifies if it lists all OCR values (READ_FIELDS) or names this program's OCR engine. */
+/* Whether this program made the OCR record while preparing a suit. Other OCR records date from the
+ * granting of the loan, and are less current than the robots' data. The program's own records have
+ * the field READ_FIELDS or name its OCR engine. */
 static bool is_ocr_record_made_for_suit(const struct loan_facts *f, const struct voucher_record *r)
 {
     return loan_field_value(f, r, READ_FIELDS).n > 0 ||
@@ -56,9 +54,9 @@ static enum gz_err add_scanned_document_values(const struct values_read_from_pag
                                              where, json_incref(values));
 }
 
-/* Adds one set of collected values for each scanned document that belongs to a party of the loan; a
- * stranger's document is irrelevant. The match result stored in the scan's record covers only the
- * file's first document, so this function matches any further documents to the parties. */
+/* Adds the OCR values of each document in a scanned file to the loan's collected data, if the
+ * document belongs to a party. The scan's record says this only for the first document, so the
+ * others are matched here. */
 static enum gz_err add_scan_to_collected_data(const struct values_read_from_pages_and_scans *c,
                                               const struct loan_facts                       *f,
                                               const struct voucher_record                   *r)

@@ -5,10 +5,9 @@
 #include "app/litigation/litigation_context.h"
 #include "app/loan/loan_facts_from_records.h"
 
-/* Sets *collected to the data that robots and scans have supplied about the loan, as a new
- * reference, or to NULL if there is none. Its array "cards" holds sets of named values. Those from
- * scans come last, so that they take precedence, and have the scan's evidence number in
- * "record". */
+/* Sets *collected to a new reference to the loan's data from robots and scans, or to NULL if there
+ * is none. Its array "cards" has the values from each web page or scanned document. Scans come
+ * last, so that they take precedence. */
 enum gz_err loan_collected_data_read(const struct litigation_context *l, const struct loan_facts *f,
                                      json_t **collected);
 /* Appends the OCR values of the loan's recorded scans to the array, as one set of values per

@@ -30,9 +30,8 @@ static bool ocr_text_matches_record(struct bytes recorded, struct bytes ocr_text
 
 /* --- finding the document's holder ------------------------------------------------------------ */
 
-/* The identity number and name on a scanned document, by which its holder is looked up. If the
- * number matches a party but the name does not, either OCR misread a character or the party's
- * record is wrong. */
+/* The identity number and name on a scanned document, by which the party who holds it is looked
+ * up. */
 struct document_holder_query {
     const struct identity_document_type *document_type;
     struct bytes                         number, name;
@@ -83,8 +82,8 @@ static void match_identity_card_to_party(const struct loan_facts *f, const json_
 }
 
 /* Matches a scanned business licence to a firm among the loan's parties, and stores that firm's
- * credit code in *s. If the firm's record names no individual, *s keeps the borrower's name and
- * identity number. */
+ * credit code in *s. The person in *s stays the borrower unless the firm's record names
+ * somebody. */
 static void match_licence_to_party(const struct loan_facts *f, const json_t *ocr_result,
                                    struct scan_subject *s)
 {
@@ -117,8 +116,8 @@ static bool has_persons_besides_borrower(const struct loan_facts *f, struct byte
 
 /* Returns true if a payment slip or a notice names one of the loan's parties, which ties it to this
  * loan. */
-static bool scan_names_loan_party(const struct loan_facts *f, const json_t *ocr_result,
-                                  struct bytes borrower)
+static bool scan_mentions_loan_party(const struct loan_facts *f, const json_t *ocr_result,
+                                     struct bytes borrower)
 {
     static const char *const fields[] = {"付款人", "收款人", "受送达人"};
     for (size_t i = 0; i < COUNT_OF(fields); i++) {
@@ -132,8 +131,8 @@ static bool scan_names_loan_party(const struct loan_facts *f, const json_t *ocr_
 
 /* --- handling scanned files that hold several documents --------------------------------------- */
 
-/* Groups an OCR result's fields by the document that they are on, since one file may hold several.
- * Returns {position: {name: text}}, as scan_group_ocr_texts_by_document does. */
+/* Groups the OCR fields by document, since one scanned file may hold several documents. Returns
+ * {position in the file: {name: text}}. */
 static json_t *group_ocr_fields_by_document(const json_t *ocr_result)
 {
     DEFER(json_unref) json_t *texts = json_object();
@@ -154,8 +153,8 @@ static enum gz_err describe_additional_document(const struct loan_facts *f, cons
         return buf_add_all(out, position, "的", label, "与登记的当事人不符，不写入起诉状。");
     TRY(buf_add_all(out, position, "是"));
     TRY(buf_add(out, loan_field_value(f, holder, "role")));
-    /* A firm's head is not himself the party. For his identity card, add 一方 ("on the side of")
-     * between the party's role and his name. */
+    /* If the identity card belongs to the head of a firm, it is the firm that has the role. So add
+     * 一方, to read "the borrower's side, Zhang San" and not "the borrower Zhang San". */
     if (!ocr_text_matches_record(loan_field_value(f, holder, "name"),
                                  scan_expected_id_holder_name(f, holder, c)))
         TRY(buf_add_str(out, "一方"));
@@ -216,7 +215,7 @@ struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t
             *borrower == 0 || ocr_text_matches_record(s.name, bytes_str(borrower));
         s.match_result = is_its && is_borrower_name ? AGREES : DIFFERS;
     }
-    if (names_somebody && !scan_names_loan_party(f, ocr_result, s.name))
+    if (names_somebody && !scan_mentions_loan_party(f, ocr_result, s.name))
         s.confirmation_reason = "材料中未见该笔贷款的当事人：确属该笔贷款的方可存证";
     if (has_document_of_non_party(f, ocr_result))
         s.confirmation_reason = "文件中另一份证件与登记的当事人不符，请核对";
@@ -227,7 +226,7 @@ struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t
 
 /* --- finding images of the defendants' identity documents ------------------------------------- */
 
-static const struct identity_document_fields {
+static const struct identity_image_record_field_names {
     const char                          *image_kind, *subject_field, *ocr_field;
     const struct identity_document_type *document_type;
 } identity_papers[] = {
@@ -245,11 +244,12 @@ static bool is_image_of_kind(struct bytes kind, const char *wanted)
            (strcmp(wanted, "身份证正面") == 0 && bytes_eq(kind, BYTES_LIT("护照或通行证")));
 }
 
-/* Whether the image shows this identity number: OCR has read it there, or the record's subject has
- * it. The subject's number does not count if the image failed to match the subject, because the
- * image is then somebody else's. */
+/* Whether the scanned image is of the document with this identity number. It is if OCR read that
+ * number. It also is if the image is filed under the person with that number, unless it was found
+ * not to match him. */
 static bool image_has_identity_number(const struct loan_facts *f, const struct voucher_record *r,
-                                      const struct identity_document_fields *p, struct bytes number)
+                                      const struct identity_image_record_field_names *p,
+                                      struct bytes                                    number)
 {
     return bytes_eq(loan_field_value(f, r, p->ocr_field), number) ||
            (bytes_eq(loan_field_value(f, r, p->subject_field), number) &&
@@ -294,10 +294,10 @@ bool scan_record_is_current(const struct loan_facts *f, const struct voucher_rec
 
 static const char *const scan_kinds[] = {"image.recognition", "case.scan"};
 
-static bool image_shows_identity_document(const struct loan_facts               *f,
-                                          const struct voucher_record           *r,
-                                          const struct identity_document_fields *p,
-                                          struct bytes                           number)
+static bool image_shows_identity_document(const struct loan_facts                        *f,
+                                          const struct voucher_record                    *r,
+                                          const struct identity_image_record_field_names *p,
+                                          struct bytes                                    number)
 {
     return (is_image_of_kind(loan_field_value(f, r, "image_kind"), p->image_kind) &&
             image_has_identity_number(f, r, p, number)) ||
@@ -308,7 +308,7 @@ const struct voucher_record *find_identity_image_record(const struct loan_facts 
                                                         enum identity_document_owner_kind owner,
                                                         struct bytes                      number)
 {
-    const struct identity_document_fields *p = &identity_papers[owner];
+    const struct identity_image_record_field_names *p = &identity_papers[owner];
     for (size_t k = 0; k < COUNT_OF(scan_kinds) && number.n > 0; k++) {
         for (size_t i = f->rows.records_n; i > 0; i--) {
             const struct voucher_record *r = &f->rows.records[i - 1];

@@ -6,16 +6,16 @@
 #include "app/loan/data_read_from_pages_and_scans.h"
 #include "app/loan/loan_facts_from_records.h"
 
-/* The person or firm that a scan is about. The texts are borrowed from the loan's facts. If no
- * party matches the document, the subject is the borrower and the result is a mismatch, so the scan
- * proves nothing about the borrower. */
+/* The person or firm that a scanned document is about; the texts are borrowed from the loan's
+ * records. If the document matches no party, this holds the borrower, with the result
+ * "mismatch". */
 struct scan_subject {
     struct bytes name, id_number, credit_code;
     const char *match_result; /* 通过 (match), 不通过 (mismatch) or 未比对 (not compared) */
     const char *confirmation_reason; /* why a person has to confirm the scan; NULL: no need */
 };
-/* Finds whom a scan belongs to, and whether it matches the loan's records. The OCR result is in the
- * JSON format of recognition.h. */
+/* Finds whom a scanned document belongs to, and whether its OCR result matches the loan's
+ * records. */
 struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t *ocr_result);
 
 /* Returns the text of the OCR field with this name, or "". */
@@ -42,7 +42,7 @@ const struct voucher_record *find_identity_image_record(const struct loan_facts 
  * such a document, and one recorded image matches no party. */
 bool                         identity_scan_may_be_misread(const struct loan_facts          *f,
                                                           enum identity_document_owner_kind owner);
-/* Whether `r` is a scan's record of this kind that no later record has superseded. A scan is
- * recorded as image.recognition or case.scan, and either kind can supersede the other. */
+/* Whether `r` is a record of this kind for a scanned document, and no later record of the same
+ * scan, of whatever kind, has replaced it. */
 bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
                             const char *kind);

@@ -57,7 +57,8 @@ struct scan_record_input {
     struct bytes source, file;
 };
 
-static bool provide_scan_file_content(void *ctx, struct bytes name, struct json_item_part *out)
+static bool pass_scan_file_to_record_parser(void *ctx, struct bytes name,
+                                            struct json_item_part *out)
 {
     const struct scan_record_input *x = ctx;
     (void)name;
@@ -166,12 +167,12 @@ static enum gz_err try_recording_scan_as_evidence(const struct litigation_contex
                                                   struct intake_answer *answer)
 {
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
-    const struct json_item_parts                    parts = {x, provide_scan_file_content, NULL};
-    const struct kind *k = catalog_kind(l->bank->catalog, bytes_str(record_kind));
-    const size_t       corrections = scan_correction_count(x->metadata);
-    struct intake_item item;
-    char               before[SCAN_EVENT_SIZE];
-    char              *text = build_record_json_for_scan(x, k, now);
+    const struct json_item_parts parts = {x, pass_scan_file_to_record_parser, NULL};
+    const struct kind           *k = catalog_kind(l->bank->catalog, bytes_str(record_kind));
+    const size_t                 corrections = scan_correction_count(x->metadata);
+    struct intake_item           item;
+    char                         before[SCAN_EVENT_SIZE];
+    char                        *text = build_record_json_for_scan(x, k, now);
     if (text == NULL) return GZ_MEMORY;
     enum gz_err e = json_item_open(l->bank->catalog, &reader);
     if (e == GZ_OK) e = json_item_read(reader, bytes_str(text), 0, now, &parts, &item);
@@ -186,9 +187,9 @@ static enum gz_err try_recording_scan_as_evidence(const struct litigation_contex
     return e;
 }
 
-/* Records the scan with the kind image.recognition, or with case.scan if that is refused. The first
- * kind needs the customer's consent, which has often ended by the time of a suit. The legal ground
- * for the second is the contract. */
+/* Records the scan as an OCR result (image.recognition), which needs the customer's consent. That
+ * consent has often ended by the time of a suit. The scan is then recorded as a litigation document
+ * (case.scan), whose legal ground is the contract. */
 static enum gz_err record_scan_as_ocr_result_or_plain_scan(const struct litigation_context *l,
                                                            struct scan_record_input        *x,
                                                            struct time                      now,

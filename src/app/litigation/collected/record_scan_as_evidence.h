@@ -1,6 +1,6 @@
 /* Records a scanned document and its OCR result as evidence about the person or firm that it
- * belongs to. The record's kind is image.recognition, or case.scan if no consent is in force any
- * more. */
+ * belongs to. The record's kind depends on whether the customer's consent to processing his data is
+ * still in force. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/loan/scanned_document_upload.h"

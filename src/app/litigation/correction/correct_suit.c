@@ -21,7 +21,7 @@ static struct party_namesake_suffix name_suffix_to_distinguish_defendant(
                                            x->party);
 }
 
-static json_t *corrected_defendant_label(const struct suit_correction_builder *x)
+static json_t *display_name_of_defendant_being_edited(const struct suit_correction_builder *x)
 {
     return json_sprintf("%s%s", defendant_name(x->party),
                         name_suffix_to_distinguish_defendant(x).text);
@@ -61,8 +61,8 @@ static enum gz_err check_corrected_id_number(const struct suit_correction_builde
                                 is_as_printed));
     if (*is_as_printed && x->request->files_n == 0)
         return refuse(x->why, GZ_MALFORMED, "按原样录入的，请上传证件照片或扫描件作为证明材料");
-    /* Two defendants may not share a number, but a shop's operator or a firm's head may also be a
-     * defendant in person. */
+    /* Refuse an identity number that another defendant has. The number of a shop's operator or a
+     * firm's head is exempt, because that person may also be sued himself. */
     if (other == NULL || other == x->party || strchr(x->fact->suit_field, '/') != NULL ||
         strcmp(defendant_id_number_or_name(other), correction_form_value(x, "value")) != 0)
         return GZ_OK;
@@ -72,7 +72,7 @@ static enum gz_err check_corrected_id_number(const struct suit_correction_builde
 static enum gz_err correct_party_record(const struct suit_correction_builder *x,
                                         const struct voucher_record          *record)
 {
-    const struct manual_record_context entering = correction_context_for_recording_evidence(x);
+    const struct manual_record_context entering = correction_make_manual_record_context(x);
     char                               reason[CORRECTION_REASON_SIZE], id[ENTRY_ID_SIZE + 1];
 
     struct entered_correction c = {.record = record->id,
@@ -111,10 +111,10 @@ static enum gz_err store_corrected_party_or_suit_field(struct suit_correction_bu
                                                        const json_t                   *before,
                                                        bool is_invalid_number_confirmed)
 {
-    const struct correctable_party_fact *f = x->fact;
-    const char                          *kind = json_member_str(x->party, "kind");
-    json_t                              *value = json_object_get(x->values, "value");
-    char                                 proof[ENTRY_ID_SIZE + 1];
+    const struct correctable_party_or_suit_field *f = x->fact;
+    const char                                   *kind = json_member_str(x->party, "kind");
+    json_t                                       *value = json_object_get(x->values, "value");
+    char                                          proof[ENTRY_ID_SIZE + 1];
     if (x->request->files_n > 0)
         TRY(correction_record_uploaded_file(x, "other", "", x->request->files[0], proof));
     if (is_invalid_number_confirmed) TRY(correction_add_step_setting_field(x, "as_printed", value));
@@ -132,8 +132,8 @@ static enum gz_err store_corrected_party_or_suit_field(struct suit_correction_bu
             json_sprintf("%s%s", json_string_value(value),
                          is_invalid_number_confirmed ? "（按原样录入）" : ""),
             correction_history_key_for_field(x, f->suit_field)}));
-    /* A defendant is identified by his identity number. If that number is corrected, the history
-     * row must refer to the new one. */
+    /* The correction history identifies a defendant by his identity number. If that is the
+     * corrected field, use the new number. */
     const bool  is_key = f->type == TYPED_NUMBER && strchr(f->suit_field, '/') == NULL;
     const char *key = x->party == NULL ? "" : defendant_id_number_or_name(x->party);
     return correction_set_corrected_field_name(x, is_key ? json_string_value(value) : key,
@@ -232,7 +232,7 @@ static enum gz_err add_successor_defendant(struct suit_correction_builder *x)
         next_draft_find_defendant(&x->next_draft, correction_form_value(x, "number"));
     const char               *other = json_member_str(json_object_get(known, "stands_for"), "name");
     const json_t             *earlier = json_object_get(x->party, "stands_for");
-    DEFER(json_unref) json_t *label = corrected_defendant_label(x);
+    DEFER(json_unref) json_t *label = display_name_of_defendant_being_edited(x);
     if (label == NULL) return GZ_MEMORY;
     const char *name =
         earlier != NULL ? json_member_str(earlier, "name") : json_string_value(label);
@@ -316,7 +316,7 @@ static enum gz_err restore_excluded_party(struct suit_correction_builder *x)
 static enum gz_err correct_guarantee(struct suit_correction_builder *x)
 {
     const json_t             *before = json_object_get(x->party, "guarantee");
-    DEFER(json_unref) json_t *label = corrected_defendant_label(x);
+    DEFER(json_unref) json_t *label = display_name_of_defendant_being_edited(x);
     if (label == NULL) return GZ_MEMORY;
     const char *name = json_string_value(label),
                *demanded = correction_form_value(x, "demanded_on");
@@ -341,8 +341,8 @@ static enum gz_err correct_guarantee(struct suit_correction_builder *x)
                                                "guarantee");
 }
 
-static enum gz_err check_form_names_known_party(const struct suit_correction_builder *x,
-                                                const char                           *key)
+static enum gz_err require_form_field_to_name_defendant(const struct suit_correction_builder *x,
+                                                        const char                           *key)
 {
     if (next_draft_find_defendant(&x->next_draft, correction_form_value(x, key)) != NULL)
         return GZ_OK;
@@ -367,7 +367,7 @@ static enum gz_err correct_collateral(struct suit_correction_builder *x)
     TRY(json_object_get(x->request->body, "item") != NULL
             ? correction_find_list_item_named_in_request(x, list, &before)
             : correction_check_list_below_item_limit(x, list));
-    TRY(check_form_names_known_party(x, "owner"));
+    TRY(require_form_field_to_name_defendant(x, "owner"));
     if ((correction_form_value(x, "max")[0] == 0) != (correction_form_value(x, "fixed_on")[0] == 0))
         return refuse(x->why, GZ_MALFORMED,
                       "最高额担保须有“最高债权额”和“债权确定日”：请同时填写，或均不填写");
@@ -386,7 +386,8 @@ static enum gz_err correct_collateral(struct suit_correction_builder *x)
             correction_history_key_for_list_item(x, before)});
 }
 
-/* Removes the evidence that was uploaded with any version of this collateral or cost. */
+/* Removes the evidence that staff uploaded when they added or later edited this item of collateral
+ * or this cost. */
 static enum gz_err remove_evidence_of_collateral_or_cost(const struct suit_correction_builder *x,
                                                          const json_t                         *item)
 {
@@ -435,13 +436,13 @@ static enum gz_err replace_suit_field_with_form_values(struct suit_correction_bu
                                        correction_history_key_for_field(x, member)});
 }
 
-static enum gz_err correct_pre_suit_preservation(struct suit_correction_builder *x)
+static enum gz_err correct_pre_suit_asset_freeze(struct suit_correction_builder *x)
 {
     return replace_suit_field_with_form_values(x, "preserved", "preserved", "诉前保全",
                                                TYPED_MEMBERS(x, "court", "on", "case_no"));
 }
 
-static enum gz_err correct_preservation_request(struct suit_correction_builder *x)
+static enum gz_err correct_asset_freeze_request(struct suit_correction_builder *x)
 {
     return replace_suit_field_with_form_values(x, "preserve", "property", "财产保全申请",
                                                TYPED_MEMBERS(x, "property"));
@@ -466,7 +467,7 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
     const char               *kind = correction_form_value(x, "kind"),
                *proves = correction_form_value(x, "proves");
     for (size_t i = 0; i < COUNT_OF(of_a_party); i++)
-        if (strcmp(kind, of_a_party[i]) == 0) TRY(check_form_names_known_party(x, "about"));
+        if (strcmp(kind, of_a_party[i]) == 0) TRY(require_form_field_to_name_defendant(x, "about"));
     /* If the user gave a purpose of proof but no title, use the name of the evidence's kind as the
      * title. If there is no purpose either, the title is generated later, for the evidence list. */
     if (proves[0] != 0 && json_object_get(item, "called") == NULL)
@@ -481,11 +482,11 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
                                        correction_append_file_count_to_text(x, after), NULL});
 }
 
-/* Finds the ID by which corrections refer to the requested item of evidence. For a reduced-size
- * copy this is the original's ID. For a generated exhibit it is empty: its ID differs in each
- * draft, so corrections name it by kind and party. */
-static enum gz_err find_original_evidence_id(const struct suit_correction_builder *x,
-                                             struct bytes                         *id)
+/* Finds the evidence ID under which a correction refers to the requested item of evidence. A
+ * reduced-size copy has its original's ID. A generated exhibit gets an empty ID, because its own
+ * changes with every draft. */
+static enum gz_err find_stable_id_of_evidence_item(const struct suit_correction_builder *x,
+                                                   struct bytes                         *id)
 {
     DEFER(cited_records_fini) struct cited_records cited = {0};
 
@@ -500,15 +501,15 @@ static enum gz_err find_original_evidence_id(const struct suit_correction_builde
     return GZ_OK;
 }
 
-/* Finds the item of evidence that the correction request names. If staff added the item, *out is a
- * new reference to it. Otherwise *out is a new "is_unused" entry, which would exclude the item from
- * the suit. */
+/* Finds the item of evidence that the correction request names. If staff added it by hand, *out is
+ * a new reference to it. If the program selected it, *out is a new marker ("is_unused") that
+ * excludes it from the suit. */
 static enum gz_err find_requested_evidence_item(const struct suit_correction_builder *x,
                                                 json_t                              **out)
 {
     const char  *about = correction_raw_request_value(x, "about");
     struct bytes id = {0};
-    TRY(find_original_evidence_id(x, &id));
+    TRY(find_stable_id_of_evidence_item(x, &id));
     DEFER(json_unref)
     json_t *mark = json_pack(
         "{s:s, s:s*, s:o*, s:b}", "kind", correction_raw_request_value(x, "kind"), "about",
@@ -652,12 +653,12 @@ static enum gz_err set_custom_complaint_text(struct suit_correction_builder *x)
     if (before == lines || json_equal(before, lines)) return correction_refuse_as_unchanged(x);
     TRY(correction_add_step_setting_field(x, part->suit_field, lines));
     TRY(correction_set_summary(
-        x, (struct correction_summary){
-               "own", complaint_row_name_for_custom_section(part, x->next_draft.suit),
-               json_sprintf("“%s”的补充内容", part->name),
-               correction_field_display_text(x->form.fields, before),
-               correction_field_display_text(x->form.fields, lines),
-               correction_history_key_for_field(x, part->suit_field)}));
+        x, (struct correction_summary){"own",
+                                       complaint_custom_section_form_row(part, x->next_draft.suit),
+                                       json_sprintf("“%s”的补充内容", part->name),
+                                       correction_field_display_text(x->form.fields, before),
+                                       correction_field_display_text(x->form.fields, lines),
+                                       correction_history_key_for_field(x, part->suit_field)}));
     return correction_set_corrected_field_name(x, "", part->suit_field);
 }
 
@@ -677,10 +678,10 @@ static const struct correction_form_handler {
     {"guarantee", correct_guarantee, CORRECTS_PARTY},
     {"thing", correct_collateral, CORRECTS_SUIT},
     {"no_thing", remove_collateral_from_suit, CORRECTS_SUIT},
-    {"preserved", correct_pre_suit_preservation, CORRECTS_SUIT},
-    {"no_preserved", correct_pre_suit_preservation, CORRECTS_SUIT},
-    {"property", correct_preservation_request, CORRECTS_SUIT},
-    {"no_property", correct_preservation_request, CORRECTS_SUIT},
+    {"preserved", correct_pre_suit_asset_freeze, CORRECTS_SUIT},
+    {"no_preserved", correct_pre_suit_asset_freeze, CORRECTS_SUIT},
+    {"property", correct_asset_freeze_request, CORRECTS_SUIT},
+    {"no_property", correct_asset_freeze_request, CORRECTS_SUIT},
     {"evidence", add_evidence_by_hand, CORRECTS_SUIT},
     {"slot", add_evidence_by_hand, CORRECTS_SUIT},
     {"exchange", replace_evidence_in_suit, CORRECTS_SUIT},
@@ -735,7 +736,8 @@ enum gz_err suit_apply_correction(const struct litigation_context *l,
     x.values = json_incref(typed.values);
     TRY(correction_check_uploaded_files(&x));
     TRY(handler->apply(&x));
-    /* The correction was stored as an evidence record, so nothing is left to store. */
+    /* The handler has corrected the evidence record itself, so there is no manual edit of the suit
+     * to store. */
     if (x.correction == NULL) return GZ_OK;
     return suit_manual_edits_add(l->bank, l->db, &x.next_draft.facts, r->by, r->now, x.correction);
 }

@@ -1,6 +1,6 @@
-/* Applies one correction form (suit_correction_forms.h) to a loan's suit, whether or not it has
- * been drafted. A fact that belongs in a party's record is corrected in that record. Uploaded files
- * are recorded as evidence. Everything else is stored with the loan (suit_manual_edits.h). */
+/* Applies one staff correction to a loan's suit, whether or not it has been drafted. A party's
+ * detail is corrected in his evidence record if that has such a field. Uploaded files are recorded
+ * as evidence. Any other change is stored as a manual edit with the loan. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/correction/suit_correction_forms.h"
@@ -12,10 +12,9 @@ struct correction_request {
     struct time                      now;
     const char                      *loan;      /* The loan's internal identifier. */
     const char                      *reference; /* the reference of the loan's suit, or "" */
-    /* The JSON request body: "act", "form", the user's input, and what is being corrected. That is
-     * identified by "party" (a defendant_id_number_or_name), "member" (a field), "part" (a section
-     * of the complaint), "item" (a list item, quoted in full) or "record" (the id of an item of
-     * evidence). */
+    /* The JSON request body: "act", "form" and the user's input. What is corrected is named by
+     * "party" (a defendant's identity number or name), "member" (a field), "part" (a section of the
+     * complaint), "item" (a whole list item) or "record" (an evidence ID). */
     const json_t                    *body;
     size_t                           files_n;
     struct bytes                     files[CORRECTION_FILES_MAX];

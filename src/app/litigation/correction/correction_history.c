@@ -24,8 +24,8 @@ static bool is_record_kind_used_in_suit(const struct voucher_record *r)
     return false;
 }
 
-/* Returns the label of the field that the correction `c` changes. A fact that a robot collected has
- * no labelled field, so the field name stated in the correction is used. */
+/* Returns the display label of the field that the correction `c` changes. Fields of data collected
+ * by robots have no label, so their name is returned. */
 static struct bytes label_of_corrected_field(const struct voucher_record *c)
 {
     return c->corrected_label.n > 0 ? c->corrected_label : c->corrected_name;
@@ -56,8 +56,8 @@ static json_t *corrected_party_fact_json(const struct loan_facts *f, const struc
                                          const struct voucher_record *party)
 {
     if (!bytes_eq(party->kind, BYTES_LIT("loan.party"))) return NULL;
-    const char                          *kind = party_role_and_type_of(f, party).kind;
-    const struct correctable_party_fact *fact =
+    const char                                   *kind = party_role_and_type_of(f, party).kind;
+    const struct correctable_party_or_suit_field *fact =
         party_fact_find_by_record_field(kind, c->corrected_name);
     const struct bytes name = loan_field_value(f, party, "name");
     if (fact == NULL) return NULL;
@@ -210,9 +210,8 @@ static bool history_has_row_for_field(const json_t *rows, const char *field_name
     return false;
 }
 
-enum gz_err correction_history_add_draft_time_entries(const json_t *suit,
-                                                      const json_t *drafter_answers, const char *by,
-                                                      struct time now, json_t *rows)
+enum gz_err correction_history_add_drafters_texts(const json_t *suit, const json_t *drafter_answers,
+                                                  const char *by, struct time now, json_t *rows)
 {
     static const struct form_field   lines = {.type = TYPED_LINES};
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -228,7 +227,7 @@ enum gz_err correction_history_add_draft_time_entries(const json_t *suit,
         TRY(append_history_row_with_defaults(
             common,
             json_pack("{s:s, s:s, s:o, s:o}", "topic", "own", "row",
-                      complaint_row_name_for_custom_section(p, suit), "name",
+                      complaint_custom_section_form_row(p, suit), "name",
                       json_sprintf("“%s”的补充内容", p->name), "after",
                       correction_field_display_text(&lines, own)),
             rows));

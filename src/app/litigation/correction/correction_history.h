@@ -6,18 +6,16 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "base/time.h"
 
-/* Returns the corrections received after since_ms, oldest first, as a new array of
- * {"topic","slot","row","name","before","after","by","at","why"}.
- * - slot identifies the subject. Corrections of one subject share a row; if it was changed back,
- * there is none.
- * - topic is one of: address phone identity party guarantee security cost evidence own record.
- * - row is the row of the complaint form, or "".
- * A row about a defendant's fact also has "party" and "member" (suit_manual_edits.h). If f is NULL,
- * corrections of evidence records are left out. */
+/* Lists the corrections made after since_ms, oldest first. Corrections of the same thing are merged
+ * into one row, which is dropped if they cancel out. If f is NULL, corrections of evidence records
+ * are left out. Each row has "name", "before", "after", "by", "at", "why", and:
+ * - "slot": a key for what was corrected;
+ * - "topic": address, phone, identity, party, guarantee, security, cost, evidence, own or record;
+ * - "row": the affected row of the complaint form, or "";
+ * - for a defendant's detail, "party" and "member" (the field). */
 enum gz_err correction_history_list(struct db *db, const struct loan_facts *f,
                                     const json_t *corrections, int64_t since_ms, json_t **rows);
 /* Adds rows to the correction history for text that entered the draft without a correction: custom
  * sentences from the settings, and what the drafter typed in (`drafter_answers`; may be NULL). */
-enum gz_err correction_history_add_draft_time_entries(const json_t *suit,
-                                                      const json_t *drafter_answers, const char *by,
-                                                      struct time now, json_t *rows);
+enum gz_err correction_history_add_drafters_texts(const json_t *suit, const json_t *drafter_answers,
+                                                  const char *by, struct time now, json_t *rows);

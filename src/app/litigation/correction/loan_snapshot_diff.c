@@ -146,7 +146,7 @@ static size_t find_defendant_index(const json_t *list, const json_t *defendant)
     return json_array_size(list);
 }
 
-static enum gz_err compare_defendant_versions(const json_t *then, const json_t *now, json_t *rows)
+static enum gz_err diff_old_and_new_defendant(const json_t *then, const json_t *now, json_t *rows)
 {
     for (size_t i = 0; i < COUNT_OF(defendant_members); i++) {
         const struct compared_suit_field *m = &defendant_members[i];
@@ -157,13 +157,13 @@ static enum gz_err compare_defendant_versions(const json_t *then, const json_t *
     return GZ_OK;
 }
 
-static enum gz_err compare_suit_versions(const json_t *then, const json_t *now, json_t *rows)
+static enum gz_err diff_old_and_new_suit(const json_t *then, const json_t *now, json_t *rows)
 {
     DEFER(json_unref) json_t *left = json_copy(json_object_get(then, "defendants"));
     JSON_EACH(d, json_object_get(now, "defendants")) {
         const size_t at = find_defendant_index(left, d);
         TRY(at < json_array_size(left)
-                ? compare_defendant_versions(json_array_get(left, at), d, rows)
+                ? diff_old_and_new_defendant(json_array_get(left, at), d, rows)
                 : add_difference_row(rows, json_string("被告"), json_value_display_text(NULL),
                                      json_string(name_of_defendant(d))));
         (void)json_array_remove(left, at);
@@ -274,8 +274,9 @@ static const struct voucher_record *find_record_if_shown_to_court(const struct l
     return NULL;
 }
 
-/* Adds a row with the old and new value of the field that the correcting record `c` changes. If the
- * corrected record is itself new, the other comparisons already report its effect. */
+/* Adds a row with the old and new value of the field that the correction record `c` changes. Does
+ * nothing if the corrected record did not exist in `then`, since new records are reported
+ * elsewhere. */
 static enum gz_err compare_corrected_field(const struct loan_facts     *then,
                                            const struct loan_facts     *now,
                                            const struct voucher_record *c, json_t *rows)
@@ -300,7 +301,7 @@ enum gz_err loan_snapshot_diff_court_documents(const struct loan_snapshot *then,
                                                const struct loan_snapshot *now, json_t *rows)
 {
     if (then->suit != NULL && now->suit != NULL)
-        TRY(compare_suit_versions(then->suit, now->suit, rows));
+        TRY(diff_old_and_new_suit(then->suit, now->suit, rows));
     for (size_t i = then->facts.rows.records_n; i < now->facts.rows.records_n; i++)
         TRY(compare_corrected_field(&then->facts, &now->facts, &now->facts.rows.records[i], rows));
     return GZ_OK;

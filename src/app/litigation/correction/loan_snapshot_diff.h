@@ -1,5 +1,6 @@
-/* Compares two states of a loan and describes the differences for people, as rows such as {"what":
- * "被告林晓岚的电话", "before", "after"}. The same pair of values appears only once. */
+/* Compares a loan at two points in time and lists the differences for staff. Each row has a label,
+ * such as a defendant's phone number, with the old and new value. Rows that repeat the same two
+ * values are omitted. */
 #pragma once
 #include "app/loan/loan_claim_calculation.h"
 
@@ -8,7 +9,7 @@
 struct loan_snapshot {
     struct loan_facts facts;
     struct loan_claim claim_today; /* the claim calculated as of today */
-    /* The claim as of the suit's cutoff date, or as of the day after a later repayment. */
+    /* The claim as of the suit's cutoff date. If a repayment came later, as of the day after it. */
     struct loan_claim claim;
     json_t           *suit; /* the suit drafted from `claim` (compose_suit.h), or NULL */
     /* The amounts owed, taken from the claim or from the drafted documents; may be NULL. */

@@ -84,8 +84,8 @@ json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t 
     return json_path_get(json_array_get(drafted, at), member);
 }
 
-/* If one party has several records, this prefers the last one whose role is the defendant's, as
- * suit_defendants_from_records does. */
+/* If the party has several records, the last one with the same role as the defendant is preferred,
+ * as when the suit is drafted. */
 const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
                                                      const json_t                    *defendant)
 {

@@ -25,17 +25,16 @@ enum gz_err next_draft_preview_open(const struct litigation_context *l, const ch
 
 /* Finds a defendant by defendant_id_number_or_name or by name. Borrowed; NULL if there is none. */
 json_t *next_draft_find_defendant(const struct next_draft_preview *m, const char *key);
-/* Returns a JSON field of the defendant, or of the suit if `defendant` is NULL. If the field is
- * missing, it is taken from the last draft, which may hold an answer given for that draft alone.
- * The result is borrowed, or NULL. */
+/* Returns a JSON field of the defendant, or of the suit if `defendant` is NULL. A missing field is
+ * taken from the previous draft, where staff may have typed it in. The result is borrowed, or
+ * NULL. */
 json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t *defendant,
                                const char *member);
 /* Returns the loan.party record from which the defendant comes, or NULL. */
 const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
                                                      const json_t                    *defendant);
-/* Returns the current value that the correction form in `correction_request`
- * ({"form","part"?,"party"?}) would overwrite. The page sends it back, so that nobody overwrites a
- * value they have not seen. The result is borrowed. It is JSON null if there is no value yet, and
- * NULL if the form replaces no single value. */
+/* Returns the current value that `correction_request` would overwrite, borrowed. The web page sends
+ * it back with the correction, so that nobody overwrites a value they have not seen. JSON null:
+ * there is no value yet. NULL: this correction form replaces no single value. */
 json_t                      *draft_value_replaced_by_correction(const struct next_draft_preview *m,
                                                                 const json_t                    *correction_request);

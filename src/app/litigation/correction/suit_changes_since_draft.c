@@ -58,8 +58,8 @@ struct suit_change_detection_context {
     /* True if an older software release made the draft, without looking for failed identity checks
      * and undelivered notices. */
     bool                             is_unscreened;
-    /* The settings under which the suit was drafted, if their change since then may outdate the
-     * draft. Otherwise NULL. */
+    /* The bank's suit settings as they were at drafting, if they have changed since and may have
+     * outdated the draft. Otherwise NULL. */
     const json_t                    *older_settings;
 };
 static void suit_change_detection_context_fini(struct suit_change_detection_context *x)
@@ -73,7 +73,7 @@ static bool is_loan_data_fault(enum gz_err e)
     return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT;
 }
 
-static bool is_effective_repayment(const struct loan_entry *e)
+static bool is_repayment_that_reduces_debt(const struct loan_entry *e)
 {
     return e->kind == LOAN_KIND_REPAYMENT &&
            (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE);
@@ -87,12 +87,13 @@ static struct date day_after_last_repayment(const struct loan_calc_result *calcu
     int64_t day = date_to_days(earliest);
     for (const struct loan_entry *e = calculation->entries;
          e < calculation->entries + calculation->entries_n; e++)
-        if (is_effective_repayment(e) && e->day >= day) day = e->day + 1;
+        if (is_repayment_that_reduces_debt(e) && e->day >= day) day = e->day + 1;
     return date_of_days(day);
 }
 
-/* Loads the loan as it was at the record `seq`, and composes its suit. Parties and contract are
- * composed even if there is no claim. GZ_LIMIT: the loan is too large. */
+/* Loads the loan with only its records up to number `seq`, and drafts a suit from them. The parties
+ * and contract are filled in even if no claim can be calculated. GZ_LIMIT: the loan is too
+ * large. */
 static enum gz_err load_loan_snapshot_as_of_record(const struct suit_change_detection_context *x,
                                                    uint64_t seq, const json_t *settings,
                                                    struct loan_snapshot *out)
@@ -170,13 +171,12 @@ static enum gz_err compare_with_stored_calculation(const json_t               *s
                : add_rows_for_new_blocking_findings(&now->claim_today, stored_calculation, out);
 }
 
-/* Finds out why a draft is outdated if the draft's loan calculation was not stored. It repeats that
- * calculation from the records that existed at drafting. Problems that existed even then are not
- * reported. */
-static enum gz_err recalculate_why_draft_is_outdated(const struct suit_change_detection_context *x,
-                                                     const struct loan_snapshot *then,
-                                                     const struct loan_snapshot *now,
-                                                     struct suit_changes        *out)
+/* Finds out why a draft is outdated when its claim calculation was not stored with it. The
+ * calculation is first repeated from the records that existed at drafting, so that only newer
+ * problems are reported. */
+static enum gz_err find_outdated_reasons_by_recalculating(
+    const struct suit_change_detection_context *x, const struct loan_snapshot *then,
+    const struct loan_snapshot *now, struct suit_changes *out)
 {
     DEFER(loan_claim_fini) struct loan_claim first = {0};
     struct loan_changes_since_suit_draft     before, since;
@@ -206,9 +206,10 @@ static bool is_screening_result_overridden(const struct screening_results *resul
     return found != NULL && found->override_reason != NULL;
 }
 
-/* For a draft that was calculated under other rules than today's, adds the screening results that
- * would block a new draft and that nobody has overridden. */
-static enum gz_err add_unresolved_findings_blocking_suit(
+/* Reports the problems that would block the suit if it were drafted today, except those that an
+ * officer has overridden. Used when the rules for calculating the claim have changed since the
+ * draft. */
+static enum gz_err report_blocking_problems_not_overridden(
     const struct suit_change_detection_context *x, const struct loan_calc_result *calculation,
     struct suit_changes *out)
 {
@@ -216,15 +217,15 @@ static enum gz_err add_unresolved_findings_blocking_suit(
     TRY(loaded_suit_read_pre_filing_checks(x->suit, &decided));
     for (const struct loan_screening_result *f = calculation->findings;
          f < calculation->findings + calculation->findings_n; f++)
-        if (loan_problem_newly_blocks_filing(f, &(struct loan_claim_snapshot_in_draft_suit){0}) &&
+        if (loan_problem_newly_blocks_filing(f, &(struct loan_claim_saved_with_draft_suit){0}) &&
             !is_screening_result_overridden(&decided, f->code))
             TRY(add_row_for_finding_blocking_suit(f, out));
     return GZ_OK;
 }
 
-/* Adds to the list of changes a row that blocks the suit for each record that speaks against the
- * bank, such as a failed identity check. Records in `screened` (may be NULL) were already checked,
- * and are skipped. */
+/* Reports each new record that harms the bank's case, such as a failed identity check, as a change
+ * that blocks the suit. Records in `screened` (may be NULL) were checked earlier, and are
+ * skipped. */
 static enum gz_err add_new_adverse_records(const struct loan_facts    *screened,
                                            const struct loan_snapshot *now,
                                            struct suit_changes        *out)
@@ -266,7 +267,7 @@ static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then
         if ((!bytes_starts(r->kind, BYTES_LIT("loan.")) && r->corrects.n == 0) ||
             loan_parse_beijing_date(loan_field_value(&now->facts, r, "occurred_at"), &day) != GZ_OK)
             continue;
-        if (is_effective_repayment(e) &&
+        if (is_repayment_that_reduces_debt(e) &&
             (out->first_paid_on.year == 0 || e->day < date_to_days(out->first_paid_on)))
             out->first_paid_on = day;
         if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
@@ -275,7 +276,7 @@ static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then
         if (json_array_size(out->repayments) > RECORDS_NAMED_MAX)
             json_array_remove(out->repayments, 0);
         json_t *amount =
-            is_effective_repayment(e)
+            is_repayment_that_reduces_debt(e)
                 ? json_of_money(money_of_fen(loan_sums_total(loan_sums_of_repayment(e))))
                 : NULL;
         json_t *row =
@@ -287,15 +288,14 @@ static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then
     return GZ_OK;
 }
 
-static enum gz_err add_changed_document_text_row(struct suit_changes *out, json_t *row)
+static enum gz_err add_row_to_document_text_changes(struct suit_changes *out, json_t *row)
 {
     if (out->text_changes == NULL) out->text_changes = json_array();
     return json_array_append(out->text_changes, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Adds a row for each difference between the loan as it was and as it is now. A corrected sum is
- * reported through its effect on the claim, so it does not also count as a change of the documents'
- * text. */
+/* Adds a row for each difference between the loan as it was and as it is now. A corrected amount is
+ * reported only once, as a change of the claim, and not also as a change of the documents' text. */
 static enum gz_err list_differences_between_loan_snapshots(const struct loan_snapshot *then,
                                                            const struct loan_snapshot *now,
                                                            struct suit_changes        *out)
@@ -303,7 +303,7 @@ static enum gz_err list_differences_between_loan_snapshots(const struct loan_sna
     const size_t before = json_array_size(out->rows);
     TRY(loan_snapshot_diff_court_documents(then, now, out->rows));
     for (size_t i = before; i < json_array_size(out->rows); i++)
-        TRY(add_changed_document_text_row(out, json_array_get(out->rows, i)));
+        TRY(add_row_to_document_text_changes(out, json_array_get(out->rows, i)));
     const bool has_rows = json_array_size(out->rows) > before;
     if (has_rows && (out->reasons & (CHANGE_SETTLED | CHANGE_PARTY | CHANGE_AMOUNTS)) == 0)
         out->reasons |= CHANGE_DOCUMENTS;
@@ -333,11 +333,11 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_
     }
     TRY(x->stored_calculation != NULL
             ? compare_with_stored_calculation(x->stored_calculation, &now, out)
-            : recalculate_why_draft_is_outdated(x, &then, &now, out));
+            : find_outdated_reasons_by_recalculating(x, &then, &now, out));
     if (x->needs_full_recheck && draft_claims_more_than_owed(then.claim_sums, now.claim_sums))
         out->reasons |= CHANGE_AMOUNTS;
     if (x->needs_full_recheck)
-        TRY(add_unresolved_findings_blocking_suit(x, &now.claim_today.calculation, out));
+        TRY(report_blocking_problems_not_overridden(x, &now.claim_today.calculation, out));
     TRY(add_new_adverse_records(x->is_unscreened ? NULL : &then.facts, &now, out));
     /* A repayment normally affects the claim only from the next day. But if today's repayment has
      * cleared all arrears, report the loan as settled at once. */
@@ -351,17 +351,17 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_
     return list_new_records_since_draft(&then, &now, out);
 }
 
-/* Decides whether to recheck the draft against the whole loan although no record is new. That is
- * needed if the bank's interest rules have changed, or if an earlier software release made the
- * draft and may have overlooked records. Rechecks stop once the suit is sent to a court, except for
- * such an old draft whose loan was merged from several series of records. */
+/* Decides whether to recheck a drafted suit although its loan has no new record. An unsent suit is
+ * rechecked if the bank's interest rules have changed, or an older release drafted it. A sent suit
+ * is rechecked only if an older release drafted it and its loan was merged from several, so that
+ * records may have been overlooked. */
 static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_detection_context *x,
                                                       const struct newest_loan_record      *newest)
 {
     const struct suit_filings *filings;
     const bool                 has_same_terms =
         x->stored_calculation != NULL &&
-        claim_snapshot_pop_and_match_interest_rules(x->l->settings, x->stored_calculation);
+        take_saved_interest_rules_and_compare(x->l->settings, x->stored_calculation);
     if (has_same_terms || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
     TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
     x->needs_full_recheck = filing_is_unsent(&filings->first_instance->row) ||
@@ -371,7 +371,7 @@ static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_detecti
 
 /* Flags a draft that an earlier version of the program made without looking for failed identity
  * checks and returned notices. Such a draft is screened for them until it is sent to a court. */
-static enum gz_err flag_draft_unscreened_for_adverse_records(
+static enum gz_err flag_if_draft_skipped_adverse_record_check(
     struct suit_change_detection_context *x)
 {
     const struct suit_filings *filings;
@@ -396,7 +396,7 @@ static enum gz_err screen_old_draft_for_adverse_records(
 static enum gz_err find_settings_used_for_draft(struct suit_change_detection_context *x)
 {
     const struct suit_filings *filings;
-    const size_t               number = claim_snapshot_pop_settings_version(x->stored_calculation);
+    const size_t number = take_settings_version_from_saved_claim(x->stored_calculation);
     if (number >= settings_version_number(x->l->settings) || x->suit->row->state == SUIT_DROPPED)
         return GZ_OK;
     TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
@@ -426,12 +426,12 @@ static enum gz_err find_suit_changes(const struct litigation_context *l, struct 
     struct suit_change_detection_context x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     struct newest_loan_record                    newest;
-    TRY(newest_suit_relevant_record_after(l->db, s->row->matter_id, seq, &newest));
+    TRY(newest_record_that_can_affect_suit(l->db, s->row->matter_id, seq, &newest));
     *out = (struct suit_changes){.seq = newest.seq == 0 ? seq : newest.seq};
     if (is_since_draft) TRY(loaded_suit_read_claim_calculation(s, &x.stored_calculation));
     if (is_since_draft) TRY(decide_if_draft_needs_full_recheck(&x, &newest));
     if (is_since_draft) TRY(find_settings_used_for_draft(&x));
-    if (is_since_draft) TRY(flag_draft_unscreened_for_adverse_records(&x));
+    if (is_since_draft) TRY(flag_if_draft_skipped_adverse_record_check(&x));
     const bool may_differ = newest.seq != 0 || x.needs_full_recheck || x.older_settings != NULL;
     if (seq == 0 || (!may_differ && !x.is_unscreened)) return GZ_OK;
     enum gz_err e = load_draft_for_change_detection(s->row, &x);
@@ -451,9 +451,8 @@ static enum gz_err find_suit_changes(const struct litigation_context *l, struct 
     return GZ_OK;
 }
 
-/* Returns the history rows (correction_history.h) of the corrections that the draft does not
- * include. If the draft does not say which correction it saw last, returns those made after it was
- * drafted. */
+/* Lists the staff's corrections that were made too late to be in the drafted suit. They are found
+ * by the ID of the last correction that the draft includes, or else by its time. */
 static enum gz_err read_corrections_since_draft(const struct litigation_context *l,
                                                 struct loaded_suit *s, json_t **rows)
 {
@@ -489,7 +488,7 @@ static enum gz_err add_corrections_since_draft(const struct litigation_context *
                                 display_text_or_none(entry, "before"), "after",
                                 display_text_or_none(entry, "after"));
         TRY(json_append(out->rows, row));
-        TRY(add_changed_document_text_row(out, row));
+        TRY(add_row_to_document_text_changes(out, row));
         out->reasons |= CHANGE_DOCUMENTS;
         out->is_corrected = true;
     }
@@ -535,8 +534,8 @@ static enum gz_err explain_if_settlement_plan_blocks_suit(const struct litigatio
     return GZ_OK;
 }
 
-/* Adds a row to the list of changes if a settlement plan now blocks the suit. A draft that was made
- * while the plan seemed broken is outdated once the plan is running again or fulfilled. */
+/* Adds a row to the list of changes if a settlement plan now forbids suing. For example, the suit
+ * was drafted after a missed instalment, and the debtor has since caught up. */
 static enum gz_err add_row_if_settlement_blocks_suit(const struct litigation_context *l,
                                                      struct loaded_suit              *s,
                                                      struct suit_changes             *out)
@@ -613,7 +612,7 @@ enum gz_err suit_check_no_new_records(struct db *db, const struct suit *s, uint6
                                       struct buf *why)
 {
     struct newest_loan_record newest;
-    TRY(newest_suit_relevant_record_after(db, s->matter_id, seq, &newest));
+    TRY(newest_record_that_can_affect_suit(db, s->matter_id, seq, &newest));
     if (newest.seq == 0) return GZ_OK;
     return refuse(why, GZ_BUSY, "该笔贷款刚有新记录，尚未核对：请重试");
 }

@@ -1,7 +1,6 @@
-/* Finds out whether later records, cosigned or not, have made a draft outdated. It repeats the loan
- * calculation that is stored with the draft. To compare the rest of the documents, it composes the
- * suit twice: from the records that the draft saw, and from all records. If no record has arrived,
- * the loan is not read. */
+/* Finds out whether newer records of the loan have made a drafted suit outdated. It recalculates
+ * the claim, and compares a suit drafted from the old records with one drafted from all records.
+ * Records count even before the courts have cosigned them. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -23,17 +22,17 @@ struct suit_changes {
 };
 void suit_changes_fini(struct suit_changes *c); /* Frees the changes. Use with DEFER. */
 
-/* suit_changes_find_since_draft reports the loan's new records and the corrections made since the
- * suit was drafted. suit_changes_find_since_record reports only the records after the sequence
- * number `seq`. New records never outdate a suit that is decided, or that was imported from the
- * court's list of filings. Call both outside a transaction. */
+/* These two functions report what has changed in a suit's loan. The first finds new records and
+ * corrections since the draft; the second only records after the number `seq`. New records are
+ * ignored for a suit that is decided, or was imported from the court. Call both outside a
+ * transaction. */
 enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
                                           struct suit_changes *out);
 enum gz_err suit_changes_find_since_record(const struct litigation_context *l,
                                            struct loaded_suit *s, uint64_t seq,
                                            struct suit_changes *out);
-/* If there are changes, sets "changes" (the rows), "since", "new_records" and "is_settled" in the
- * JSON object `to`. */
+/* If the loan has changed, adds to the JSON object `to` the differences ("changes"), their kinds
+ * ("since"), the "new_records", and whether nothing is overdue any more ("is_settled"). */
 enum gz_err suit_changes_add_to_json(const struct suit_changes *c, json_t *to);
 /* Returns the names of the reasons why a draft is outdated (bits of enum suit_outdated_reason) as a
  * new array, such as ["party","paid"]. */

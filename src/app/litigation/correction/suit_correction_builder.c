@@ -78,7 +78,7 @@ enum gz_err correction_append_edit_step(const struct suit_correction_builder *x,
     return json_append(x->edit_steps, step);
 }
 
-static const char *defendant_key_or_null(const json_t *party)
+static const char *defendant_id_or_name_if_any(const json_t *party)
 {
     return party == NULL ? NULL : defendant_id_number_or_name(party);
 }
@@ -87,7 +87,7 @@ enum gz_err correction_add_step_setting_field(const struct suit_correction_build
                                               const char *field_name, json_t *value)
 {
     return correction_append_edit_step(x, json_pack("{s:s*, s:s, s:O*}", "party",
-                                                    defendant_key_or_null(x->party), "member",
+                                                    defendant_id_or_name_if_any(x->party), "member",
                                                     field_name, "value", value));
 }
 
@@ -98,9 +98,9 @@ enum gz_err correction_add_step_editing_list(const struct suit_correction_builde
     const char *name =
         json_member_str(item, strcmp(list_name, "collateral") == 0 ? "owner" : "about");
     const json_t *party = next_draft_find_defendant(&x->next_draft, name);
-    return correction_append_edit_step(x,
-                                       json_pack("{s:s, s:s*, s:O}", "list", list_name, "party",
-                                                 defendant_key_or_null(party), add_or_drop, item));
+    return correction_append_edit_step(x, json_pack("{s:s, s:s*, s:O}", "list", list_name, "party",
+                                                    defendant_id_or_name_if_any(party), add_or_drop,
+                                                    item));
 }
 
 json_t *correction_history_key_for_field(const struct suit_correction_builder *x,
@@ -136,7 +136,7 @@ enum gz_err correction_check_list_below_item_limit(const struct suit_correction_
 
 /* --- recording uploaded files as evidence ----------------------------------------------------- */
 
-struct manual_record_context correction_context_for_recording_evidence(
+struct manual_record_context correction_make_manual_record_context(
     const struct suit_correction_builder *x)
 {
     return (struct manual_record_context){x->litigation->bank, x->litigation->db, x->request->by,
@@ -161,7 +161,7 @@ enum gz_err correction_record_uploaded_file(const struct suit_correction_builder
                                             const char *kind, const char *day, struct bytes file,
                                             char id[ENTRY_ID_SIZE + 1])
 {
-    const struct manual_record_context entering = correction_context_for_recording_evidence(x);
+    const struct manual_record_context entering = correction_make_manual_record_context(x);
     const char                        *reference = x->request->reference;
     DEFER(json_unref)
     json_t *fields = json_pack(
@@ -172,7 +172,7 @@ enum gz_err correction_record_uploaded_file(const struct suit_correction_builder
                                                .fields = fields,
                                                .files = {file}};
     if (fields == NULL) return GZ_MEMORY;
-    TRY(enter_loan_record(&entering, &exhibit, id, x->why));
+    TRY(enter_loan_record_by_hand(&entering, &exhibit, id, x->why));
     /* Drop any warning about late recording; the evidence list already reports it. */
     x->why->n = 0;
     x->litigation->on_new_records(x->litigation->ctx);

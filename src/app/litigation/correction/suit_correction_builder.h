@@ -1,5 +1,5 @@
-/* The state of one call of suit_apply_correction, and helpers that build the correction to be
- * stored (suit_manual_edits.h). A helper that refuses appends its message to `why`. */
+/* Helpers that build one staff correction of a suit before it is stored, and the state that they
+ * share. A helper that refuses the correction appends its message to `why`. */
 #pragma once
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/correction/correct_suit.h"
@@ -11,25 +11,25 @@ enum {
 };
 
 struct suit_correction_builder {
-    const struct litigation_context     *litigation;
-    const struct correction_request     *request;
-    struct buf                          *why;
-    struct next_draft_preview            next_draft;
-    struct correction_form               form;
-    const struct correctable_party_fact *fact;
-    const json_t                        *party; /* The defendant that the request names, or NULL. */
+    const struct litigation_context              *litigation;
+    const struct correction_request              *request;
+    struct buf                                   *why;
+    struct next_draft_preview                     next_draft;
+    struct correction_form                        form;
+    const struct correctable_party_or_suit_field *fact;
+    const json_t *party; /* The defendant that the request names, or NULL. */
     /* The values that the user typed into the form, by field key */
-    json_t                              *values;
-    json_t                              *correction, *edit_steps;
+    json_t       *values;
+    json_t       *correction, *edit_steps;
 };
 
-/* The history row that describes a correction to staff (correction_history.h).
- * correction_set_summary takes ownership of the JSON references. */
+/* Describes one correction for the history that staff see: what was changed, from which value to
+ * which. correction_set_summary takes ownership of the JSON references. */
 struct correction_summary {
     const char *category, *complaint_row;
     json_t     *name, *before, *after;
-    /* Identifies what was corrected, so that corrections of the same subject share one history row.
-     * NULL: no earlier correction concerns it. */
+    /* A key for what was corrected, by which repeated corrections of it are merged into one history
+     * row. NULL: the correction gets a row of its own. */
     json_t     *subject_key;
 };
 
@@ -66,13 +66,13 @@ json_t     *correction_history_key_for_field(const struct suit_correction_builde
                                              const char                           *field_name);
 json_t     *correction_history_key_for_list_item(const struct suit_correction_builder *x,
                                                  const json_t                         *item);
-/* Finds in `list` the element that the request body quotes as "item". GZ_CONFLICT: the list no
- * longer has it. */
+/* Finds the element of `list` that equals the request's field "item". GZ_CONFLICT: somebody has
+ * removed or changed it meanwhile. */
 enum gz_err correction_find_list_item_named_in_request(const struct suit_correction_builder *x,
                                                        const json_t *list, json_t **out);
 enum gz_err correction_check_list_below_item_limit(const struct suit_correction_builder *x,
                                                    const json_t                         *list);
-struct manual_record_context correction_context_for_recording_evidence(
+struct manual_record_context correction_make_manual_record_context(
     const struct suit_correction_builder *x);
 enum gz_err correction_check_uploaded_files(const struct suit_correction_builder *x);
 
@@ -86,8 +86,8 @@ enum gz_err correction_record_uploaded_file(const struct suit_correction_builder
 enum gz_err correction_add_files_as_evidence(const struct suit_correction_builder *x,
                                              json_t *item_template, const char *day);
 
-/* Appends the number of uploaded files to the given text, so that an upload counts as a change even
- * if the values stay the same. Takes ownership of that text. */
+/* Appends the number of uploaded files to a correction's display text, and takes ownership of that
+ * text. An upload then counts as a change even if no value has changed. */
 json_t *correction_append_file_count_to_text(const struct suit_correction_builder *x,
                                              json_t                               *display_text);
 #define TYPED_MEMBERS(x, ...) correction_form_values((x), (const char *const[]){__VA_ARGS__, NULL})

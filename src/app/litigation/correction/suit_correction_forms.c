@@ -48,7 +48,7 @@ static const struct form_choice evidence_kinds[] = {
     {"注销、死亡或继承材料", "succession"}, {"费用凭证", "cost"}, {"签约身份核验记录", "check"},
     {"其他材料", "other"}, {0}};
 
-const struct correctable_party_fact party_facts[] = {
+const struct correctable_party_or_suit_field party_facts[] = {
     {"name", "姓名", "person", "name", "identity", TYPED_TEXT, NULL},
     {"name", "名称", "firm trader", "name", "identity", TYPED_TEXT, NULL},
     {"id_number", "证件号码", "person", "id_number", "identity", TYPED_NUMBER, NULL},
@@ -168,28 +168,30 @@ static const struct correction_form forms[] = {
 };
 // clang-format on
 
-bool party_fact_applies_to_party_kind(const struct correctable_party_fact *f,
-                                      const char                          *party_kind)
+bool party_fact_applies_to_party_kind(const struct correctable_party_or_suit_field *f,
+                                      const char                                   *party_kind)
 {
     return party_kind[0] == 0
                ? f->party_kinds[0] == 0
                : spaced_list_contains_word(bytes_str(f->party_kinds), bytes_str(party_kind));
 }
 
-const struct correctable_party_fact *party_fact_find_by_suit_field(const char *party_kind,
-                                                                   const char *suit_field)
+const struct correctable_party_or_suit_field *party_fact_find_by_suit_field(const char *party_kind,
+                                                                            const char *suit_field)
 {
-    for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
+    for (const struct correctable_party_or_suit_field *f = party_facts;
+         f < party_facts + party_facts_n; f++)
         if (party_fact_applies_to_party_kind(f, party_kind) &&
             strcmp(f->suit_field, suit_field) == 0)
             return f;
     return NULL;
 }
 
-const struct correctable_party_fact *party_fact_find_by_record_field(const char  *party_kind,
-                                                                     struct bytes field)
+const struct correctable_party_or_suit_field *party_fact_find_by_record_field(
+    const char *party_kind, struct bytes field)
 {
-    for (const struct correctable_party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
+    for (const struct correctable_party_or_suit_field *f = party_facts;
+         f < party_facts + party_facts_n; f++)
         if (party_fact_applies_to_party_kind(f, party_kind) && f->record_field != NULL &&
             bytes_eq(bytes_str(f->record_field), field))
             return f;
@@ -208,14 +210,14 @@ const struct complaint_custom_section *complaint_custom_section_find(const char 
     return NULL;
 }
 
-const char *complaint_row_name_for_custom_section(const struct complaint_custom_section *p,
-                                                  const json_t                          *suit)
+const char *complaint_custom_section_form_row(const struct complaint_custom_section *p,
+                                              const json_t                          *suit)
 {
     return strcmp(json_member_str(suit, "form"), "2024-03") == 0 ? p->form_row_2024 : p->form_row;
 }
 
-static void configure_form_for_party_field(const struct correctable_party_fact *fact,
-                                           struct correction_form              *form)
+static void configure_form_for_party_field(const struct correctable_party_or_suit_field *fact,
+                                           struct correction_form                       *form)
 {
     struct form_field *f = form->fields;
     f->label = fact->label;
@@ -227,7 +229,7 @@ static void configure_form_for_party_field(const struct correctable_party_fact *
     if (fact->type != TYPED_NUMBER) f->key = NULL;
 }
 
-bool correction_form_get(const char *key, const struct correctable_party_fact *fact,
+bool correction_form_get(const char *key, const struct correctable_party_or_suit_field *fact,
                          struct correction_form *out)
 {
     size_t at = 0;

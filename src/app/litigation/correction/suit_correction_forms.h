@@ -1,5 +1,5 @@
-/* The forms with which staff correct a suit, and the display of their values. The same tables are
- * offered to the page and used to read the answer (app/form/input_form.h). */
+/* Defines the forms with which staff correct a suit, and formats their values for display. One
+ * definition serves both to show a form and to parse its input. */
 #pragma once
 #include <jansson.h>
 
@@ -14,7 +14,7 @@ struct correction_form {
 
 /* A single fact of a defendant, or of the suit itself, that has its own 更正 (correct) button on
  * the page. */
-struct correctable_party_fact {
+struct correctable_party_or_suit_field {
     const char               *suit_field, *label;
     /* The kinds of defendant to which this fact applies, separated by spaces. */
     const char               *party_kinds;
@@ -25,19 +25,20 @@ struct correctable_party_fact {
     enum form_type            type;
     const struct form_choice *choices;
 };
-extern const struct correctable_party_fact party_facts[];
-extern const size_t                        party_facts_n;
-bool party_fact_applies_to_party_kind(const struct correctable_party_fact *f,
-                                      const char                          *party_kind);
-/* party_fact_find_by_suit_field looks up a correctable fact by its JSON field in the suit, and
- * party_fact_find_by_record_field by its field in the party's record. Both return NULL if there is
- * none. `party_role_and_type` is the kind of defendant, or empty for a fact of the suit itself. */
-const struct correctable_party_fact *party_fact_find_by_suit_field(const char *party_kind,
-                                                                   const char *suit_field);
-const struct correctable_party_fact *party_fact_find_by_record_field(const char  *party_kind,
-                                                                     struct bytes field);
-/* Returns the complaint form's row for this kind of defendant, such as "A4". */
-const char                          *complaint_form_row_for_party_kind(const char *kind);
+extern const struct correctable_party_or_suit_field party_facts[];
+extern const size_t                                 party_facts_n;
+bool party_fact_applies_to_party_kind(const struct correctable_party_or_suit_field *f,
+                                      const char                                   *party_kind);
+/* These two functions look up a correctable fact: by its JSON field in the suit, or by its field in
+ * the party's record. They return NULL if there is none. `party_kind` is the kind of defendant, or
+ * empty for a fact of the suit itself. */
+const struct correctable_party_or_suit_field *party_fact_find_by_suit_field(const char *party_kind,
+                                                                            const char *suit_field);
+const struct correctable_party_or_suit_field *party_fact_find_by_record_field(
+    const char *party_kind, struct bytes field);
+/* Returns the row of the official complaint form that describes this kind of defendant: "A4" for a
+ * person, else "A5". */
+const char *complaint_form_row_for_party_kind(const char *kind);
 
 /* A part of the complaint to which staff may add their own sentences. */
 struct complaint_custom_section {
@@ -49,12 +50,12 @@ enum { OWN_PARTS = 3 };
 extern const struct complaint_custom_section own_parts[OWN_PARTS];
 const struct complaint_custom_section       *complaint_custom_section_find(
           const char *key); /* Returns NULL if no section has this key. */
-const char *complaint_row_name_for_custom_section(const struct complaint_custom_section *p,
-                                                  const json_t                          *suit);
+const char *complaint_custom_section_form_row(const struct complaint_custom_section *p,
+                                              const json_t                          *suit);
 
-/* Copies the correction form with this key; returns false if there is none. The form for correcting
- * a single fact is adapted to `fact`, which the other forms ignore. */
-bool    correction_form_get(const char *key, const struct correctable_party_fact *fact,
+/* Copies the correction form with this key to *out; returns false if there is none. `fact` is
+ * needed only for the form "fact", and says which single field it corrects. */
+bool    correction_form_get(const char *key, const struct correctable_party_or_suit_field *fact,
                             struct correction_form *out);
 /* Returns a stored value as a user would type it, or "" if value is NULL. A new reference. */
 json_t *correction_field_display_text(const struct form_field *f, const json_t *value);

@@ -208,9 +208,9 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
     return pool_check_for_failed_allocation(&out->pool);
 }
 
-/* Sets the display names of a deadline's party and asset, using the key if there is no name. A
- * deadline for renewing a freeze belongs to no suit, because a freeze outlasts its suit. For it,
- * `asset_suit` is set to the suit whose court renews the freeze. */
+/* Sets the display names of a deadline's party and asset, falling back on their keys. For a
+ * deadline to renew an asset freeze, also sets `asset_suit` to the suit in which the asset was
+ * frozen. */
 static void set_deadline_display_names(const struct loan_history *history, struct deadline *row)
 {
     const struct party_in_history *party = loan_history_party_by_key(history, row->party);

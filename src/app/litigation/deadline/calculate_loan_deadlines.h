@@ -6,11 +6,11 @@
 #include "app/litigation/history/loan_history.h"
 #include "litigation/deadline/deadline_calculation.h"
 
-/* One deadline of a loan: the calculated values of a struct deadline_row, plus display names and
- * what staff have entered about it. An absent text is "", and an absent date has the year 0. */
+/* One deadline of a loan, with its dates, display names and whatever staff have entered about it.
+ * An absent text is "", and an absent date has the year 0. */
 struct deadline {
-    /* The type of deadline. The value LAST_DAY_CODES means a non-standard deadline, whose texts are
-     * not in the table of standard deadlines. */
+    /* The type of deadline. LAST_DAY_CODES, one past the last type, marks a deadline that has no
+     * standard type and brings its own texts. */
     enum deadline_code             code;
     enum deadline_owner            who;
     enum deadline_state            state;
@@ -58,9 +58,8 @@ const char *deadline_suit_reference(const struct deadline *row);
 /* Appends a Chinese sentence that says which deadline this is and when it ends. */
 enum gz_err deadline_describe(const struct deadline *row, struct buf *out);
 
-/* Advice on a guarantee deadline while a repayment plan runs. The plan does not suspend the
- * guarantee period, but it prevents the usual ways to preserve the right: a demand letter or a
- * suit. */
+/* Advice to staff on a guarantee deadline while a repayment plan runs. The deadline keeps running,
+ * although the plan stands in the way of the demand letter or suit that would meet it. */
 #define PLAN_LETTER_ADVICE "和解方案履行中，保证期间照常计算：请说明理由后起草催告函，以送达为准。"
 #define PLAN_SUIT_ADVICE                                                                           \
     "和解方案履行中，不能起诉，期限照常计算：请取得对方的书面确认或延期同意，并补录。"

@@ -140,8 +140,8 @@ static void add_seizure_proceeds_as_measure(struct enforcement_measure_list_buil
         x, (struct enforcement_measure_row){"扣划或变价", "", "", on, .until_text = ""});
 }
 
-static void add_closing_for_lack_of_assets(struct enforcement_measure_list_builder *x,
-                                           const struct loan_event                 *end)
+static void add_enforcement_ended_without_assets(struct enforcement_measure_list_builder *x,
+                                                 const struct loan_event                 *end)
 {
     struct enforcement_measure_row m = {"终结本次执行", "", "", end->on, .until_text = ""};
     POOL_EACH(e, x->h->events)
@@ -160,7 +160,7 @@ struct enforcement_measure_rows enforcement_measures_list(const struct loan_hist
         if (e->suit.n > 0 && !bytes_equal_c_string(e->suit, suit)) continue;
         if (e->kind == EVENT_PRESERVED) add_freeze_measure(&x, e);
         if (e->kind == EVENT_ENFORCEMENT_ENDED && e->choice == ENFORCEMENT_END_NO_ASSETS)
-            add_closing_for_lack_of_assets(&x, e);
+            add_enforcement_ended_without_assets(&x, e);
     }
     POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_MEASURE && bytes_equal_c_string(e->suit, suit))

@@ -18,8 +18,8 @@ bool enforcement_measure_is_lifted_by(const struct loan_history *h,
 struct enforcement_measure_row {
     const char *name, *party, *asset; /* display texts: the measure, its party and its asset */
     struct date on, until;
-    /* Display text for what happens on the date `until`, such as expiry. It is "" for a freeze,
-     * whose end is shown as a deadline. */
+    /* Display text for what happens on the date `until`, such as "expires". It is "" for an asset
+     * freeze, whose end appears in the loan's list of deadlines instead. */
     const char *until_text;
     bool        has_ended; /* the measure was lifted, or its term is over */
 };

@@ -19,7 +19,7 @@
 
 #define DECIDED_MEANWHILE "本项已由他人办理：请刷新页面"
 
-void staff_action_on_deadline_request_fini(struct staff_action_on_deadline_request *x)
+void deadline_action_request_fini(struct deadline_action_request *x)
 {
     json_decref(x->entry);
     x->entry = NULL;
@@ -27,14 +27,14 @@ void staff_action_on_deadline_request_fini(struct staff_action_on_deadline_reque
 
 /* --- recording a staff action on a deadline as evidence --------------------------------------- */
 
-struct staff_action_to_record {
-    const struct staff_action_on_deadline_request *request;
-    const char                                    *audit_action, *title;
+struct deadline_action_to_store {
+    const struct deadline_action_request *request;
+    const char                           *audit_action, *title;
     /* The waiver request that the action concerns; its state is 0 for a new request. */
-    struct waiver_request                          waiver;
+    struct waiver_request                 waiver;
     /* The state that this action gives to the waiver request; 0 if the action concerns no
      * waiver. */
-    enum waiver_state                              next_waiver_state;
+    enum waiver_state                     next_waiver_state;
     const struct manual_loan_record
         *extra_record; /* a further evidence record to store in the same transaction, or NULL */
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
@@ -43,8 +43,8 @@ struct staff_action_to_record {
 
 static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
 {
-    const struct staff_action_to_record           *s = ctx;
-    const struct staff_action_on_deadline_request *x = s->request;
+    const struct deadline_action_to_store *s = ctx;
+    const struct deadline_action_request  *x = s->request;
     struct waiver_request made = {"", x->deadlines->facts.matter_id, x->context.who->id,
                                   WAIVER_PENDING};
     char                  detail[2 * ENTRY_ID_SIZE + 64];
@@ -66,8 +66,8 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
                                                     .detail = bytes_str(detail)});
 }
 
-static enum gz_err record_staff_action_on_deadline(struct staff_action_on_deadline_request *x,
-                                                   struct staff_action_to_record action_to_record)
+static enum gz_err record_staff_action_on_deadline(struct deadline_action_request *x,
+                                                   struct deadline_action_to_store action_to_record)
 {
     DEFER(json_unref)
     json_t *fields =
@@ -97,10 +97,10 @@ static enum gz_err record_staff_action_on_deadline(struct staff_action_on_deadli
                                          .on_record = store_waiver_state_and_audit,
                                          .ctx = &action_to_record,
                                          .next = action_to_record.extra_record};
-    return enter_loan_record(&x->context, &a, x->record, x->why);
+    return enter_loan_record_by_hand(&x->context, &a, x->record, x->why);
 }
 
-static enum gz_err require_reason_in_entry(const struct staff_action_on_deadline_request *x)
+static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
 {
     return json_object_get(x->entry, "reason") != NULL
                ? GZ_OK
@@ -119,9 +119,9 @@ json_t *unfiled_draft_suit_reference(struct db *db, const struct loan_deadlines 
                : NULL;
 }
 
-/* Makes a reference for a suit that was not drafted with this program, by counting the loan's
- * manually entered filings. Revoked ones count too, so that a new suit never reuses an old
- * reference and inherits that suit's entries. */
+/* Makes a reference for a suit that was filed outside this program, numbered by how many such
+ * filings staff have entered for the loan. Revoked entries count too, so that a number is never
+ * reused. */
 static json_t *new_reference_for_externally_filed_suit(const struct loan_deadlines *loan)
 {
     size_t n = 1;
@@ -140,7 +140,7 @@ static void replace_case_number_with_suit_reference(const struct loan_history *h
             json_object_set_new(typed, "suit", json_string(suit->reference));
 }
 
-static enum gz_err fill_filing_event_defaults(const struct staff_action_on_deadline_request *x,
+static enum gz_err fill_filing_event_defaults(const struct deadline_action_request *x,
                                               const struct manual_entry *old, json_t *typed)
 {
     const char               *suit_name = json_member_str(typed, "suit");
@@ -177,7 +177,7 @@ static enum gz_err copy_events_except_entry(const struct loan_history *history,
     return pool_check_for_failed_allocation(&out->pool);
 }
 
-static enum gz_err find_active_manual_entry(const struct staff_action_on_deadline_request *x,
+static enum gz_err find_active_manual_entry(const struct deadline_action_request *x,
                                             const char *input_key, const struct manual_entry **out)
 {
     *out = loan_deadlines_find_manual_entry(x->deadlines, json_member_str(x->input, input_key));
@@ -187,9 +187,9 @@ static enum gz_err find_active_manual_entry(const struct staff_action_on_deadlin
                : refuse(x->why, GZ_CONFLICT, "该条记录已更正、撤销或退回：请刷新页面");
 }
 
-static enum gz_err require_scan_or_reason(const struct staff_action_on_deadline_request *x,
-                                          const struct manual_entry_form                *form,
-                                          const struct manual_entry                     *old)
+static enum gz_err require_scan_or_reason(const struct deadline_action_request *x,
+                                          const struct manual_entry_form       *form,
+                                          const struct manual_entry            *old)
 {
     if (old != NULL) TRY(require_reason_in_entry(x));
     if (x->scan.n > 0 || (old != NULL && old->scan_record[0] != 0)) return GZ_OK;
@@ -217,10 +217,10 @@ static bool duplicates_entry_overruled_by_court(const struct loan_deadlines *loa
     return false;
 }
 
-static enum gz_err check_fee_overpayment_entry(const struct staff_action_on_deadline_request *x,
-                                               const struct manual_entry                     *old,
-                                               const struct loan_event                       *event,
-                                               struct money overpayment)
+static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
+                                               const struct manual_entry            *old,
+                                               const struct loan_event              *event,
+                                               struct money                          overpayment)
 {
     const struct loan_history    *history = x->deadlines->history;
     const struct suit_in_history *suit =
@@ -237,10 +237,10 @@ static enum gz_err check_fee_overpayment_entry(const struct staff_action_on_dead
     return GZ_OK;
 }
 
-static enum gz_err check_event_is_not_duplicate(const struct staff_action_on_deadline_request *x,
-                                                const struct loan_history *history,
-                                                const struct manual_entry *old,
-                                                const struct loan_event   *event)
+static enum gz_err check_event_is_not_duplicate(const struct deadline_action_request *x,
+                                                const struct loan_history            *history,
+                                                const struct manual_entry            *old,
+                                                const struct loan_event              *event)
 {
     POOL_EACH(known, history->enforcement_steps)
         if (loan_events_are_equal(known, event) &&
@@ -264,9 +264,9 @@ static enum gz_err check_event_is_not_duplicate(const struct staff_action_on_dea
 }
 
 /* Refuses an entry after which the loan's deadlines could no longer be calculated. */
-static enum gz_err check_deadlines_calculable(const struct staff_action_on_deadline_request *x,
-                                              const struct loan_history *history,
-                                              const struct loan_event   *event)
+static enum gz_err check_deadlines_calculable(const struct deadline_action_request *x,
+                                              const struct loan_history            *history,
+                                              const struct loan_event              *event)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     if (loan_event_kind_is_in(event, ON_ENFORCEMENT_STEPS)) return GZ_OK;
@@ -275,10 +275,10 @@ static enum gz_err check_deadlines_calculable(const struct staff_action_on_deadl
     return refuse(x->why, e, "登记该条后将无法计算期限：请核对各项内容");
 }
 
-/* Stores in a payment's entry the fee that the court asked for at that time. A correction keeps the
- * original amount (court_fee_payments.h). */
-static void store_requested_fee_in_entry(const struct loan_history *history,
-                                         const struct manual_entry *old, json_t *entry)
+/* Adds to a hand-entered payment of the court fee the amount that the court had asked for. If the
+ * payment's entry is being corrected, the amount stored earlier is kept. */
+static void add_fee_asked_by_court_to_payment(const struct loan_history *history,
+                                              const struct manual_entry *old, json_t *entry)
 {
     const char        *suit = json_member_str(entry, "suit");
     const struct money asked = loan_history_suit_by_reference(history, suit)->fee.sum;
@@ -293,7 +293,7 @@ bool event_kind_may_be_entered_by_hand(enum loan_event_kind kind)
     return kind < EVENT_KINDS ? kind != EVENT_WAIVED : (ON_ENFORCEMENT_STEPS >> kind & 1) != 0;
 }
 
-enum gz_err enter_manual_loan_event(struct staff_action_on_deadline_request *x)
+enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
 {
     DEFER(json_unref) json_t  *typed = json_deep_copy(x->input);
     const struct manual_entry *old = NULL;
@@ -320,18 +320,18 @@ enum gz_err enter_manual_loan_event(struct staff_action_on_deadline_request *x)
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_deadlines_calculable(x, history, &event));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
-    if (kind == EVENT_FEE_PAID) store_requested_fee_in_entry(history, old, x->entry);
+    if (kind == EVENT_FEE_PAID) add_fee_asked_by_court_to_payment(history, old, x->entry);
     return record_staff_action_on_deadline(
-        x, (struct staff_action_to_record){.audit_action = old == NULL ? "suit_event_entered"
-                                                                       : "suit_event_corrected",
-                                           .title = form->title});
+        x, (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
+                                                                         : "suit_event_corrected",
+                                             .title = form->title});
 }
 
 /* --- revoking and reviewing the events that staff have entered -------------------------------- */
 
-static enum gz_err start_record_reviewing_or_revoking_entry(
-    struct staff_action_on_deadline_request *x, const char *event,
-    const struct manual_entry **target_entry)
+static enum gz_err begin_review_or_revocation_of_entry(struct deadline_action_request *x,
+                                                       const char                     *event,
+                                                       const struct manual_entry     **target_entry)
 {
     TRY(find_active_manual_entry(x, "record", target_entry));
     x->entry = json_pack("{s:s, s:s}", "event", event, "about", (*target_entry)->record);
@@ -349,12 +349,12 @@ static bool has_other_entries_for_filed_suit(const struct loan_deadlines *loan,
     return false;
 }
 
-enum gz_err revoke_manual_loan_event(struct staff_action_on_deadline_request *x)
+enum gz_err revoke_manual_loan_event(struct deadline_action_request *x)
 {
-    struct staff_action_to_record step = {.audit_action = "suit_event_taken_back",
-                                          .title = "撤销登记"};
-    const struct manual_entry    *old;
-    TRY(start_record_reviewing_or_revoking_entry(x, "taken_back", &old));
+    struct deadline_action_to_store step = {.audit_action = "suit_event_taken_back",
+                                            .title = "撤销登记"};
+    const struct manual_entry      *old;
+    TRY(begin_review_or_revocation_of_entry(x, "taken_back", &old));
     TRY(require_reason_in_entry(x));
     if (old->kind == EVENT_FILED && has_other_entries_for_filed_suit(x->deadlines, old))
         return refuse(x->why, GZ_CONFLICT,
@@ -371,9 +371,9 @@ enum gz_err revoke_manual_loan_event(struct staff_action_on_deadline_request *x)
 
 /* Confirms or rejects staff's report that a loan was sold or written off. The loan.status record is
  * created only on confirmation, so code that reads a loan need not know about reviews. */
-static enum gz_err review_loan_sale_or_write_off(struct staff_action_on_deadline_request *x,
-                                                 const struct manual_entry               *asked,
-                                                 struct staff_action_to_record            step)
+static enum gz_err review_loan_sale_or_write_off(struct deadline_action_request *x,
+                                                 const struct manual_entry      *asked,
+                                                 struct deadline_action_to_store step)
 {
     const bool is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
     DEFER(json_unref)
@@ -391,11 +391,11 @@ static enum gz_err review_loan_sale_or_write_off(struct staff_action_on_deadline
 }
 
 static enum gz_err review_waiver_or_loan_status_change(
-    struct staff_action_on_deadline_request *x, const char *event,
-    struct staff_action_to_record action_to_record)
+    struct deadline_action_request *x, const char *event,
+    struct deadline_action_to_store action_to_record)
 {
     const struct manual_entry *asked;
-    TRY(start_record_reviewing_or_revoking_entry(x, event, &asked));
+    TRY(begin_review_or_revocation_of_entry(x, event, &asked));
     if (asked->state != ENTERED_AWAITS_REVIEW)
         return refuse(x->why, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
     TRY(waiver_request_get(x->context.db, bytes_str(asked->record), &action_to_record.waiver));
@@ -409,25 +409,25 @@ static enum gz_err review_waiver_or_loan_status_change(
                                       : record_staff_action_on_deadline(x, action_to_record);
 }
 
-enum gz_err approve_waiver_or_loan_status_change(struct staff_action_on_deadline_request *x)
+enum gz_err approve_waiver_or_loan_status_change(struct deadline_action_request *x)
 {
     return review_waiver_or_loan_status_change(
         x, "confirmed",
-        (struct staff_action_to_record){.audit_action = "suit_waiver_confirmed",
-                                        .title = "复核同意放弃办理",
-                                        .next_waiver_state = WAIVER_CONFIRMED});
+        (struct deadline_action_to_store){.audit_action = "suit_waiver_confirmed",
+                                          .title = "复核同意放弃办理",
+                                          .next_waiver_state = WAIVER_CONFIRMED});
 }
 
-enum gz_err reject_waiver_or_loan_status_change(struct staff_action_on_deadline_request *x)
+enum gz_err reject_waiver_or_loan_status_change(struct deadline_action_request *x)
 {
     return review_waiver_or_loan_status_change(
         x, "sent_back",
-        (struct staff_action_to_record){.audit_action = "suit_waiver_sent_back",
-                                        .title = "复核不同意放弃办理",
-                                        .next_waiver_state = WAIVER_RETURNED});
+        (struct deadline_action_to_store){.audit_action = "suit_waiver_sent_back",
+                                          .title = "复核不同意放弃办理",
+                                          .next_waiver_state = WAIVER_RETURNED});
 }
 
-enum gz_err request_loan_status_change(struct staff_action_on_deadline_request *x)
+enum gz_err request_loan_status_change(struct deadline_action_request *x)
 {
     const int32_t today = days_since_1970_or_zero(x->deadlines->today);
     TRY(manual_entry_parse(x->deadlines->history, x->input, &x->entry, x->why));
@@ -441,9 +441,9 @@ enum gz_err request_loan_status_change(struct staff_action_on_deadline_request *
         if (other->loan_status == status && other->state == ENTERED_AWAITS_REVIEW)
             return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
     return record_staff_action_on_deadline(
-        x, (struct staff_action_to_record){.audit_action = "loan_status_asked",
-                                           .title = status,
-                                           .next_waiver_state = WAIVER_PENDING});
+        x, (struct deadline_action_to_store){.audit_action = "loan_status_asked",
+                                             .title = status,
+                                             .next_waiver_state = WAIVER_PENDING});
 }
 
 /* --- recording a reviewer's decisions on manual entries --------------------------------------- */
@@ -464,7 +464,7 @@ const char *why_user_cannot_review_entry(const struct loan_deadlines        *loa
                : "差额不明：请先登记裁判结果和判项";
 }
 
-static enum gz_err start_record_of_reviewer_decision(struct staff_action_on_deadline_request *x,
+static enum gz_err begin_entry_for_reviewer_decision(struct deadline_action_request     *x,
                                                      enum discrepancy_resolution_kind    review,
                                                      const struct discrepancy_to_verify *item)
 {
@@ -480,51 +480,51 @@ static enum gz_err start_record_of_reviewer_decision(struct staff_action_on_dead
     return x->entry == NULL ? GZ_MEMORY : manual_entry_parse_reason(x->input, x->entry, x->why);
 }
 
-static enum gz_err record_reviewer_decision(struct staff_action_on_deadline_request *x,
-                                            enum discrepancy_resolution_kind         review,
-                                            const struct discrepancy_to_verify      *item,
-                                            const char                              *action)
+static enum gz_err record_reviewer_decision(struct deadline_action_request     *x,
+                                            enum discrepancy_resolution_kind    review,
+                                            const struct discrepancy_to_verify *item,
+                                            const char                         *action)
 {
     return record_staff_action_on_deadline(
-        x, (struct staff_action_to_record){
+        x, (struct deadline_action_to_store){
                .audit_action = action,
                .overruled_court_dates = item->court_dates,
                .title = manual_entry_form_to_resolve_discrepancy(review)->title});
 }
 
 static const struct discrepancy_to_verify *find_discrepancy_awaiting_review(
-    const struct staff_action_on_deadline_request *x, enum discrepancy_kind kind)
+    const struct deadline_action_request *x, enum discrepancy_kind kind)
 {
     return discrepancy_find_in_history(
         x->deadlines->history, kind,
         json_member_str(x->input, kind == CHECK_MONEY_AWAITED ? "suit" : "record"));
 }
 
-enum gz_err let_manual_entry_override_court_docket(struct staff_action_on_deadline_request *x)
+enum gz_err let_manual_entry_override_court_docket(struct deadline_action_request *x)
 {
     const struct discrepancy_to_verify *c =
         find_discrepancy_awaiting_review(x, CHECK_DATE_CONFLICT);
-    TRY(start_record_of_reviewer_decision(x, REVIEW_PREFERS_MANUAL_ENTRY, c));
+    TRY(begin_entry_for_reviewer_decision(x, REVIEW_PREFERS_MANUAL_ENTRY, c));
     TRY(require_reason_in_entry(x));
     if (x->scan.n == 0)
         return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：请上传载明该日期的文书");
     return record_reviewer_decision(x, REVIEW_PREFERS_MANUAL_ENTRY, c, "suit_entry_preferred");
 }
 
-enum gz_err confirm_manual_entry(struct staff_action_on_deadline_request *x)
+enum gz_err confirm_manual_entry(struct deadline_action_request *x)
 {
     const struct discrepancy_to_verify *c = find_discrepancy_awaiting_review(x, CHECK_SETTLED);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OPERATIVE_PART);
-    TRY(start_record_of_reviewer_decision(x, REVIEW_VERIFIED, c));
+    TRY(begin_entry_for_reviewer_decision(x, REVIEW_VERIFIED, c));
     return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }
 
-enum gz_err confirm_debt_unrecovered_by_enforcement(struct staff_action_on_deadline_request *x)
+enum gz_err confirm_debt_unrecovered_by_enforcement(struct deadline_action_request *x)
 {
     const struct discrepancy_to_verify *c =
         find_discrepancy_awaiting_review(x, CHECK_MONEY_AWAITED);
-    TRY(start_record_of_reviewer_decision(x, REVIEW_CONFIRMS_SHORTFALL, c));
+    TRY(begin_entry_for_reviewer_decision(x, REVIEW_CONFIRMS_SHORTFALL, c));
     TRY(require_reason_in_entry(x));
     const char *seen = json_member_str(x->input, "difference");
     if (seen[0] != 0 && !json_member_is(x->entry, "difference", seen))
@@ -537,7 +537,7 @@ enum gz_err confirm_debt_unrecovered_by_enforcement(struct staff_action_on_deadl
 
 /* Parses a manual entry about a deadline and finds that deadline. All fields that identify the
  * deadline are copied into the entry, so that the entry can never match a different deadline. */
-static enum gz_err parse_entry_and_find_deadline(struct staff_action_on_deadline_request *x,
+static enum gz_err parse_entry_and_find_deadline(struct deadline_action_request *x,
                                                  const char *event, const struct deadline **row)
 {
     DEFER(json_unref) json_t *typed = json_deep_copy(x->input);
@@ -562,15 +562,15 @@ static enum gz_err parse_entry_and_find_deadline(struct staff_action_on_deadline
                : GZ_MEMORY;
 }
 
-enum gz_err record_deadline_inquiry_to_court(struct staff_action_on_deadline_request *x)
+enum gz_err record_deadline_inquiry_to_court(struct deadline_action_request *x)
 {
     const struct deadline *row = NULL;
     TRY(parse_entry_and_find_deadline(x, "asked", &row));
     if (row->who != DEADLINE_OF_COURT)
         return refuse(x->why, GZ_CONFLICT, "该期限不是法院的期限，询问不会使其中止：请办理或放弃");
     return record_staff_action_on_deadline(
-        x, (struct staff_action_to_record){.audit_action = "suit_court_asked",
-                                           .title = manual_entry_form_of_event("asked")->title});
+        x, (struct deadline_action_to_store){.audit_action = "suit_court_asked",
+                                             .title = manual_entry_form_of_event("asked")->title});
 }
 
 const char *why_right_cannot_be_waived(const struct loan_history *history,
@@ -579,8 +579,9 @@ const char *why_right_cannot_be_waived(const struct loan_history *history,
     if (row->who == DEADLINE_OF_PARTY || row->code == LAST_DAY_KEEP)
         return "该项不属于本行可放弃的权利";
     if (row->waits_for_review) return "本项已有人申请放弃：请等待复核";
-    /* The two years for enforcing a settlement start at its last instalment. But the bank may
-     * enforce a missed instalment before then, and so may also waive enforcement before then. */
+    /* A right cannot normally be waived before its period starts, which for enforcing a settlement
+     * is at the last instalment. But a missed instalment can be enforced earlier, so that right can
+     * be waived earlier too. */
     const struct date due = loan_history_suit_by_reference(history, row->suit)->enforce_from;
     if (row->code == LAST_DAY_ENFORCE && due.year != 0 &&
         days_since_1970_or_zero(due) <= days_since_1970_or_zero(today))
@@ -590,7 +591,7 @@ const char *why_right_cannot_be_waived(const struct loan_history *history,
                : NULL;
 }
 
-enum gz_err request_waiver_of_right(struct staff_action_on_deadline_request *x)
+enum gz_err request_waiver_of_right(struct deadline_action_request *x)
 {
     const struct deadline *row = NULL;
     TRY(parse_entry_and_find_deadline(x, "waived", &row));
@@ -599,14 +600,14 @@ enum gz_err request_waiver_of_right(struct staff_action_on_deadline_request *x)
     if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
     TRY(require_reason_in_entry(x));
     return record_staff_action_on_deadline(
-        x, (struct staff_action_to_record){.audit_action = "suit_waiver_asked",
-                                           .title = manual_entry_form_of_event("waived")->title,
-                                           .next_waiver_state = WAIVER_PENDING});
+        x, (struct deadline_action_to_store){.audit_action = "suit_waiver_asked",
+                                             .title = manual_entry_form_of_event("waived")->title,
+                                             .next_waiver_state = WAIVER_PENDING});
 }
 
 /* --- correcting which party a record concerns ------------------------------------------------- */
 
-enum gz_err assign_party_to_ambiguous_record(struct staff_action_on_deadline_request *x)
+enum gz_err assign_party_to_ambiguous_record(struct deadline_action_request *x)
 {
     const struct loan_history *history = x->deadlines->history;
     struct entered_correction  c = {.record = json_member_bytes(x->input, "record"),

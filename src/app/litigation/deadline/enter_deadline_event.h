@@ -15,7 +15,7 @@ enum { ASKED_REST_DAYS = 7 };
 #define ENTERED_OTHER_SUIT  "另一件"
 #define ENTERED_BEFORE_SUIT "诉前保全"
 
-struct staff_action_on_deadline_request {
+struct deadline_action_request {
     struct manual_record_context context;
     const struct loan_deadlines *deadlines;
     const json_t                *input; /* the user's input; its fields depend on the action */
@@ -25,44 +25,44 @@ struct staff_action_on_deadline_request {
     char record[ENTRY_ID_SIZE + 1];     /* output: the new record's evidence number */
 };
 /* Frees the request's `entry`. Use with DEFER. */
-void staff_action_on_deadline_request_fini(struct staff_action_on_deadline_request *x);
+void deadline_action_request_fini(struct deadline_action_request *x);
 
 /* Records an event that staff have entered by hand (manual_event_forms.h). The optional field
  * `replaces` names the record that it corrects. The entry needs a scan as proof, or a `reason` that
  * states the source. */
-enum gz_err enter_manual_loan_event(struct staff_action_on_deadline_request *x);
+enum gz_err enter_manual_loan_event(struct deadline_action_request *x);
 /* Revokes an entry. Fields: `record` (the entry's evidence number) and `reason`. */
-enum gz_err revoke_manual_loan_event(struct staff_action_on_deadline_request *x);
+enum gz_err revoke_manual_loan_event(struct deadline_action_request *x);
 /* Records that staff have asked the court about a deadline that the court has to meet. The input
  * has `code` and any other fields that identify the deadline, and an optional `reason` with the
  * court's answer. */
-enum gz_err record_deadline_inquiry_to_court(struct staff_action_on_deadline_request *x);
+enum gz_err record_deadline_inquiry_to_court(struct deadline_action_request *x);
 /* Asks a reviewer to confirm that the bank waives one of its rights. The input's fields are `code`,
  * any others needed to identify the deadline, and a required `reason`. */
-enum gz_err request_waiver_of_right(struct staff_action_on_deadline_request *x);
+enum gz_err request_waiver_of_right(struct deadline_action_request *x);
 /* Lets staff state which party a loan record concerns, if the record itself leaves that unclear.
  * The input's fields are `record`, `party` and `reason`. This corrects the record and enters no
  * event. */
-enum gz_err assign_party_to_ambiguous_record(struct staff_action_on_deadline_request *x);
+enum gz_err assign_party_to_ambiguous_record(struct deadline_action_request *x);
 /* Asks a reviewer to confirm that the loan was sold or written off.
  * review_form_for_sale_or_write_off lists the input's fields. */
-enum gz_err request_loan_status_change(struct staff_action_on_deadline_request *x);
+enum gz_err request_loan_status_change(struct deadline_action_request *x);
 /* A reviewer confirms or rejects a request to waive a right or to change the loan's status. The
  * input field `record` identifies the request. Rejecting needs a `reason`. */
-enum gz_err approve_waiver_or_loan_status_change(struct staff_action_on_deadline_request *x);
-enum gz_err reject_waiver_or_loan_status_change(struct staff_action_on_deadline_request *x);
+enum gz_err approve_waiver_or_loan_status_change(struct deadline_action_request *x);
+enum gz_err reject_waiver_or_loan_status_change(struct deadline_action_request *x);
 
 /* Records a reviewer's decision that a manual entry (the input's field `record`) overrides the
  * court's docket. The input needs a `reason` and a scan as proof. revoke_manual_loan_event can undo
  * the decision. */
-enum gz_err let_manual_entry_override_court_docket(struct staff_action_on_deadline_request *x);
+enum gz_err let_manual_entry_override_court_docket(struct deadline_action_request *x);
 /* A reviewer confirms that the manual entry named in the input field `record` is correct. The field
  * `reason` is optional. */
-enum gz_err confirm_manual_entry(struct staff_action_on_deadline_request *x);
-/* A reviewer confirms that the money still unpaid after enforcement will not arrive. The input
- * needs `suit` and `reason`. Its optional `difference` is the shortfall that the reviewer saw, and
- * must still be current. */
-enum gz_err confirm_debt_unrecovered_by_enforcement(struct staff_action_on_deadline_request *x);
+enum gz_err confirm_manual_entry(struct deadline_action_request *x);
+/* Records a reviewer's confirmation that the debt left after enforcement cannot be recovered. The
+ * input needs `suit` and `reason`. If it has `difference`, the unpaid amount that he saw, that
+ * amount must not have changed. */
+enum gz_err confirm_debt_unrecovered_by_enforcement(struct deadline_action_request *x);
 /* Returns why the user `who` may not review the discrepancy `c`, or NULL if he may. */
 const char *why_user_cannot_review_entry(const struct loan_deadlines        *loan,
                                          const struct discrepancy_to_verify *c,

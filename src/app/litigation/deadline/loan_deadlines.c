@@ -14,10 +14,10 @@ void loan_deadlines_fini(struct loan_deadlines *d)
     *d = (struct loan_deadlines){0};
 }
 
-enum gz_err loan_deadlines_read_with_suit(const struct litigation_context *l,
-                                          const struct permission_request *who, int64_t matter_id,
-                                          struct loaded_suit *suit, struct date today,
-                                          struct loan_deadlines *out)
+enum gz_err loan_deadlines_read_using_loaded_suit(const struct litigation_context *l,
+                                                  const struct permission_request *who,
+                                                  int64_t matter_id, struct loaded_suit *suit,
+                                                  struct date today, struct loan_deadlines *out)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines d = {.today = today};
     struct matter                                    m;
@@ -36,7 +36,7 @@ enum gz_err loan_deadlines_read(const struct litigation_context *l,
                                 const struct permission_request *who, int64_t matter_id,
                                 struct date today, struct loan_deadlines *out)
 {
-    return loan_deadlines_read_with_suit(l, who, matter_id, NULL, today, out);
+    return loan_deadlines_read_using_loaded_suit(l, who, matter_id, NULL, today, out);
 }
 
 const struct manual_entry *loan_deadlines_find_manual_entry(const struct loan_deadlines *d,

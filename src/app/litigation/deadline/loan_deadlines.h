@@ -1,5 +1,5 @@
-/* One loan with its deadlines and all manual entries about them, for code that displays the
- * deadlines or adds entries. */
+/* Loads a loan together with its deadlines and the related events that staff have entered by
+ * hand. */
 #pragma once
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/litigation_context.h"
@@ -24,10 +24,10 @@ enum gz_err loan_deadlines_read(const struct litigation_context *l,
                                 struct date today, struct loan_deadlines *out);
 
 /* Like loan_deadlines_read, but reuses `suit`, a suit of this loan that the caller has loaded. */
-enum gz_err loan_deadlines_read_with_suit(const struct litigation_context *l,
-                                          const struct permission_request *who, int64_t matter_id,
-                                          struct loaded_suit *suit, struct date today,
-                                          struct loan_deadlines *out);
+enum gz_err loan_deadlines_read_using_loaded_suit(const struct litigation_context *l,
+                                                  const struct permission_request *who,
+                                                  int64_t matter_id, struct loaded_suit *suit,
+                                                  struct date today, struct loan_deadlines *out);
 
 /* Returns the manual entry with this evidence number, or NULL. The result is borrowed. */
 const struct manual_entry *loan_deadlines_find_manual_entry(const struct loan_deadlines *d,

@@ -39,9 +39,9 @@ bool rule_is_superseded_by_deadline_check(enum screening_finding_code rule)
 
 /* --- calculating the deadlines ---------------------------------------------------------------- */
 
-/* Adds a guarantee event with the terms that the draft states, because terms that staff typed in
- * for this draft are not in the loan's history. A demand for payment that staff only report,
- * without a receipt, counts as unproved. */
+/* Adds the guarantee's terms from the drafted suit to the events from which deadlines are
+ * calculated. Terms that staff typed in for this draft would otherwise be missed. A demand for
+ * payment without a receipt counts as unproved. */
 static void add_guarantee_event_from_draft(const json_t *terms, const char *party_key,
                                            struct date day, struct loan_event_list *events)
 {
@@ -64,8 +64,8 @@ static void add_guarantee_event_from_draft(const json_t *terms, const char *part
         loan_event_list_add(events, demand);
 }
 
-/* Calculates the deadlines without waivers, because a waived right still expires on its date. Fills
- * `guarantors` with the name of each sued guarantor, by party key. */
+/* Calculates when the bank's rights expire, ignoring any waivers. Also fills `guarantors`, which
+ * maps each sued guarantor's key to his name. */
 static enum gz_err calculate_expiry_deadlines(const struct loan_history *history,
                                               const json_t *suit, struct date day,
                                               json_t *guarantors, struct deadline_rows *rows)
@@ -76,8 +76,8 @@ static enum gz_err calculate_expiry_deadlines(const struct loan_history *history
         if (e->kind != EVENT_WAIVED) loan_event_list_add(&asked->events, *e);
     const json_t *defendants = json_object_get(suit, "defendants");
     JSON_EACH(d, defendants) {
-        const struct history_lookup_key own =
-            history_lookup_key_from_name(bytes_str(defendant_id_number_or_name(d)));
+        const struct note_asset_or_party_key own =
+            note_asset_or_party_key_from_name(bytes_str(defendant_id_number_or_name(d)));
         const char *key =
             loan_history_find_party_key(history, bytes_str(defendant_id_number_or_name(d)));
         if (key == NULL) key = own.text;
@@ -95,12 +95,13 @@ static bool is_loan_note_claimed(const json_t *suit, const char *note)
 {
     JSON_EACH(claimed, json_object_get(suit, "notes"))
         if (note[0] != 0 &&
-            strcmp(history_lookup_key_from_name(json_member_bytes(claimed, "no")).text, note) == 0)
+            strcmp(note_asset_or_party_key_from_name(json_member_bytes(claimed, "no")).text,
+                   note) == 0)
             return true;
     return false;
 }
 
-/* The deadlines at which a right of the bank against one party expires. There is one per loan note;
+/* When one of the bank's rights against one party expires. Each loan note has its own deadline;
  * this struct keeps the first and counts the others. */
 struct expiry_deadlines_for_one_party {
     const struct deadline *first_deadline;

@@ -1,7 +1,5 @@
-/* Screens whether the rights that a suit claims have expired. The results come from the loan's
- * deadlines (calculate_loan_deadlines.h) and are recalculated at drafting, approval and filing.
- * They replace the three time-limit checks on the court documents, which see only the suit's JSON
- * and not the loan's history. */
+/* Checks whether the rights that a suit claims have expired, using the deadlines calculated from
+ * the loan's whole history. The check is repeated at drafting, approval and filing. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/litigation_context.h"
@@ -9,8 +7,9 @@
 #include "app/litigation/screening_results.h"
 #include "store/litigation/suit_table.h"
 
-/* Returns true if `rule` is one of three checks of limitation and guarantee periods that see only
- * the suit's documents. screen_expired_rights replaces them with checks of the loan's deadlines. */
+/* Whether `rule` checks a limitation or guarantee period from the suit's documents alone. Such
+ * rules are skipped, because screen_expired_rights checks the same from the loan's whole
+ * history. */
 bool rule_is_superseded_by_deadline_check(enum screening_finding_code rule);
 
 /* Adds screening results on expired or expiring rights, for the loan notes that the suit claims and
@@ -18,10 +17,9 @@ bool rule_is_superseded_by_deadline_check(enum screening_finding_code rule);
 enum gz_err screen_expired_rights(const struct loan_history *history, const json_t *suit,
                                   struct date day, struct screening_results *f);
 
-/* Adds the screening results stored with a draft (lazy_loaded_suit.h), recalculating those about
- * time limits for today. An officer's override stays valid while its result's text is unchanged. A
- * draft that was sent to a court or dropped keeps its stored results. Call it outside a
- * transaction. */
+/* Returns the screening results stored with a drafted suit, with those on time limits recalculated
+ * for today. An officer's override is kept if the result's text is unchanged. Nothing is
+ * recalculated for a suit that was sent or dropped. Call outside a transaction. */
 enum gz_err rescreen_draft_for_expired_rights(const struct litigation_context *l,
                                               struct loaded_suit *s, struct date today,
                                               struct screening_results *out);

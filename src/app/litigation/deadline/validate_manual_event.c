@@ -53,8 +53,8 @@ static enum gz_err check_event_dates(const struct entered_event_check_context *x
                : GZ_OK;
 }
 
-/* A suit is filed only once, and a corrected filing date cannot be later than the suit's other
- * events. */
+/* Checks a hand-entered "suit was filed" event. It is refused if the suit already has one, or if
+ * its date is later than another event of the suit. */
 static enum gz_err check_suit_filing_event(const struct entered_event_check_context *x,
                                            const char                               *suit)
 {

@@ -1,6 +1,5 @@
-/* Checks that a manually entered event (manual_event_forms.h) is consistent with the loan's
- * history.
- */
+/* Checks that an event which staff have entered by hand, such as a filing or a fee payment, is
+ * consistent with the loan's history. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 

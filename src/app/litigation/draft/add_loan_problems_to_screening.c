@@ -68,8 +68,8 @@ static enum gz_err add_loan_screening_result(const struct loan_claim            
     return one->records == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);
 }
 
-/* A fully repaid loan is reported first, and with the code `not_overdue` instead of `settled`,
- * because API clients rely on that code and position. */
+/* If nothing is overdue, that result comes first and has the code `not_overdue`, even for a fully
+ * repaid loan. API clients rely on that code and position. */
 enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t *suit,
                                        struct screening_results *f)
 {
@@ -97,8 +97,8 @@ enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t 
 /* Returns the officer's reason for suing although the claim on this loan note differs from the
  * bank's books, or NULL. If both principal and interest differ, the reason given for the principal
  * is returned. */
-static const char *balance_mismatch_reason(const struct screening_results *f,
-                                           const struct loan_note         *n)
+static const char *reason_for_suing_despite_balance_gap(const struct screening_results *f,
+                                                        const struct loan_note         *n)
 {
     POOL_EACH(one, *f)
         if ((one->id == SCREENING_LOAN_BALANCE || one->id == SCREENING_LOAN_BOOKS_LESS) &&
@@ -107,7 +107,7 @@ static const char *balance_mismatch_reason(const struct screening_results *f,
     return NULL;
 }
 
-static json_t *booked_balance_json(const struct loan_note *n, const char *reason)
+static json_t *loan_note_balance_in_books_json(const struct loan_note *n, const char *reason)
 {
     const struct bank_balance_comparison *b = &n->bank_balances;
     const int64_t gap = llabs(b->principal + b->interest - b->our_principal - b->our_interest);
@@ -125,8 +125,9 @@ enum gz_err suit_add_differences_from_bank_books(const struct loan_claim        
     DEFER(json_unref) json_t *list = json_array();
     for (size_t i = 0; suit != NULL && i < c->calculation.notes_n; i++) {
         const struct loan_note *n = &c->calculation.notes[i];
-        const char             *reason = n->is_sued ? balance_mismatch_reason(f, n) : NULL;
-        if (reason != NULL && json_array_append_new(list, booked_balance_json(n, reason)) != 0)
+        const char *reason = n->is_sued ? reason_for_suing_despite_balance_gap(f, n) : NULL;
+        if (reason != NULL &&
+            json_array_append_new(list, loan_note_balance_in_books_json(n, reason)) != 0)
             return GZ_MEMORY;
     }
     return json_array_size(list) == 0 || json_object_set(suit, "books", list) == 0 ? GZ_OK

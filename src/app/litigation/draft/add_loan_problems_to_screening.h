@@ -1,5 +1,5 @@
-/* Adds the results of checking a loan's records (litigation/loan/loan_claim.h) to its suit's
- * screening results. */
+/* Turns the problems found while calculating a loan's claim into warnings and blocking results for
+ * its suit. */
 #pragma once
 #include "app/litigation/screening_results.h"
 #include "app/loan/loan_claim_calculation.h"

@@ -17,10 +17,10 @@
 
 enum { TEXT_SIZE = 256, NAME_SIZE = 40 };
 
-void consent_bundle_fini(struct consent_bundle *b)
+void consent_bundle_fini(struct customer_consent_bundle *b)
 {
     free((void *)b->records);
-    *b = (struct consent_bundle){0};
+    *b = (struct customer_consent_bundle){0};
 }
 
 static bool is_consent_withdrawal(const struct voucher_record *r)
@@ -32,9 +32,10 @@ static bool is_consent_withdrawal(const struct voucher_record *r)
 
 /* The grants of consent of one person or firm under one agreement. */
 struct person_consents_under_agreement {
-    struct bytes id_number, credit_code, agreement;
-    bool         is_relevant_to_suit, has_newest, has_grant_at_contract_date;
-    size_t       unwithdrawn_n; /* the grants seen so far that were never withdrawn */
+    struct bytes                 id_number, credit_code, agreement;
+    bool                         is_relevant_to_suit, has_newest, has_grant_at_contract_date;
+    /* How many of this person's consents seen so far were never withdrawn */
+    size_t                       unwithdrawn_n;
     const struct voucher_record *first;
 };
 struct consent_grant_selection {
@@ -114,14 +115,14 @@ static void omit_consent_grant_unless_needed(struct consent_grant_selection *x,
     if (withdrawal != NULL) x->is_omitted[*withdrawal - x->f->rows.records] = true;
 }
 
-enum gz_err consent_bundle_find(const struct loan_facts *f, const json_t *suit,
-                                struct consent_bundle *out)
+enum gz_err consent_bundle_select_records(const struct loan_facts *f, const json_t *suit,
+                                          struct customer_consent_bundle *out)
 {
     DEFER(consent_grant_selection_fini)
     struct consent_grant_selection x = {
         f, suit, .contract_day = event_day_of_record(f, loan_first_contract(f))};
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
-    *out = (struct consent_bundle){.records = rows};
+    *out = (struct customer_consent_bundle){.records = rows};
     x.withdrawals = pool_alloc(&x.pool, (f->rows.records_n + 1) * sizeof(void *));
     x.is_omitted = pool_alloc(&x.pool, (f->rows.records_n + 1) * sizeof(bool));
     if (rows == NULL || x.withdrawals == NULL || x.is_omitted == NULL) return GZ_MEMORY;
@@ -193,7 +194,7 @@ static enum gz_err read_original_as_pdf(struct consent_bundle_builder *x,
     return GZ_OK;
 }
 
-static const char *original_omission_reason(enum gz_err e)
+static const char *why_consent_file_was_omitted(enum gz_err e)
 {
     switch (e) {
     case GZ_MISSING: return "只有记录，没有原件";
@@ -203,8 +204,8 @@ static const char *original_omission_reason(enum gz_err e)
     }
 }
 
-static enum gz_err add_consent_to_bundle(struct consent_bundle_builder *x, struct consent_bundle *b,
-                                         size_t index)
+static enum gz_err add_consent_to_bundle(struct consent_bundle_builder  *x,
+                                         struct customer_consent_bundle *b, size_t index)
 {
     const struct voucher_record *r = b->records[index];
     struct consent_bundle_entry *entry = &x->entries[index];
@@ -228,7 +229,7 @@ static enum gz_err add_consent_to_bundle(struct consent_bundle_builder *x, struc
                    (const char *)r->id.p);
     (void)snprintf(shown, sizeof shown, "附后，%zu 页", pages);
     (void)snprintf(entry->remark, TEXT_SIZE, "%s%s",
-                   e == GZ_OK ? shown : original_omission_reason(e),
+                   e == GZ_OK ? shown : why_consent_file_was_omitted(e),
                    is_broken ? "；电子签名无效或签名后被改动" : "");
     x->rows[index] = (struct court_document_row){
         .cells_n = 5,
@@ -282,7 +283,7 @@ static enum gz_err join_bundle_pdfs(struct consent_bundle_builder *x, struct buf
 }
 
 enum gz_err consent_bundle_write_pdf(const struct litigation_context *l, const struct loan_facts *f,
-                                     struct consent_bundle *b, struct buf *out)
+                                     struct customer_consent_bundle *b, struct buf *out)
 {
     DEFER(consent_bundle_builder_fini)
     struct consent_bundle_builder x = {.l = l,

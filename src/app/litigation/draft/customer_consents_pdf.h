@@ -12,27 +12,27 @@
 enum { CONSENT_BUNDLE_BYTES_MAX = 8 * 1024 * 1024 };
 enum { CONSENT_BUNDLE_UNWITHDRAWN_MAX = 3 };
 
-struct consent_bundle {
+struct customer_consent_bundle {
     size_t                        n;
     /* The grants of consent, followed by the withdrawals. The array is owned. */
     const struct voucher_record **records;
     /* How many consent records of these people were left out of `records`. */
     size_t                        omitted_n;
     bool                          has_withdrawal;
-    /* The number of originals that have a broken signature or had to be left out.
-     * consent_bundle_write_pdf sets it. */
+    /* The number of signed consent files that have a broken signature or had to be left out of the
+     * PDF. consent_bundle_write_pdf sets it. */
     size_t                        doubtful_n;
 };
 /* Frees the list of consent records. Use with DEFER. */
-void consent_bundle_fini(struct consent_bundle *b);
+void consent_bundle_fini(struct customer_consent_bundle *b);
 
-/* Finds the consent records of everybody whom the suit concerns. A customer can withdraw and grant
- * consent any number of times, so for each person and agreement it takes only the first grant, the
- * last one up to the contract's date, the newest, and the CONSENT_BUNDLE_UNWITHDRAWN_MAX newest
- * that were never withdrawn. A withdrawal is left out only together with its grant. */
-enum gz_err consent_bundle_find(const struct loan_facts *f, const json_t *suit,
-                                struct consent_bundle *out);
+/* Finds the consent records of everybody whom the suit concerns. A customer may have any number, so
+ * per person and agreement only these consents are taken, each with its withdrawal:
+ * - the first, the newest, and the last one up to the contract's date;
+ * - the newest CONSENT_BUNDLE_UNWITHDRAWN_MAX that were never withdrawn. */
+enum gz_err consent_bundle_select_records(const struct loan_facts *f, const json_t *suit,
+                                          struct customer_consent_bundle *out);
 /* Appends the PDF that combines the customer's consents. An original that no longer matches its
  * record is left out and marked. */
 enum gz_err consent_bundle_write_pdf(const struct litigation_context *l, const struct loan_facts *f,
-                                     struct consent_bundle *b, struct buf *out);
+                                     struct customer_consent_bundle *b, struct buf *out);

@@ -7,7 +7,7 @@
 #include "app/litigation/history/loan_history.h"
 #include "base/err.h"
 
-/* Sets the suit's field `earlier` to the history's suits (loan_history.h) that ended without a
- * judgment, if there are any. `current_reference` is this suit's reference, or "". */
+/* Lists in the suit's field `earlier` the loan's earlier suits that ended without a judgment, if
+ * any. `current_reference` is this suit's reference, or "". */
 enum gz_err earlier_suits_add_to_complaint(const struct loan_history *history,
                                            const char *current_reference, json_t *suit);

@@ -25,7 +25,8 @@ void generated_exhibit_fini(struct generated_exhibit *e)
 
 /* Supplies the exhibit's PDF to the parser of submitted records (json_item_read), as if the PDF
  * were a part of a multipart HTTP request. */
-static bool supply_exhibit_pdf(void *ctx, struct bytes name, struct json_item_part *out)
+static bool pass_exhibit_pdf_to_record_parser(void *ctx, struct bytes name,
+                                              struct json_item_part *out)
 {
     const struct generated_exhibit *e = ctx;
     (void)name;
@@ -66,26 +67,27 @@ static char *build_record_json_for_exhibit(const struct loan_facts *f, const cha
 
 /* Exhibits that are recorded as evidence in one transaction, so that their PDFs share one disk
  * sync. */
-struct exhibit_batch {
+struct exhibit_recording_transaction {
     const struct bank       *bank;
     struct db               *db;
     struct json_item_reader *reader;
     struct record_group      group;
 };
 
-static void exhibit_batch_fini(struct exhibit_batch *x)
+static void exhibit_recording_transaction_fini(struct exhibit_recording_transaction *x)
 {
     blob_group_drop(&x->group.blobs);
     json_item_close(&x->reader);
 }
 
-static enum gz_err record_exhibit_as_evidence(struct exhibit_batch *x, const char *record_json,
-                                              struct generated_exhibit *e, struct buf *why)
+static enum gz_err record_exhibit_as_evidence(struct exhibit_recording_transaction *x,
+                                              const char *record_json, struct generated_exhibit *e,
+                                              struct buf *why)
 {
     DEFER(item_disclosures_fini) struct item_disclosures made = {0};
     DEFER(matter_session_fini) struct matter_session     matter = {0};
     const struct record_help     help = {.made = &made, .matter = &matter, .group = &x->group};
-    const struct json_item_parts parts = {e, supply_exhibit_pdf, NULL};
+    const struct json_item_parts parts = {e, pass_exhibit_pdf_to_record_parser, NULL};
     const struct time            now = clock_now();
     struct intake_item           item;
     struct intake_answer         answer;
@@ -103,8 +105,9 @@ enum gz_err exhibits_record_as_evidence(const struct bank *bank, struct db *db,
                                         const struct loan_facts *f, const char *reference,
                                         struct generated_exhibit *list, size_t n, struct buf *why)
 {
-    DEFER(key_gate_leave) struct key_gate         *gate = key_gate_enter(bank->gate);
-    DEFER(exhibit_batch_fini) struct exhibit_batch x = {.bank = bank, .db = db};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(exhibit_recording_transaction_fini)
+    struct exhibit_recording_transaction x = {.bank = bank, .db = db};
     if (!witness_clock_is_trusted(bank->clock)) return GZ_BUSY;
     TRY(json_item_open(bank->catalog, &x.reader));
     DB_BEGIN(db);

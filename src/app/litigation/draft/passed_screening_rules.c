@@ -5,7 +5,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/prefiling_screening_rules.h"
 
-static unsigned loan_note_screening_inputs_bitmask(const struct screened_loan *s)
+static unsigned data_available_for_loan_note_checks(const struct screened_loan *s)
 {
     unsigned basis = s->claim.notes_n > 0 ? BASIS_BALANCES : 0;
     for (size_t i = 0; i < s->claim.calculation.notes_n; i++) {
@@ -17,11 +17,11 @@ static unsigned loan_note_screening_inputs_bitmask(const struct screened_loan *s
     return basis;
 }
 
-static unsigned available_screening_inputs_bitmask(const struct screened_loan *s)
+static unsigned data_available_for_screening_rules(const struct screened_loan *s)
 {
     const struct voucher_record *contract = loan_first_contract(&s->facts);
     const json_t *clauses = json_object_get(json_object_get(s->suit, "contract"), "clauses");
-    unsigned      basis = BASIS_SUIT | loan_note_screening_inputs_bitmask(s);
+    unsigned      basis = BASIS_SUIT | data_available_for_loan_note_checks(s);
     if (s->facts.rows.unpublished == 0) basis |= BASIS_RECORDS;
     if (bytes_eq(loan_field_value(&s->facts, contract, "signature.result"),
                  bytes_str(pdf_signature_word(PDF_SIGNATURE_VALID))))
@@ -52,7 +52,7 @@ enum gz_err list_passed_and_unchecked_rules(const struct screened_loan *s,
     DEFER(json_unref) json_t    *passed = json_array(), *unchecked = json_array();
     size_t                       n;
     const struct screening_rule *groups = screening_get_all_rules(&n);
-    const unsigned basis = extent == SCREENED_WHOLE ? available_screening_inputs_bitmask(s) : 0;
+    const unsigned basis = extent == SCREENED_WHOLE ? data_available_for_screening_rules(s) : 0;
     const bool     may_have_guarantor = s->suit == NULL || suit_has_guarantor(s->suit);
     for (const struct screening_rule *g = groups; g < groups + n; g++) {
         if ((g->is_for_guarantors && !may_have_guarantor) ||

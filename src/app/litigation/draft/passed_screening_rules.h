@@ -3,8 +3,8 @@
 #pragma once
 #include "app/litigation/draft/screen_loan_for_suit.h"
 
-/* How far a loan's screening got. SCREENED_WHOLE: the validation rules have run on a complete suit.
- * SCREENED_IN_PART: they have not, so the inputs of every rule count as missing. */
+/* Whether the checks before suing ran on a complete suit (SCREENED_WHOLE) or stopped early
+ * (SCREENED_IN_PART). In the second case no rule is reported as passed. */
 enum screening_completeness { SCREENED_IN_PART, SCREENED_WHOLE };
 
 /* Lists the screening rules in the fields "passed" and "unchecked" of `to`, each as

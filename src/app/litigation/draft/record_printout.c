@@ -62,9 +62,9 @@ static void add_field_row(struct record_printout_table *x, const struct voucher_
 
 /* Returns true if `correction` is the first correction that fills in a field which the corrected
  * record lacks. */
-static bool correction_adds_field(const struct loan_facts     *f,
-                                  const struct voucher_record *correction,
-                                  const struct voucher_record *corrected)
+static bool is_first_correction_filling_empty_field(const struct loan_facts     *f,
+                                                    const struct voucher_record *correction,
+                                                    const struct voucher_record *corrected)
 {
     if (correction->corrected_name.n == 0 || !bytes_eq(correction->corrects, corrected->id))
         return false;
@@ -81,7 +81,7 @@ static void add_record_rows(struct record_printout_table *x, const struct vouche
     add_table_row(x, BYTES_LIT("存证编号"), r->id, BYTES_LIT("固证"));
     for (size_t i = 0; i < r->fields_n; i++) add_field_row(x, r, r->fields[i].name);
     for (size_t i = 0; i < all->records_n; i++)
-        if (correction_adds_field(x->f, &all->records[i], r))
+        if (is_first_correction_filling_empty_field(x->f, &all->records[i], r))
             add_field_row(x, r, all->records[i].corrected_name);
 }
 

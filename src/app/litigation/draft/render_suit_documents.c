@@ -36,7 +36,7 @@ void parsed_suit_free(struct parsed_suit **s)
     *s = NULL;
 }
 
-const struct suit_facts *suit_facts_of(const struct parsed_suit *s)
+const struct suit_facts *parsed_suit_get_facts(const struct parsed_suit *s)
 {
     return &s->facts;
 }
@@ -119,7 +119,7 @@ enum gz_err suit_for_each_document_content(struct parsed_suit *s, suit_rows_visi
     return for_each_accompanying_letter(s, visit, ctx);
 }
 
-struct pdf_visitor_context {
+struct suit_pdf_rendering_context {
     struct fonts      *fonts;
     suit_paper_visitor visit;
     void              *ctx;
@@ -127,8 +127,8 @@ struct pdf_visitor_context {
 
 static enum gz_err render_pdf_and_call_visitor(void *ctx, const char *name, const struct paper *p)
 {
-    const struct pdf_visitor_context *x = ctx;
-    DEFER(buf_fini) struct buf        pdf = {0};
+    const struct suit_pdf_rendering_context *x = ctx;
+    DEFER(buf_fini) struct buf               pdf = {0};
     TRY(court_document_render_pdf(x->fonts, p, &pdf));
     return x->visit(x->ctx, name, buf_bytes(&pdf));
 }
@@ -136,6 +136,6 @@ static enum gz_err render_pdf_and_call_visitor(void *ctx, const char *name, cons
 enum gz_err suit_for_each_document_pdf(struct parsed_suit *s, struct fonts *fonts,
                                        suit_paper_visitor visit, void *ctx)
 {
-    struct pdf_visitor_context x = {fonts, visit, ctx};
+    struct suit_pdf_rendering_context x = {fonts, visit, ctx};
     return suit_for_each_document_content(s, render_pdf_and_call_visitor, &x);
 }

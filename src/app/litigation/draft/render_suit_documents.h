@@ -14,7 +14,7 @@ struct parsed_suit;
 enum gz_err              suit_parse(struct bytes json, struct parsed_suit **out);
 /* Wipes and frees the suit. Use with DEFER. */
 void                     parsed_suit_free(struct parsed_suit **s);
-const struct suit_facts *suit_facts_of(const struct parsed_suit *s);
+const struct suit_facts *parsed_suit_get_facts(const struct parsed_suit *s);
 /* Returns the suit's validation errors. The rules run on the first call only. */
 enum gz_err              suit_validation_errors(struct parsed_suit                   *s,
                                                 const struct suit_document_problems **out);

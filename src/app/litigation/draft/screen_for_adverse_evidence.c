@@ -58,7 +58,7 @@ static enum gz_err screen_failed_identity_checks(const struct loan_facts *f, con
 {
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
-        if (!identity_check_is_first_of_its_person(&f->rows, r)) continue;
+        if (!identity_check_is_persons_first(&f->rows, r)) continue;
         const struct bytes           number = loan_field_value(f, r, "subject.id_number");
         const struct voucher_record *failed = identity_checks_summarise(&f->rows, number).failed;
         if (failed == NULL || !person_is_relevant_to_suit(f, suit, number)) continue;

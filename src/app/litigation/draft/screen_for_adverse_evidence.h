@@ -16,9 +16,10 @@ bool records_report_same_notice(const struct loan_facts *f, const struct voucher
 bool is_relevant_undelivered_notice(const struct loan_facts *f, const struct loan_claim *claim,
                                     const struct voucher_record *r);
 
-/* Adds a screening result that stops the suit for a failed identity check that no later check has
- * cleared, and for a notice that the suit relies on although a later report says that it did not
- * arrive. Adds a warning for signers whose identity was not checked at signing. */
+/* Checks the loan for records that harm the bank's case:
+ * - A failed identity check blocks the suit, unless a later check has passed.
+ * - A notice that the suit relies on blocks it if it was later reported as undelivered.
+ * - A signer whose identity was not checked causes a warning. */
 enum gz_err screen_adverse_records(const struct loan_facts *f, const struct loan_claim *claim,
                                    const json_t *suit, struct screening_results *out);
 /* The JSON field, stored with a draft's calculation, that marks the draft as screened for adverse

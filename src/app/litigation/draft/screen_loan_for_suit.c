@@ -59,9 +59,9 @@ static enum gz_err screen_repayment_plan(struct screened_loan *s, const char *su
     return screening_results_add(&s->findings, SCREENING_SCREEN_SETTLEMENT, NULL);
 }
 
-/* Looks for earlier suits on the loan. One that has ended is named in the complaint. One that is
- * known only from imported court records, or was filed on paper and is still pending, blocks the
- * draft. */
+/* Checks for earlier suits on the loan. An earlier suit that has ended is named in the complaint.
+ * Drafting is blocked if one is pending on paper, or if it is known only from imported court
+ * records. */
 static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
 {
     static const char *const     filed[] = {"case.complaint", "court.receipt", "court.decision"};
@@ -179,9 +179,9 @@ static enum gz_err calculate_claim_for_screening(const struct litigation_context
                : e;
 }
 
-static enum gz_err screen_earlier_suits_and_expiry(const struct litigation_context     *l,
-                                                   const struct loan_screening_request *request,
-                                                   struct screened_loan                *s)
+static enum gz_err screen_earlier_suits_and_time_limits(
+    const struct litigation_context *l, const struct loan_screening_request *request,
+    struct screened_loan *s)
 {
     TRY(loan_history_build_for_claim(l, request->loaded_suit, &s->facts, &s->claim, &s->history));
     TRY(screen_earlier_suits(s, l->db));
@@ -215,7 +215,7 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
     }
     TRY(loan_screening_results_add(&s.claim, s.suit, &s.findings));
     if (s.suit != NULL) {
-        TRY(screen_earlier_suits_and_expiry(l, asked, &s));
+        TRY(screen_earlier_suits_and_time_limits(l, asked, &s));
         TRY(screen_contract_signatures(&s.facts, &s.claim, &s.findings));
         TRY(screen_adverse_records(&s.facts, &s.claim, s.suit, &s.findings));
         TRY(find_conflicts_with_robot_data(&s.facts, s.suit, collected, &s.findings));

@@ -114,7 +114,7 @@ struct file_numbers_of_record {
     unsigned min_number, n, numbers[CATALOG_FIELDS_MAX];
 };
 
-static enum gz_err collect_file_number(void *ctx, const struct record_file *file)
+static enum gz_err add_file_number_to_list(void *ctx, const struct record_file *file)
 {
     struct file_numbers_of_record *files = ctx;
     if (file->n < files->min_number) return GZ_OK;
@@ -146,7 +146,7 @@ static enum gz_err add_record_files_as_annexes(struct evidence_selection_context
     DEFER(record_fini) struct record whole = {0};
     struct file_numbers_of_record    files = {.min_number = first_file_number};
     TRY(record_get(x->l->db, r->id, &whole));
-    TRY(record_list_files(x->l->db, whole.id, collect_file_number, &files));
+    TRY(record_list_files(x->l->db, whole.id, add_file_number_to_list, &files));
     for (size_t i = 0; i < files.n; i++) {
         item_template.subject = label_of_file(x, r, files.numbers[i]);
         TRY(add_record_file_to_evidence(x, item_template, r, files.numbers[i]));
@@ -175,10 +175,10 @@ static enum gz_err add_record_to_evidence(struct evidence_selection_context *x, 
 
 /* Starts a new exhibit (a PDF generated as evidence) that cites these records. The caller renders
  * the PDF. */
-static enum gz_err add_empty_exhibit_citing_records(struct evidence_selection_context  *x,
-                                                    const char                         *title,
-                                                    const struct voucher_record *const *records,
-                                                    size_t n, struct generated_exhibit **out)
+static enum gz_err start_exhibit_citing_records(struct evidence_selection_context  *x,
+                                                const char                         *title,
+                                                const struct voucher_record *const *records,
+                                                size_t n, struct generated_exhibit **out)
 {
     if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
     struct buf *text = &x->out->exhibit_citations[x->out->exhibits_n];
@@ -208,7 +208,7 @@ static enum gz_err add_record_printout_to_evidence(struct evidence_selection_con
 {
     struct generated_exhibit *e;
     if (n == 0) return GZ_OK;
-    TRY(add_empty_exhibit_citing_records(x, title, records, n, &e));
+    TRY(start_exhibit_citing_records(x, title, records, n, &e));
     if (x->l->fonts != NULL)
         TRY(record_printout_pdf(x->f, title, records, n, x->l->fonts, &e->pdf));
     item_template.source_system = loan_field_value(x->f, records[0], "source_system");
@@ -217,7 +217,7 @@ static enum gz_err add_record_printout_to_evidence(struct evidence_selection_con
 }
 
 /* Starts a new exhibit that cites all records of `kinds`, a NULL-terminated list. */
-static enum gz_err add_empty_exhibit_citing_record_kinds(struct evidence_selection_context *x,
+static enum gz_err start_exhibit_citing_records_of_kinds(struct evidence_selection_context *x,
                                                          const char                        *title,
                                                          const char *const                 *kinds,
                                                          struct generated_exhibit         **out)
@@ -228,14 +228,14 @@ static enum gz_err add_empty_exhibit_citing_record_kinds(struct evidence_selecti
     if (rows == NULL) return GZ_MEMORY;
     for (; *kinds != NULL; kinds++)
         n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
-    return add_empty_exhibit_citing_records(x, title, rows, n, out);
+    return start_exhibit_citing_records(x, title, rows, n, out);
 }
 
-/* Prepares a record for a printed statement by assigning the record to the loan note for which the
- * claim counted it. Hides contracts and drawdowns that the claim does not use, and labels a
- * duplicate repayment as not counted. */
-static void assign_record_to_loan_note(const struct loan_calc_result *a, const struct loan_entry *e,
-                                       struct voucher_record *r)
+/* Prepares a record for a printed loan statement, to match the claim's calculation: puts it under
+ * the same loan note, hides an unused contract or drawdown, and labels a duplicate repayment as not
+ * counted. */
+static void prepare_record_for_loan_statement(const struct loan_calc_result *a,
+                                              const struct loan_entry *e, struct voucher_record *r)
 {
     const bool is_head = e->kind == LOAN_KIND_CONTRACT || e->kind == LOAN_KIND_DRAWDOWN;
     if (e->kind >= LOAN_KIND_CORRECTION) return;
@@ -255,7 +255,7 @@ static enum gz_err render_loan_statement(struct evidence_selection_context *x,
     if (rows == NULL) return GZ_MEMORY;
     memcpy(rows, v.records, v.records_n * sizeof *rows);
     for (size_t i = 0; i < a->entries_n; i++)
-        assign_record_to_loan_note(a, &a->entries[i], &rows[i]);
+        prepare_record_for_loan_statement(a, &a->entries[i], &rows[i]);
     v.records = rows;
     v.form = form;
     v.matter = bytes_str(x->f->matter);
@@ -280,7 +280,7 @@ static enum gz_err add_loan_statement_to_evidence(struct evidence_selection_cont
         form == VOUCHER_NOTE ? NULL : loan_newest_record_of_kind(x->f, table, 0);
     struct generated_exhibit *e;
     if (drawdown == NULL) return GZ_OK;
-    TRY(add_empty_exhibit_citing_record_kinds(x, title, kinds, &e));
+    TRY(start_exhibit_citing_records_of_kinds(x, title, kinds, &e));
     if (x->l->fonts != NULL) TRY(render_loan_statement(x, form, &e->pdf));
     return add_exhibit_to_evidence(
         x, kind, (struct bytes){NULL, 0},
@@ -344,9 +344,9 @@ static enum gz_err add_sole_trader_ids_to_evidence(struct evidence_selection_con
     return GZ_OK;
 }
 
-/* Adds to the evidence the identity check that a person passed at signing: the borrower's as a main
- * item, anybody else's as an annex. If any of the person's checks failed, a further annex shows all
- * of that person's checks. */
+/* Adds to the evidence the identity check that a person passed at signing. The borrower's check is
+ * a main item, and anybody else's an annex. If the person also failed a check, a further annex
+ * shows all his checks. */
 static enum gz_err add_signer_identity_check_to_evidence(struct evidence_selection_context *x,
                                                          const struct voucher_record *first_check)
 {
@@ -376,16 +376,16 @@ static enum gz_err add_identity_checks_to_evidence(struct evidence_selection_con
 {
     const struct voucher *all = &x->f->rows;
     for (size_t i = 0; i < all->records_n; i++)
-        if (identity_check_is_first_of_its_person(all, &all->records[i]))
+        if (identity_check_is_persons_first(all, &all->records[i]))
             TRY(add_signer_identity_check_to_evidence(x, &all->records[i]));
     return GZ_OK;
 }
 
 static enum gz_err add_consents_to_evidence(struct evidence_selection_context *x)
 {
-    DEFER(consent_bundle_fini) struct consent_bundle b = {0};
-    struct generated_exhibit                        *e;
-    TRY(consent_bundle_find(x->f, x->suit, &b));
+    DEFER(consent_bundle_fini) struct customer_consent_bundle b = {0};
+    struct generated_exhibit                                 *e;
+    TRY(consent_bundle_select_records(x->f, x->suit, &b));
     if (b.n == 0) return GZ_OK;
     struct suit_evidence_item link = {.kind = "other",
                                       .annex_kind = b.has_withdrawal ? "withdrawn" : "consent",
@@ -393,7 +393,7 @@ static enum gz_err add_consents_to_evidence(struct evidence_selection_context *x
                                       .source_system =
                                           loan_field_value(x->f, b.records[0], "source_system")};
     if (is_evidence_excluded_by_staff(x, &link)) return GZ_OK;
-    TRY(add_empty_exhibit_citing_records(x, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
+    TRY(start_exhibit_citing_records(x, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
     if (x->l->fonts != NULL) TRY(consent_bundle_write_pdf(x->l, x->f, &b, &e->pdf));
     x->out->doubtful_consents_n = b.doubtful_n;
     link.exhibit = e;
@@ -494,8 +494,8 @@ static enum gz_err add_guarantor_notices_to_evidence(struct evidence_selection_c
     return GZ_OK;
 }
 
-static bool is_first_sued_note_of_acceleration_notice(const struct loan_calc_result *a,
-                                                      const struct loan_note        *n)
+static bool is_first_note_accelerated_by_its_notice(const struct loan_calc_result *a,
+                                                    const struct loan_note        *n)
 {
     for (const struct loan_note *before = a->notes; before < n; before++)
         if (before->is_sued && before->acceleration == n->acceleration) return false;
@@ -512,7 +512,7 @@ static enum gz_err add_delivered_notices_to_evidence(struct evidence_selection_c
         TRY(add_notice_to_evidence(x, "reminder", "催收记录",
                                    loan_claim_source_record_of_entry(x->claim, reminder)));
     for (size_t i = 0; i < a->notes_n; i++)
-        if (is_first_sued_note_of_acceleration_notice(a, &a->notes[i]))
+        if (is_first_note_accelerated_by_its_notice(a, &a->notes[i]))
             TRY(add_notice_to_evidence(
                 x, "acceleration", "提前到期通知记录",
                 loan_claim_source_record_of_entry(x->claim, a->notes[i].acceleration)));
@@ -585,8 +585,8 @@ static enum gz_err add_interest_calculation_to_evidence(struct evidence_selectio
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
-    TRY(add_empty_exhibit_citing_record_kinds(x, CALCULATION_TITLE, kinds, &e));
-    TRY(loan_claim_list_default_interest_terms_used(x->claim, &e->interest_terms));
+    TRY(start_exhibit_citing_records_of_kinds(x, CALCULATION_TITLE, kinds, &e));
+    TRY(loan_claim_list_fallback_interest_terms(x->claim, &e->interest_terms));
     e->pdf = pdf;
     pdf = (struct buf){0};
     return add_exhibit_to_evidence(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
@@ -637,8 +637,8 @@ enum gz_err evidence_select_for_suit(const struct litigation_context *litigation
     return GZ_OK;
 }
 
-enum gz_err evidence_warn_doubtful_consents(const struct suit_evidence_list *l,
-                                            struct screening_results        *findings)
+enum gz_err evidence_warn_of_faulty_consent_files(const struct suit_evidence_list *l,
+                                                  struct screening_results        *findings)
 {
     char               text[TEXT_U64_SIZE];
     const struct bytes fill = bytes_str(text_of_u64(l->doubtful_consents_n, text));
@@ -669,7 +669,7 @@ static enum gz_err replace_file_with_smaller_copy(struct evidence_selection_cont
                                                   unsigned file_number, struct buf *pdf)
 {
     struct generated_exhibit *e;
-    TRY(add_empty_exhibit_citing_records(x, SMALLER_COPY_TITLE, &r, 1, &e));
+    TRY(start_exhibit_citing_records(x, SMALLER_COPY_TITLE, &r, 1, &e));
     e->pdf = *pdf;
     *pdf = (struct buf){0};
     for (struct suit_evidence_item *l = x->out->list; l < x->out->list + x->out->n; l++) {
@@ -743,9 +743,10 @@ static enum gz_err add_cosigning_delay_to_evidence_item(const struct bank       
     return json_put(item, "timing", json_string(recording_delay_short_label(&dates, delay_text)));
 }
 
-static enum gz_err append_verified_evidence(const struct bank *bank, struct db *db,
-                                            const struct loan_facts         *f,
-                                            const struct suit_evidence_item *l, json_t *list)
+static enum gz_err verify_evidence_item_and_add_to_json(const struct bank *bank, struct db *db,
+                                                        const struct loan_facts         *f,
+                                                        const struct suit_evidence_item *l,
+                                                        json_t                          *list)
 {
     const struct bytes         id = l->exhibit != NULL ? bytes_str(l->exhibit->id) : l->id;
     const struct evidence_file file = {id, l->exhibit != NULL ? 1 : l->file_number};
@@ -778,7 +779,7 @@ enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct 
     if (list == NULL) return GZ_MEMORY;
     TRY(loan_facts_read(bank, db, false, bytes_str(matter), &f, &why));
     for (size_t i = 0; i < l->n; i++)
-        TRY(append_verified_evidence(bank, db, &f, &l->list[i], list));
+        TRY(verify_evidence_item_and_add_to_json(bank, db, &f, &l->list[i], list));
     *out = json_incref(list);
     return GZ_OK;
 }

@@ -38,28 +38,28 @@ struct suit_evidence_list {
 /* Frees the selected evidence. Use with DEFER. */
 void suit_evidence_list_free(struct suit_evidence_list **l);
 
-/* Selects the evidence for a suit. `suit` is the suit's JSON so far, with `claim` and `result`. Its
- * field `evidence` has only the items that staff have named (kind, about, id), added (is_added,
- * called, proves) or excluded (is_unused; without an id this means a generated exhibit). Records
- * unfavourable to the bank cannot be excluded. Missing evidence is skipped, and reported when the
- * suit is validated. Exhibits are rendered if fonts are loaded, but are not recorded yet. */
+/* Selects the evidence for a suit from the loan's records. `suit` must already have `claim` and
+ * `result`. Its `evidence` holds only the items that staff have chosen, added (is_added) or
+ * excluded (is_unused).
+ * Records that harm the bank's case cannot be excluded. Missing evidence is reported later, by
+ * validation. Exhibits are rendered if fonts are loaded, but not yet recorded. */
 enum gz_err evidence_select_for_suit(const struct litigation_context *l, const struct loan_facts *f,
                                      const struct loan_claim *claim, const json_t *suit,
                                      struct suit_evidence_list **out);
-/* Replaces each original of more than file_max bytes with a smaller copy
- * (shrink_oversized_evidence_file.h), an exhibit that cites its record. If no copy can be made, the
- * original stays and must be filed at the court's counter. Both cases are reported in *findings. */
+/* Replaces each evidence file of more than file_max bytes with a smaller generated copy. If no copy
+ * can be made, the original stays and must be filed at the court's counter. Both cases are reported
+ * in *findings. */
 enum gz_err evidence_shrink_oversized_files(const struct litigation_context *litigation,
                                             const struct loan_facts *f, uint64_t file_max,
                                             struct suit_evidence_list *l,
                                             struct screening_results  *findings);
 /* Adds a warning to *findings if a file that proves a customer's consent has a broken signature or
  * was left out of the evidence. */
-enum gz_err evidence_warn_doubtful_consents(const struct suit_evidence_list *l,
-                                            struct screening_results        *findings);
-/* Returns the suit's evidence list as a new reference. Each item is verified and has its event date
- * and cosigning date. The generated exhibits must already be recorded, and cosigned by the courts.
- * `matter` is the loan's internal identifier. */
+enum gz_err evidence_warn_of_faulty_consent_files(const struct suit_evidence_list *l,
+                                                  struct screening_results        *findings);
+/* Verifies each item of the suit's evidence, and returns the list as new JSON, with the dates of
+ * each event and of the courts' cosignature. The generated exhibits must already be recorded and
+ * cosigned. `matter` is the loan's internal identifier. */
 enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct db *db,
                                                 const char                      *matter,
                                                 const struct suit_evidence_list *l, json_t **out);

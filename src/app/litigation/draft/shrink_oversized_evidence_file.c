@@ -20,7 +20,7 @@ static void shrunken_original_pages_fini(struct shrunken_original_pages *c)
 
 /* Counts the pages of an original, and fails if a smaller copy could not hold all of them. Counting
  * a TIFF file's pages stops at IMAGE_PAGES_MAX, so reaching that count is an error. */
-static enum gz_err count_pages_within_limit(struct bytes content, struct image_header *h)
+static enum gz_err count_pages_and_check_limit(struct bytes content, struct image_header *h)
 {
     TRY(image_header_read(content, h));
     if (h->format == IMAGE_PDF) TRY(pdf_tool_count_pages(content, &h->pages));
@@ -82,7 +82,7 @@ enum gz_err shrink_original_to_pdf(struct fonts *fonts, const struct oversized_o
     DEFER(buf_fini) struct buf                                         whole = {0};
     struct bytes                                                       pdfs[COUNT_OF(c.pdfs)];
     struct image_header                                                h;
-    TRY(count_pages_within_limit(o->content, &h));
+    TRY(count_pages_and_check_limit(o->content, &h));
     TRY(render_cover_page(fonts, o, h.pages, &c.pdfs[0]));
     size_t size = c.pdfs[0].n;
     for (unsigned i = 0; i < h.pages; i++) {

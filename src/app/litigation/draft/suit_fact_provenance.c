@@ -23,9 +23,9 @@ enum { POINTER_MAX = 128 };
 
 /* --- finding the record that each field of the suit came from --------------------------------- */
 
-static const struct suit_path_and_record_field note_origins[] = {
+static const struct suit_field_source_in_record note_origins[] = {
     {"no", "note_no"}, {"drawn_on", "occurred_at"}, {"amount", "amount"}};
-static const struct suit_path_and_record_field rate_origins[] = {
+static const struct suit_field_source_in_record rate_origins[] = {
     {"annual_rate", "rate"},
     {"penalty_rate", "penalty_rate"},
     {"penalty_surcharge", "penalty_rate"},
@@ -40,8 +40,8 @@ struct suit_field_provenance_builder {
 
 static enum gz_err add_provenance_of_suit_field(const struct suit_field_provenance_builder *x,
                                                 const char *parent_pointer,
-                                                const struct suit_path_and_record_field *o,
-                                                const struct voucher_record             *r)
+                                                const struct suit_field_source_in_record *o,
+                                                const struct voucher_record              *r)
 {
     const struct bytes value = loan_field_value(x->f, r, o->record_field);
     char               pointer[POINTER_MAX];
@@ -59,7 +59,7 @@ static enum gz_err add_provenance_of_suit_field(const struct suit_field_provenan
 
 static enum gz_err add_provenance_of_suit_fields(const struct suit_field_provenance_builder *x,
                                                  const char *parent_pointer,
-                                                 const struct suit_path_and_record_field *list,
+                                                 const struct suit_field_source_in_record *list,
                                                  size_t n, const struct voucher_record *r)
 {
     for (size_t i = 0; i < n; i++)
@@ -222,9 +222,9 @@ static enum gz_err add_event_time_and_lag_to_evidence_item(const struct litigati
     return GZ_OK;
 }
 
-enum gz_err suit_evidence_list_with_times(const struct litigation_context *l,
-                                          const struct loan_facts *f, const json_t *evidence,
-                                          json_t **out)
+enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_context *l,
+                                                     const struct loan_facts         *f,
+                                                     const json_t *evidence, json_t **out)
 {
     DEFER(json_unref) json_t *list = json_deep_copy(evidence);
     JSON_EACH(item, list) {
@@ -336,9 +336,8 @@ static const struct loan_note *find_loan_note(const struct loan_claim *c, struct
 }
 
 /* Returns a JSON row that compares a loan note's principal in the bank's books with the claimed
- * principal. Uses the newest booked balance before the claim's cutoff date, because the claim
- * counts no later repayment. Principal repaid since that balance is added back to the claimed
- * principal. Returns JSON null if there is no such balance. */
+ * one, or JSON null if the books state none. It uses the last balance before the claim's cutoff
+ * date, and allows for principal repaid between the two dates. */
 static json_t *balance_comparison_json(const struct loan_facts *f, const struct loan_claim *c,
                                        const struct loan_note *n, struct date cutoff,
                                        const json_t *claimed)

@@ -10,21 +10,20 @@
 enum gz_err suit_field_source_records_json(const struct loan_facts *f, const json_t *suit,
                                            json_t **out);
 
-/* Returns a new copy of the suit's evidence list. Each item gains these fields, where known:
- * "happened" (event time), "lag_s" (seconds from the event until it was recorded), "is_late" (the
- * lag exceeds its kind's limit), "records" (how many records it prints) and "fixing" (the delay in
- * days and as text; app/verify/report_fixing.h). An exhibit has the time of its last record and the
- * longest lag of its records. */
-enum gz_err suit_evidence_list_with_times(const struct litigation_context *l,
-                                          const struct loan_facts *f, const json_t *evidence,
-                                          json_t **out);
+/* Returns a new copy of the suit's evidence list, in which each item has these fields where known:
+ * - "happened": the event's time; for an exhibit, that of its last record;
+ * - "lag_s": seconds until the event was recorded; for an exhibit, the longest such lag;
+ * - "is_late": the lag exceeds the limit; "fixing": the lag in days and as text;
+ * - "records": how many records the item prints. */
+enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_context *l,
+                                                     const struct loan_facts         *f,
+                                                     const json_t *evidence, json_t **out);
 
 /* Returns the loan's timeline as a new array [{"at","what","tone"}]: contract, drawdowns, the last
  * repayment and notices. "what" is display text, and "tone" is "" or "warn". */
 enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *suit, json_t **out);
-/* Returns a new array [{"note","own","ours","at"}] that compares each loan note's remaining
- * principal in the bank's books ("own") with the calculated one ("ours"). "repaid_since" counts
- * later repayments that state no balance. Notes without a balance before the claim's cutoff are
- * omitted. */
+/* Returns a new array that compares each loan note's remaining principal in the bank's books
+ * ("own") with the calculated one ("ours"). "at" is when the books stated that balance, and
+ * "repaid_since" counts later repayments. Notes without such a balance are omitted. */
 enum gz_err suit_compare_principal_with_bank_books(const struct loan_facts *f, const json_t *suit,
                                                    json_t **out);

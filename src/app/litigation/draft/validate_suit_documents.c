@@ -16,8 +16,8 @@ static bool is_error_about_evidence(const struct suit_document_problem *d)
 
 /* Whether screening the loan's records has already reported the same problem (not yet due, or
  * bankruptcy). */
-static bool is_error_already_reported(const struct suit_document_problem *d,
-                                      const struct screening_results     *f)
+static bool was_problem_reported_by_loan_checks(const struct suit_document_problem *d,
+                                                const struct screening_results     *f)
 {
     return (d->rule == SCREENING_PAPER_NOT_DUE &&
             screening_results_find(f, SCREENING_LOAN_NOT_DUE)) ||
@@ -35,7 +35,8 @@ static enum gz_err validate_documents_of_suit_json(struct bytes text, bool skip_
     TRY(suit_validation_errors(suit, &defects));
     for (const struct suit_document_problem *d = defects->first; d != NULL; d = d->next) {
         if ((skip_evidence_rules && is_error_about_evidence(d)) ||
-            is_error_already_reported(d, f) || rule_is_superseded_by_deadline_check(d->rule))
+            was_problem_reported_by_loan_checks(d, f) ||
+            rule_is_superseded_by_deadline_check(d->rule))
             continue;
         TRY(screening_results_add_with_reason(f, d->rule, d->message, NULL));
         struct screening_result *one = screening_results_last_added(f);

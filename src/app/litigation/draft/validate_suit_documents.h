@@ -1,5 +1,5 @@
-/* Runs the document rules (litigation/suit_document_problems.h) on a suit. The rules on time limits
- * are left to screen_suit_for_expired_rights.h. */
+/* Checks that a suit's documents are complete and consistent. Limitation and guarantee periods are
+ * checked separately, from the loan's history. */
 #pragma once
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/screening_results.h"

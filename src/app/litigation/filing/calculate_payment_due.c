@@ -55,8 +55,8 @@ static struct payment_due next_instalment_due(const struct payer_liability      
                                 date_of_days(terms->next_instalment.day)};
 }
 
-/* Returns what a person must pay under a mediated settlement (调解书), and by when. After a
- * default, the settlement's later instalments may keep their due dates. */
+/* Returns what a person must pay under a mediated settlement (调解书), and by when. A missed
+ * instalment does not always make the later ones due at once. */
 static struct payment_due payment_due_under_mediation(const struct facts_for_payment_due *c,
                                                       struct payment_due full_payment,
                                                       struct date        today)

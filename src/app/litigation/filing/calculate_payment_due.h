@@ -72,8 +72,8 @@ struct facts_for_payment_due {
          mediation_terms; /* the state of a mediated settlement's instalments */
     bool has_no_assets;   /* an enforcement has ended without finding assets */
 };
-/* Returns what a person must pay, and by when, under a settlement plan, a suit or a decision.
- * PAY_NOTHING with GROUND_CONTRACT means that none of the three applies. */
+/* Returns what a person must pay, and by when, under a settlement plan, a pending suit or a court's
+ * decision. If none of these exists, the result is PAY_NOTHING with GROUND_CONTRACT. */
 struct payment_due payment_due_under_plan_or_suit(const struct payer_liability       *payer,
                                                   const struct facts_for_payment_due *c);
 /* Returns the deadline for paying under the decision. There is none (year 0) if the decision does

@@ -31,13 +31,14 @@ static bool is_hearing_rescheduled(const struct docket *d, const struct docket_e
 {
     for (const struct docket_entry *later = hearing + 1; later < d->entries + d->n; later++) {
         if (docket_entry_decides_claim(later)) return false;
-        if (later->code == DOCKET_HEARING) return docket_hearing_replaces(later, hearing);
+        if (later->code == DOCKET_HEARING)
+            return docket_hearing_reschedules_earlier(later, hearing);
     }
     return false;
 }
 
-static bool is_step_visible_to_defendant(const struct defendant_case_update_input *f,
-                                         const struct docket_entry                *e)
+static bool is_step_visible_to_defendant(const struct inputs_for_updates_shown_to_defendant *f,
+                                         const struct docket_entry                          *e)
 {
     if (e->is_interlocutory) return false;
     if (e->code == DOCKET_HEARING) return !is_hearing_rescheduled(f->docket, e);
@@ -50,9 +51,9 @@ static bool is_step_visible_to_defendant(const struct defendant_case_update_inpu
                                         DOCKET_BIT(ENFORCEMENT_ENDED));
 }
 
-static bool is_decision_served_on_defendant(const struct defendant_case_update_input *f,
-                                            const struct defendant_case_status       *status,
-                                            const struct docket_entry                *decision)
+static bool is_decision_served_on_defendant(const struct inputs_for_updates_shown_to_defendant *f,
+                                            const struct defendant_case_status *status,
+                                            const struct docket_entry          *decision)
 {
     if (!docket_entry_is_remand(decision)) return status->may_see_decision;
     DOCKET_EACH(e, f->docket)
@@ -65,8 +66,9 @@ static bool is_decision_served_on_defendant(const struct defendant_case_update_i
 /* Lists the procedural steps that the defendant is shown. The steps' texts are hidden, because they
  * could reveal the outcome. Only the decision's own text is shown, once the decision was served on
  * the defendant. */
-static json_t *docket_steps_for_defendant_json(const struct defendant_case_update_input *f,
-                                               const struct defendant_case_status       *status)
+static json_t *docket_steps_for_defendant_json(
+    const struct inputs_for_updates_shown_to_defendant *f,
+    const struct defendant_case_status                 *status)
 {
     json_t *list = json_array();
     char    hour[TIME_TEXT_SIZE];
@@ -86,8 +88,8 @@ static json_t *docket_steps_for_defendant_json(const struct defendant_case_updat
 
 /* Returns who appealed, as seen by the defendant: "me", "bank" or "other". Returns NULL if the
  * docket entry does not say. */
-static const char *appellant_of(const struct defendant_case_update_input *f,
-                                const struct docket_entry                *e)
+static const char *appellant_as_seen_by_defendant(
+    const struct inputs_for_updates_shown_to_defendant *f, const struct docket_entry *e)
 {
     const struct party_as_filed *p = suit_as_filed_party_of_docket_entry(f->suit_on_file, e);
     if (e->actor == BY_FILER) return "bank";
@@ -95,14 +97,17 @@ static const char *appellant_of(const struct defendant_case_update_input *f,
     return p == NULL ? NULL : p->role == ON_FILE_DEFENDANT ? "other" : "bank";
 }
 
-static json_t *appellants_of(const struct defendant_case_update_input *f)
+static json_t *appellants_of_newest_judgment_json(
+    const struct inputs_for_updates_shown_to_defendant *f)
 {
     DEFER(json_unref) json_t *seen = json_object();
     json_t                   *list = json_array(), *entry;
     const char               *who;
     DOCKET_EACH(e, f->docket) {
         if (docket_entry_decides_claim(e)) json_object_clear(seen);
-        who = e->code == DOCKET_APPEAL && !e->is_interlocutory ? appellant_of(f, e) : NULL;
+        who = e->code == DOCKET_APPEAL && !e->is_interlocutory
+                  ? appellant_as_seen_by_defendant(f, e)
+                  : NULL;
         if (who != NULL) json_object_set_new(seen, who, json_true());
     }
     json_object_foreach(seen, who, entry) json_array_append_new(list, json_string(who));
@@ -117,7 +122,7 @@ static bool motion_has_kind_and_state(const struct bank_motion_at_court *r, cons
     return strcmp(r->kind, kind) == 0 && r->state == state;
 }
 
-static bool has_bank_asked_to_withdraw_suit(const struct defendant_case_update_input *f)
+static bool has_bank_asked_to_withdraw_suit(const struct inputs_for_updates_shown_to_defendant *f)
 {
     POOL_EACH(request, f->requests)
         if (motion_has_kind_and_state(request, "withdrawal", COURT_RECEIVED)) return true;
@@ -145,7 +150,8 @@ static json_t *amended_claim_amounts(const json_t *elements)
 /* Lists the amendments, and updates *total with each granted one. An amendment that leaves the sum
  * unchanged is hidden: it only corrects details such as an address, which may be another
  * defendant's. */
-static json_t *claim_amendments_json(const struct defendant_case_update_input *f, json_t **total)
+static json_t *claim_amendments_json(const struct inputs_for_updates_shown_to_defendant *f,
+                                     json_t                                            **total)
 {
     json_t *list = json_array();
     POOL_EACH(request, f->requests) {
@@ -170,7 +176,8 @@ static json_t *claim_amendments_json(const struct defendant_case_update_input *f
 /* --- listing the defendant's frozen assets ---------------------------------------------------- */
 
 /* Returns the bank's description of the asset with this number, or "" if it is unknown. */
-static const char *asset_name_of(const struct defendant_case_update_input *f, const char *number)
+static const char *asset_description_by_number(
+    const struct inputs_for_updates_shown_to_defendant *f, const char *number)
 {
     const long    wanted = strtol(number, NULL, 10);
     const json_t *own = json_path_get(f->suit, "preserve/property");
@@ -187,10 +194,10 @@ static const char *asset_name_of(const struct defendant_case_update_input *f, co
 /* Returns true if the frozen asset belongs to this defendant. The docket names no owner, so in a
  * suit with several defendants the asset's description must name this defendant and no other.
  * Showing another defendant's asset would disclose private data and warn of further freezes. */
-static bool is_defendants_asset(const struct defendant_case_update_input *f,
-                                const struct docket_entry                *entry)
+static bool is_defendants_asset(const struct inputs_for_updates_shown_to_defendant *f,
+                                const struct docket_entry                          *entry)
 {
-    const char                             *asset = asset_name_of(f, entry->asset_number);
+    const char *asset = asset_description_by_number(f, entry->asset_number);
     const struct participant_list_as_filed *participant_list =
         suit_as_filed_participants_at(f->suit_on_file, entry);
     bool is_named = false, is_alone = true;
@@ -222,7 +229,7 @@ static void add_frozen_asset(const struct docket_entry *e, json_t *assets)
                                   "until", json_of_date_or_null(e->until), "released_on"));
 }
 
-static json_t *frozen_assets_of(const struct defendant_case_update_input *f)
+static json_t *defendants_frozen_assets_json(const struct inputs_for_updates_shown_to_defendant *f)
 {
     DEFER(json_unref) json_t *assets = json_object();
     json_t                   *list = json_array(), *asset;
@@ -237,16 +244,16 @@ static json_t *frozen_assets_of(const struct defendant_case_update_input *f)
     return list;
 }
 
-enum gz_err case_updates_for_defendant_json(const struct defendant_case_update_input *f,
-                                            const struct defendant_case_status       *party_status,
-                                            json_t                                  **out)
+enum gz_err case_updates_for_defendant_json(const struct inputs_for_updates_shown_to_defendant *f,
+                                            const struct defendant_case_status *party_status,
+                                            json_t                            **out)
 {
     json_t *total = json_path_get(f->suit, "result/total");
     json_t *amendments = claim_amendments_json(f, &total);
-    *out =
-        json_pack("{s:o, s:o, s:O, s:o, s:b, s:o}", "steps",
-                  docket_steps_for_defendant_json(f, party_status), "appealed_by", appellants_of(f),
-                  "total", total, "amendments", amendments, "is_withdrawal_asked",
-                  has_bank_asked_to_withdraw_suit(f), "preserved", frozen_assets_of(f));
+    *out = json_pack("{s:o, s:o, s:O, s:o, s:b, s:o}", "steps",
+                     docket_steps_for_defendant_json(f, party_status), "appealed_by",
+                     appellants_of_newest_judgment_json(f), "total", total, "amendments",
+                     amendments, "is_withdrawal_asked", has_bank_asked_to_withdraw_suit(f),
+                     "preserved", defendants_frozen_assets_json(f));
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }

@@ -30,7 +30,7 @@ struct bank_motions_at_court {
 
 /* The inputs for building the updates about a suit that a defendant is shown. All pointers are
  * borrowed. */
-struct defendant_case_update_input {
+struct inputs_for_updates_shown_to_defendant {
     const json_t                *suit; /* the suit's JSON */
     const struct suit_as_filed  *suit_on_file;
     struct bank_motions_at_court requests;
@@ -44,6 +44,6 @@ bool filing_kind_affects_defendant_updates(const char *kind);
 
 /* Builds the JSON of the updates that one defendant is shown: the court's steps, appeals,
  * amendments and frozen assets. *out is a new reference. */
-enum gz_err case_updates_for_defendant_json(const struct defendant_case_update_input *f,
-                                            const struct defendant_case_status       *party_status,
-                                            json_t                                  **out);
+enum gz_err case_updates_for_defendant_json(const struct inputs_for_updates_shown_to_defendant *f,
+                                            const struct defendant_case_status *party_status,
+                                            json_t                            **out);

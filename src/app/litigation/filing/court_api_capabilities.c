@@ -6,10 +6,10 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Returns true if the court's server can read date-only fields although its filing rules do not
- * list any capabilities. One release of that server behaves so. It is recognised by features that
- * older releases lack: the filing kind `settlement`, or any of three fields in the rules. */
-static bool rules_imply_date_only_field_support(const json_t *rules)
+/* Detects the one release of the court's server that supports date-only fields but does not
+ * announce it. That release is recognised by other things in its filing rules that older releases
+ * lack, such as the filing kind `settlement`. */
+static bool court_rules_suggest_date_only_support(const json_t *rules)
 {
     static const char *const members[] = {"party_page", "verify_page", "member_names"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
@@ -24,7 +24,7 @@ struct court_capabilities court_api_capabilities_decode(const json_t *rules)
     JSON_EACH(name, names)
         if (json_is_string(name))
             court_capabilities_add_named(&set, bytes_str(json_string_value(name)));
-    if (names == NULL && rules_imply_date_only_field_support(rules))
+    if (names == NULL && court_rules_suggest_date_only_support(rules))
         court_capabilities_add(&set, COURT_CAN_READ_DAY_FIELDS);
     return set;
 }
@@ -68,7 +68,7 @@ bool alarm_on_missing_court_capabilities(struct court_capabilities known)
     size_t      n = 0;
     for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
         if (lacks_capability_needing_warning(known, c)) lacking[n++] = court_capability_api_name(c);
-    alarm_raise_for_subjects_and_clear_others(ALARM_COURT_OUTDATED, lacking, n);
+    alarm_raise_only_for_subjects(ALARM_COURT_OUTDATED, lacking, n);
     return n > 0;
 }
 

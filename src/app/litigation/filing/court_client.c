@@ -156,7 +156,8 @@ struct filing_event filing_event_of_court_answer(const struct court_answer *a)
     }
 }
 
-/* Tells a gateway's "too large" response from the court's own, which always has an error code. */
+/* Whether a gateway, and not the court, has rejected the request as too large. The court's own 413
+ * response always has an error code. */
 bool court_gateway_rejects_size(const struct court_answer *a)
 {
     return a->status == 413 && a->error_code[0] == 0;

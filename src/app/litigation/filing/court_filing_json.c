@@ -42,7 +42,8 @@ static struct bytes complaint_row_text(const struct paper *complaint, struct byt
     return (struct bytes){0};
 }
 
-json_t *filing_form_field_value(const struct paper *complaint, const struct court_document_row *row)
+json_t *filing_json_value_for_template_row(const struct paper              *complaint,
+                                           const struct court_document_row *row)
 {
     const struct bytes kind = row->cells[1];
     struct bytes       text = row->cells[2];
@@ -74,7 +75,7 @@ static json_t *get_or_create_child(json_t *object, const char *name, json_t *(*m
 /* Sets a field in `owner`'s JSON object "elements", which holds the standardised facts of a case.
  * The suffix ".1", as in "drawdown_date.1", is dropped, because the courts' API does not number the
  * first item. */
-static enum gz_err set_filing_elements_json_field(json_t *owner, char *name, json_t *value)
+static enum gz_err set_case_fact_in_filing_json(json_t *owner, char *name, json_t *value)
 {
     char *dot = strrchr(name, '.');
     if (dot != NULL && strcmp(dot, ".1") == 0) *dot = 0;
@@ -82,11 +83,11 @@ static enum gz_err set_filing_elements_json_field(json_t *owner, char *name, jso
 }
 
 /* A filing's participants in order, and indexed by keys such as "defendant.2". */
-struct filing_participant_index {
+struct filing_participants_by_key {
     json_t *list, *by_key;
 };
 
-static json_t *get_or_create_participant(struct filing_participant_index *p, const char *key,
+static json_t *get_or_create_participant(struct filing_participants_by_key *p, const char *key,
                                          const char *role)
 {
     json_t *one = json_object_get(p->by_key, key);
@@ -101,7 +102,7 @@ static json_t *get_or_create_participant(struct filing_participant_index *p, con
 /* Sets a participant's field, such as "defendant.2.name", in the filing's JSON. Type, name,
  * identity number, address and phone are set directly; any other field goes into the participant's
  * nested object "elements". */
-static enum gz_err set_participant_field(struct filing_participant_index *p, char *role,
+static enum gz_err set_participant_field(struct filing_participants_by_key *p, char *role,
                                          char *number_and_field, json_t *value)
 {
     static const char *const members[] = {"type", "name", "id_number", "address", "phone"};
@@ -113,10 +114,10 @@ static enum gz_err set_participant_field(struct filing_participant_index *p, cha
     json_t *one = get_or_create_participant(p, key, role);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return json_put(one, member, value);
-    return set_filing_elements_json_field(one, member, value);
+    return set_case_fact_in_filing_json(one, member, value);
 }
 
-static enum gz_err set_filing_field(json_t *filing, struct filing_participant_index *p,
+static enum gz_err set_filing_field(json_t *filing, struct filing_participants_by_key *p,
                                     struct bytes key, json_t *value)
 {
     char name[128];
@@ -126,7 +127,7 @@ static enum gz_err set_filing_field(json_t *filing, struct filing_participant_in
     char *rest = strchr(name, '.');
     if (rest == NULL) return json_put(filing, name, value);
     *rest++ = 0;
-    if (strcmp(name, "elements") == 0) return set_filing_elements_json_field(filing, rest, value);
+    if (strcmp(name, "elements") == 0) return set_case_fact_in_filing_json(filing, rest, value);
     if (strcmp(name, "subject") != 0) return set_participant_field(p, name, rest, value);
     json_t *list = get_or_create_child(filing, "subject", json_array);
     return json_append(list, value);
@@ -134,12 +135,12 @@ static enum gz_err set_filing_field(json_t *filing, struct filing_participant_in
 
 enum gz_err filing_add_suit_fields(struct parsed_suit *s, json_t *filing)
 {
-    struct paper                    complaint, rows;
-    struct filing_participant_index p = {.by_key = json_object()};
-    enum gz_err                     e = suit_build_document_content(s, PAPER_COMPLAINT, &complaint);
+    struct paper                      complaint, rows;
+    struct filing_participants_by_key p = {.by_key = json_object()};
+    enum gz_err e = suit_build_document_content(s, PAPER_COMPLAINT, &complaint);
     if (e == GZ_OK) e = suit_build_document_content(s, PAPER_FILING, &rows);
     for (size_t i = 0; e == GZ_OK && i < rows.rows_n; i++) {
-        json_t *value = filing_form_field_value(&complaint, &rows.rows[i]);
+        json_t *value = filing_json_value_for_template_row(&complaint, &rows.rows[i]);
         if (bytes_starts(rows.rows[i].cells[0], BYTES_LIT("plaintiff")))
             p.list = get_or_create_child(filing, "participants", json_array);
         if (value != NULL) e = set_filing_field(filing, &p, rows.rows[i].cells[0], value);

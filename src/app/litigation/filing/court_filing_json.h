@@ -12,10 +12,11 @@ enum { FILING_LINE_MAX = 256 * 1024 };
 /* Adds the suit's cause, amount, subject, participants and elements (standard facts) to the
  * filing's JSON. GZ_MALFORMED: the suit is too incomplete to generate its documents. */
 enum gz_err filing_add_suit_fields(struct parsed_suit *s, json_t *filing);
-/* Returns the value of a row of data/forms/filing.txt or site.txt, formatted for the row's type. A
- * new reference, or NULL if the value is unknown or empty. */
-json_t     *filing_form_field_value(const struct paper              *complaint,
-                                    const struct court_document_row *row);
+/* Returns the JSON value to send to the court for one row of a filing template
+ * (data/forms/filing.txt or site.txt). Dates and amounts are converted to plain form. A new
+ * reference, or NULL if the value is unknown or empty. */
+json_t     *filing_json_value_for_template_row(const struct paper              *complaint,
+                                               const struct court_document_row *row);
 /* Returns the parts of `filing` that a court lacks if it has `already_sent`: new documents and
  * evidence, and other fields that have changed. The caller owns the result, which omits the fields
  * "reference" and "kind". */

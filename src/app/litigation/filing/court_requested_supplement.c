@@ -153,7 +153,7 @@ static enum supplement_answer_status classify_answer_to_request(
                : ANSWER_NEW;
 }
 
-json_t *supplement_answer_per_court_request_json(const struct supplement_build_input *a)
+json_t *describe_how_supplement_meets_requests(const struct supplement_build_input *a)
 {
     const json_t *reasons = a->status->supplement.reasons;
     json_t       *list = json_array();

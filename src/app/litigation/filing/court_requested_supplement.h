@@ -22,4 +22,4 @@ json_t *supplement_build_fields_json(const struct supplement_build_input *a);
 /* Returns a new JSON array that tells staff how the supplement answers each of the court's
  * requests, or NULL if memory runs out. Each item has the request's "code" and text ("asked"), an
  * "answer" ("new", "same", "none" or "unknown"), and a description of that answer ("says"). */
-json_t *supplement_answer_per_court_request_json(const struct supplement_build_input *a);
+json_t *describe_how_supplement_meets_requests(const struct supplement_build_input *a);

@@ -44,9 +44,9 @@ static bool is_claim_pending(const struct defendant_case_status *status)
     return !status->is_decided && status->stage != PARTY_CONCLUDED;
 }
 
-static enum gz_err add_contract_debt_to_json(const struct litigation_context              *l,
-                                             const struct borrower_or_guarantor_loan_view *view,
-                                             json_t                                       *debt)
+static enum gz_err add_contract_debt_to_json(const struct litigation_context     *l,
+                                             const struct loan_as_seen_by_debtor *view,
+                                             json_t                              *debt)
 {
     const struct loan_facts                      *f = view->facts;
     const struct suit_served_on_defendant        *s = view->served;
@@ -83,8 +83,8 @@ static enum gz_err add_contract_debt_to_json(const struct litigation_context    
 /* --- calculating what a defendant owes under the judgment ------------------------------------- */
 
 /* Returns the defendant's heaviest liability under the judgment, or NULL if the judgment does not
- * say. A defendant may have several roles, such as guarantor and mortgagor, and counts as not
- * liable only if the judgment rules on every role. */
+ * say. One defendant may have several roles, such as guarantor and mortgagor. The result is "not
+ * liable" only if the judgment says so for every role. */
 static const struct judgment_debtor *find_defendant_liability(
     const struct defendant_judgment_debt *j)
 {
@@ -168,9 +168,9 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
     return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 
-static enum gz_err add_judgment_debt_to_json(const struct litigation_context              *l,
-                                             const struct borrower_or_guarantor_loan_view *view,
-                                             json_t                                       *debt)
+static enum gz_err add_judgment_debt_to_json(const struct litigation_context     *l,
+                                             const struct loan_as_seen_by_debtor *view,
+                                             json_t                              *debt)
 {
     const struct suit_served_on_defendant                         *s = view->served;
     const struct date                                              today = view->history->day;
@@ -183,7 +183,7 @@ static enum gz_err add_judgment_debt_to_json(const struct litigation_context    
     TRY(loan_debt_on_day(view->history, (struct debt_suit_and_party_filter){.suit = suit.reference},
                          next_calendar_day(today), &next));
     const struct defendant_judgment_debt j = {&now, money_of_fen(next.sums.total),
-                                              party_ids_in_loan_history_of(view, s->reference)};
+                                              history_party_keys_of_person(view, s->reference)};
     TRY(defendant_debt_set_judgment_fields(&j, &s->party_status, debt));
     /* Once the debt is sold, no amount owed is shown, because the bank does not see payments to the
      * buyer. */
@@ -201,9 +201,8 @@ static enum gz_err log_and_ignore_calculation_error(enum gz_err e)
     return GZ_OK;
 }
 
-enum gz_err defendant_debt_calculate_json(const struct litigation_context              *l,
-                                          const struct borrower_or_guarantor_loan_view *loan,
-                                          json_t                                      **out)
+enum gz_err defendant_debt_calculate_json(const struct litigation_context     *l,
+                                          const struct loan_as_seen_by_debtor *loan, json_t **out)
 {
     DEFER(json_unref) json_t *debt = json_pack("{s:[], s:n, s:n}", "payments", "owed", "judged");
     const struct defendant_case_status *at = &loan->served->party_status;

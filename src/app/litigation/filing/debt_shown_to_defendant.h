@@ -16,14 +16,13 @@
 
 /* Calculates the amounts that one defendant is shown. *out receives them as a new JSON reference.
  * The caller must be in no transaction and must not hold the lock on the keys (bank->gate). */
-enum gz_err defendant_debt_calculate_json(const struct litigation_context              *l,
-                                          const struct borrower_or_guarantor_loan_view *loan,
-                                          json_t                                      **out);
+enum gz_err defendant_debt_calculate_json(const struct litigation_context     *l,
+                                          const struct loan_as_seen_by_debtor *loan, json_t **out);
 
 struct defendant_judgment_debt {
     const struct judgment_debt_summary *debt_today;
-    struct money total_tomorrow; /* the total under the judgment as of tomorrow */
-    struct party_ids_in_loan_history keys;
+    struct money                total_tomorrow; /* the total under the judgment as of tomorrow */
+    struct party_keys_of_person keys;
 };
 /* Sets the amounts in the JSON object `debt` from the judgment, leaving out those that this
  * defendant may not know. */

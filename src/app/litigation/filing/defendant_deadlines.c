@@ -11,9 +11,8 @@
 
 #define HIS_KEY "his/"
 
-/* Returns true if the identity number is this defendant's. `defendant_bits` holds positions in the
- * suit's newest participant list, so in older lists the defendant must be found by identity
- * number. */
+/* Returns true if `number` is this defendant's identity number. Bit n of `defendant_bits` is set if
+ * the defendant is number n in the suit's newest participant list. */
 static bool is_defendants_id_number(const struct suit_as_filed *suit, uint64_t defendant_bits,
                                     const char *number)
 {
@@ -24,8 +23,8 @@ static bool is_defendants_id_number(const struct suit_as_filed *suit, uint64_t d
     return false;
 }
 
-static enum gz_err label_defendants_as_viewer_or_other(struct suit_as_filed *suit,
-                                                       uint64_t              defendant_bits)
+static enum gz_err assign_viewer_or_other_keys_to_defendants(struct suit_as_filed *suit,
+                                                             uint64_t              defendant_bits)
 {
     POOL_EACH(participant_list, suit->participant_lists) {
         POOL_EACH(p, *participant_list) {
@@ -88,7 +87,7 @@ enum gz_err defendant_deadlines_calculate(struct suit_as_filed *suit, uint64_t d
 {
     DEFER(loan_history_free) struct loan_history  *history = loan_history_new();
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
-    TRY(label_defendants_as_viewer_or_other(suit, defendant_bits));
+    TRY(assign_viewer_or_other_keys_to_defendants(suit, defendant_bits));
     TRY(history == NULL ? GZ_MEMORY
                         : docket_events_add_for_suit(suit, VIEWPOINT_OF_PARTY, history));
     TRY(deadline_rows_calculate(history, today, NULL, &rows));

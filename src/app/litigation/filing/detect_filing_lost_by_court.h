@@ -11,10 +11,10 @@
  * this outside a transaction. *answer receives the court's response. */
 enum gz_err filing_ask_court_if_lost(struct court_client *c, struct db *db, const struct filing *f,
                                      struct court_answer *answer);
-/* Asks the court about each of the suit's API filings and resubmits any that the court has lost.
- * Call this after suit_submit_to_court has refused the suit; a resubmission clears that refusal
- * from *why. GZ_CONFLICT: nothing was resubmitted, so the refusal still applies, and *why also says
- * if the court did not answer. */
+/* Asks the court about each of the suit's API filings, and resubmits any that the court has lost.
+ * Call this when suit_submit_to_court has refused the suit, passing its message in *why. A
+ * resubmission clears that message. GZ_CONFLICT: nothing was resubmitted; *why also says if the
+ * court did not answer. */
 enum gz_err suit_refile_if_court_lost_it(const struct litigation_context *l,
                                          const struct court *court, const struct account *by,
                                          struct bytes reference, struct buf *why);

@@ -81,9 +81,9 @@ static struct docket_entry *find_court_entry_for_event(const struct docket     *
     return found;
 }
 
-/* Overwrites the dates of the court's docket entry with those that staff entered, after a reviewer
- * has chosen staff's dates. If no entry names the party, an entry without a party is used, because
- * the court may omit the party if the suit has one defendant. */
+/* Overwrites the dates of the court's docket entry with those that staff entered, because a
+ * reviewer has chosen staff's dates. The entry may name no party, since the court can omit the
+ * party if the suit has one defendant. */
 static void override_docket_dates_with_staff_dates(const struct docket     *d,
                                                    const struct loan_event *event,
                                                    int                      party_position)

@@ -4,10 +4,10 @@
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/suit_as_filed.h"
 
-/* Adds the steps that staff have entered to the suit's docket. The bank's own application for
- * enforcement is never added, because it would warn the defendant. A service of documents is not
- * added if `court_docket`, the court's newest docket including struck-out entries, contradicts
- * it. */
+/* Adds the procedural steps that staff have entered to the docket that a defendant sees. The bank's
+ * application for enforcement is left out, because it would warn the defendant. A service of
+ * documents is left out if the court's own docket contradicts it. `court_docket` must include
+ * struck-out entries. */
 enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
                                                const struct docket       *court_docket,
                                                const struct loan_history *history);

@@ -75,8 +75,8 @@ static enum gz_err add_document_to_seal_list(void *ctx, const char *name, const 
     return hash_document_and_check_if_seal_needed(p);
 }
 
-static enum gz_err update_seal_status_from_stored_stamp(void                                  *ctx,
-                                                        const struct stamped_document_or_page *part)
+static enum gz_err add_stored_scan_to_seal_status(void                                  *ctx,
+                                                  const struct stamped_document_or_page *part)
 {
     struct document_seal_status *p = ctx;
     if (part->page == 0) p->sealed_version = *part;
@@ -88,8 +88,7 @@ static enum gz_err load_stored_seal_state(struct db *db, struct suit_seal_checkl
                                           struct document_seal_status *p)
 {
     if (p->needs_seal)
-        TRY(stamped_pages_list(db, s->suit->id, p->text_hash, update_seal_status_from_stored_stamp,
-                               p));
+        TRY(stamped_pages_list(db, s->suit->id, p->text_hash, add_stored_scan_to_seal_status, p));
     s->unsealed_n += document_lacks_required_seal(p);
     return GZ_OK;
 }
@@ -159,7 +158,7 @@ const struct document_seal_status *suit_seal_checklist_find_document(
 
 /* Returns a label that identifies this sealed document or page. The label is authenticated with the
  * ciphertext, so that one encrypted file cannot be swapped for another. */
-static struct bytes stamped_pages_encryption_label(const struct suit                     *s,
+static struct bytes encryption_aad_of_stamped_page(const struct suit                     *s,
                                                    const struct stamped_document_or_page *p,
                                                    char label[ABOUT_MAX])
 {
@@ -175,7 +174,7 @@ enum gz_err stamped_pages_encrypt(const struct litigation_context *l, const stru
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     char                                   about[ABOUT_MAX];
     return loan_text_encrypt(l->bank, l->db, s->matter_id,
-                             stamped_pages_encryption_label(s, p, about), content,
+                             encryption_aad_of_stamped_page(s, p, about), content,
                              &p->encrypted_file);
 }
 
@@ -187,7 +186,7 @@ enum gz_err stamped_pages_decrypt(const struct litigation_context *l, const stru
     enum gz_err                            e = stamped_pages_get(l->db, p);
     if (e == GZ_OK)
         e = loan_text_decrypt(l->bank, l->db, s->matter_id,
-                              stamped_pages_encryption_label(s, p, about),
+                              encryption_aad_of_stamped_page(s, p, about),
                               buf_bytes(&p->encrypted_file), content);
     stamped_pages_fini(p);
     return e;

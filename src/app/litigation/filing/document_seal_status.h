@@ -29,7 +29,7 @@ struct document_seal_status {
 };
 struct suit_seal_checklist {
     const struct suit  *suit;
-    /* The motion that the documents belong to; NULL for the suit's own */
+    /* The reference of the motion whose documents are listed; NULL if they are the suit's own. */
     const char         *motion_reference;
     struct loaded_suit  loaded;
     struct parsed_suit *parsed;

@@ -20,8 +20,8 @@ struct newest_complaint_search {
     struct hash          digest;
 };
 
-static enum gz_err remember_filing_if_complaint(struct newest_complaint_search *x,
-                                                const struct filing            *f)
+static enum gz_err remember_filing_if_it_has_complaint(struct newest_complaint_search *x,
+                                                       const struct filing            *f)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     if (f->status.n == 0 || !filing_is_suit_or_supplement(f)) return GZ_OK;
@@ -43,7 +43,7 @@ enum gz_err served_complaint_read_pdf(const struct bank *bank, struct db *db,
     struct newest_complaint_search               x = {.bank = bank, .db = db};
     TRY(filing_get(db, bytes_str(s->reference), &first));
     TRY(suit_filings_load_without_statuses(db, first.suit_id, &filings));
-    POOL_EACH(f, filings) TRY(remember_filing_if_complaint(&x, &f->row));
+    POOL_EACH(f, filings) TRY(remember_filing_if_it_has_complaint(&x, &f->row));
     if (x.newest == NULL) return GZ_MISSING;
     TRY(filing_file_get(db, x.newest->id, x.digest, &file));
     return filing_file_decrypt(bank, db, x.newest, &file, out);

@@ -19,15 +19,15 @@ struct court_download_queue {
     size_t     n;
     struct court_document_to_download {
         int64_t               filing_id;
-        /* For the certificate of a filing receipt, the digest `sm3` is zero, because it is unknown
-         * before the download. */
+        /* The document to download. If it is the certificate of a filing receipt, its digest
+         * (`sm3`) is still zero, because that is unknown before the download. */
         struct court_document document;
     } list[COURT_PAPERS_TOGETHER];
 };
 
 /* --- finding the court documents that the bank lacks ------------------------------------------ */
 
-static enum gz_err mark_if_document_is_stored(void *ctx, const struct court_document *stored)
+static enum gz_err detect_if_document_already_stored(void *ctx, const struct court_document *stored)
 {
     struct court_document *wanted = ctx;
     const bool             is_certificate = strcmp(wanted->slot, certificate_slot) == 0;
@@ -45,7 +45,7 @@ static enum gz_err queue_document_if_missing(struct court_download_queue *w, int
     for (size_t i = 0; i < w->n; i++) /* Two docket entries may name the same file. */
         if (w->list[i].filing_id == filing_id && hash_eq(w->list[i].document.sm3, p->sm3))
             return GZ_OK;
-    TRY(court_document_list_metadata(w->db, filing_id, mark_if_document_is_stored, &found));
+    TRY(court_document_list_metadata(w->db, filing_id, detect_if_document_already_stored, &found));
     if (found.filing_id == 0) w->list[w->n++] = (struct court_document_to_download){filing_id, *p};
     return GZ_OK;
 }

@@ -186,7 +186,7 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
     if (d->loan.findings.blocking_n > 0) return refuse(why, GZ_CONFLICT, "筛查未通过，未起草");
     TRY(wait_for_court_filing_list_sync(l, why));
     TRY(evidence_select_for_suit(l, &d->loan.facts, &d->loan.claim, d->loan.suit, &d->evidence));
-    TRY(evidence_warn_doubtful_consents(d->evidence, &d->loan.findings));
+    TRY(evidence_warn_of_faulty_consent_files(d->evidence, &d->loan.findings));
     return shrink_oversized_evidence(l, d);
 }
 
@@ -194,8 +194,8 @@ enum gz_err suit_draft_record_exhibits(const struct litigation_context *l, const
                                        struct time now, struct suit_draft *d, struct buf *why)
 {
     TRY(load_or_create_suit(l, by, now, d));
-    /* Check now whether the loan's records have changed since the last draft. The new draft will
-     * include the changes, and would hide that the court has not been told of them. */
+    /* Check for changed loan records before the new draft replaces the old one. Afterwards nothing
+     * would show that the court has not been told of the changes. */
     TRY(suit_check_loan_changes(l, &d->suit));
     return record_draft_exhibits_as_evidence(l, d, why);
 }
@@ -258,7 +258,7 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
     const struct voucher     *seen = &d->loan.facts.rows;
     DEFER(json_unref) json_t *counted = loan_claim_encode_snapshot(&d->loan.claim);
     if (decided == NULL || counted == NULL) return GZ_MEMORY;
-    TRY(claim_snapshot_add_interest_rules(l->settings, counted));
+    TRY(save_interest_rules_with_draft_claim(l->settings, counted));
     TRY(json_put(counted, ADVERSE_SCREENED_MEMBER, json_true()));
     json_t *history = NULL;
     TRY(correction_history_list(l->db, &d->loan.facts, d->loan.manual_edits, 0, &history));
@@ -267,8 +267,8 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
         json_pack("{s:I, s:o}", "last",
                   (json_int_t)suit_manual_edits_newest_id(d->loan.manual_edits), "rows", history);
     if (json_object_update(d->manual_edits, edits) != 0) return GZ_MEMORY;
-    TRY(correction_history_add_draft_time_entries(d->loan.suit, d->typed_fields, by->person, now,
-                                                  history));
+    TRY(correction_history_add_drafters_texts(d->loan.suit, d->typed_fields, by->person, now,
+                                              history));
     const struct suit_stored_content text = {
         d->loan.suit, decided, seen->records[seen->records_n - 1].seq, counted, d->manual_edits};
     TRY(suit_content_encrypt(l->bank, l->db, &text, &d->suit));

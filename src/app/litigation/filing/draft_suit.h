@@ -1,7 +1,6 @@
-/* Drafts a suit: screens the loan, calculates the claim, selects and verifies the evidence, and
- * records exhibits for facts that have no file. The draft then awaits another person's review.
- * There are four steps, of which the first and third only read. draft_suits_in_parallel runs them
- * for many loans. */
+/* Drafts a suit for another person to review. Drafting screens the loan, calculates the claim,
+ * selects and verifies the evidence, and generates exhibits for facts that have no file. It has
+ * four steps; steps 1 and 3 write nothing. draft_suits_in_parallel runs them for many loans. */
 #pragma once
 #include "app/litigation/draft/select_suit_evidence.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
@@ -15,7 +14,8 @@ struct suit_draft {
     struct suit_evidence_list *evidence;
     /* A copy of the suit's fields that staff typed into the request, or NULL. */
     json_t                    *typed_fields;
-    /* The manual edits to store with the suit; complete after suit_draft_store. */
+    /* The edits that staff made by hand, to be stored with the suit. suit_draft_store completes
+     * them. */
     json_t                    *manual_edits;
 };
 void suit_draft_fini(struct suit_draft *d); /* Frees its contents. Use with DEFER. */

@@ -11,7 +11,8 @@ struct parallel_draft_job {
     struct suit_draft draft;
     enum gz_err       error; /* the error that ended this draft, explained in `why` */
     struct buf        why;
-    bool              has_recorded_exhibits; /* the draft's exhibits have been recorded */
+    /* True once the exhibits are stored as evidence records */
+    bool              has_recorded_exhibits;
 };
 void parallel_draft_job_fini(
     struct parallel_draft_job *g); /* Frees its contents. Use with DEFER. */

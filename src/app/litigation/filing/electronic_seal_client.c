@@ -31,7 +31,7 @@ static void sealing_job_fini(struct electronic_sealing_job *o)
 
 static struct bytes plaintiff_name_of(const struct electronic_sealing_job *o)
 {
-    return suit_facts_of(o->seals->parsed)->plaintiff->name;
+    return parsed_suit_get_facts(o->seals->parsed)->plaintiff->name;
 }
 
 static enum gz_err build_seal_request_json(const struct electronic_sealing_job *o,

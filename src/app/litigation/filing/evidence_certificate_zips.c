@@ -16,38 +16,39 @@
 /* The bytes reserved for one file's ZIP headers and for the end of the archive. */
 enum { ZIP_FRAME_MAX = 512 };
 
-void certificate_zips_fini(struct certificate_zips *z)
+void certificate_zips_fini(struct loan_certificate_zip_packer *z)
 {
     pool_fini(&z->pool);
 }
 
-static enum gz_err add_unsent_record_range_to_delivery(struct certificate_zips *z,
-                                                       int64_t                  matter_id,
+static enum gz_err add_records_court_lacks_to_delivery(struct loan_certificate_zip_packer *z,
+                                                       int64_t matter_id,
                                                        int64_t last_delivered_record_id)
 {
     struct matter                  stored;
     struct record_range_to_deliver m = {.id = matter_id};
     TRY(matter_get_id(z->db, matter_id, &stored));
     memcpy(m.handle, stored.handle, sizeof m.handle);
-    TRY(last_record_seq_in_loan_up_to_id(z->db, matter_id, last_delivered_record_id,
-                                         &m.last_seq_at_court));
-    TRY(last_record_seq_in_loan_up_to_id(z->db, matter_id, z->end_marker_record.id - 1,
-                                         &m.last_seq));
+    TRY(loan_sequence_number_as_of_record_id(z->db, matter_id, last_delivered_record_id,
+                                             &m.last_seq_at_court));
+    TRY(loan_sequence_number_as_of_record_id(z->db, matter_id, z->end_marker_record.id - 1,
+                                             &m.last_seq));
     m.first_seq = m.next_seq = m.last_seq_at_court + 1;
     POOL_APPEND(&z->pool, z->matters, &m);
     return pool_check_for_failed_allocation(&z->pool);
 }
 
-enum gz_err certificate_zips_begin(struct certificate_zips *z, int64_t last_delivered_record_id)
+enum gz_err certificate_zips_begin(struct loan_certificate_zip_packer *z,
+                                   int64_t                             last_delivered_record_id)
 {
     enum gz_err e;
     for (int64_t id = 0;
          (e = joined_matter_next(z->db, z->end_marker_record.matter_id, &id)) == GZ_OK;)
-        TRY(add_unsent_record_range_to_delivery(z, id, last_delivered_record_id));
+        TRY(add_records_court_lacks_to_delivery(z, id, last_delivered_record_id));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-bool certificate_zips_have_more(const struct certificate_zips *z)
+bool certificate_zips_have_more(const struct loan_certificate_zip_packer *z)
 {
     POOL_EACH(m, z->matters)
         if (m->next_seq <= m->last_seq) return true;
@@ -66,12 +67,13 @@ static void packed_certificate_fini(struct packed_certificate *p)
 
 /* Makes the certificate of the loan's record number `seq`, for delivery to the court. GZ_CORRUPT:
  * the record is damaged or lost. */
-static enum gz_err make_record_certificate(const struct certificate_zips *z, int64_t matter_id,
-                                           uint64_t seq, struct packed_certificate *out)
+static enum gz_err make_record_certificate(const struct loan_certificate_zip_packer *z,
+                                           int64_t matter_id, uint64_t seq,
+                                           struct packed_certificate *out)
 {
     struct record r = {0};
     int64_t       id;
-    enum gz_err   e = find_record_id_by_seq_in_loan(z->db, matter_id, seq, &id);
+    enum gz_err   e = find_record_id_by_position_in_loan(z->db, matter_id, seq, &id);
     if (e == GZ_OK) e = record_get_head(z->db, id, &r);
     if (e == GZ_OK) e = record_certificate_for_court_append(z->bank, z->db, &r, &out->certificate);
     (void)snprintf(out->name, sizeof out->name, "%s.gzcert", r.uuid);
@@ -80,8 +82,9 @@ static enum gz_err make_record_certificate(const struct certificate_zips *z, int
 
 /* Adds one record's certificate to the ZIP. GZ_LIMIT: the ZIP is full. An empty ZIP always takes
  * the certificate, so that each ZIP makes progress. */
-static enum gz_err pack_record_certificate(const struct certificate_zips *z, int64_t matter_id,
-                                           uint64_t seq, struct zip_writer *w, struct buf *zip)
+static enum gz_err pack_record_certificate(const struct loan_certificate_zip_packer *z,
+                                           int64_t matter_id, uint64_t seq, struct zip_writer *w,
+                                           struct buf *zip)
 {
     DEFER(packed_certificate_fini) struct packed_certificate p = {0};
     TRY(make_record_certificate(z, matter_id, seq, &p));
@@ -92,9 +95,9 @@ static enum gz_err pack_record_certificate(const struct certificate_zips *z, int
     return zip_writer_add_file_data(w, buf_bytes(&p.certificate), zip);
 }
 
-static enum gz_err add_certificates_of_record_range_to_zip(const struct certificate_zips  *z,
-                                                           struct record_range_to_deliver *m,
-                                                           struct zip_writer *w, struct buf *zip)
+static enum gz_err add_certificates_of_record_range_to_zip(
+    const struct loan_certificate_zip_packer *z, struct record_range_to_deliver *m,
+    struct zip_writer *w, struct buf *zip)
 {
     for (; m->next_seq <= m->last_seq; m->next_seq++) {
         const enum gz_err e = pack_record_certificate(z, m->id, m->next_seq, w, zip);
@@ -106,7 +109,7 @@ static enum gz_err add_certificates_of_record_range_to_zip(const struct certific
     return GZ_OK;
 }
 
-enum gz_err certificate_zips_pack_next(struct certificate_zips *z, struct buf *zip,
+enum gz_err certificate_zips_pack_next(struct loan_certificate_zip_packer *z, struct buf *zip,
                                        size_t *certificate_count)
 {
     DEFER(zip_writer_fini) struct zip_writer w = {.at.s = z->end_marker_record.received_ms / 1000};
@@ -131,21 +134,22 @@ static uint64_t last_record_number_held_by_court(const json_t *court_positions,
     return 0;
 }
 
-static bool is_record_damaged(const struct certificate_zips *z, int64_t matter_id, uint64_t seq)
+static bool is_record_damaged(const struct loan_certificate_zip_packer *z, int64_t matter_id,
+                              uint64_t seq)
 {
     DEFER(packed_certificate_fini) struct packed_certificate p = {0};
     return make_record_certificate(z, matter_id, seq, &p) == GZ_CORRUPT;
 }
 
-void certificate_zips_skip_to_missing_records(struct certificate_zips *z,
-                                              const json_t            *court_positions)
+void certificate_zips_skip_to_missing_records(struct loan_certificate_zip_packer *z,
+                                              const json_t                       *court_positions)
 {
     for (struct record_range_to_deliver *m = z->matters.all; m < z->matters.all + z->matters.n;
          m++) {
         m->last_seq_at_court = last_record_number_held_by_court(court_positions, m->handle);
-        /* Go back if the court lacks earlier records, for example after it was restored from a
-         * backup. Never go back to a damaged record, or to one that this delivery has already
-         * packed, because that would loop forever. */
+        /* Resend earlier records if the court lacks them, for example after it was restored from a
+         * backup. Do not restart at a damaged record or at one already sent in this run, because
+         * that would loop forever. */
         if (m->last_seq_at_court + 1 < m->first_seq &&
             !is_record_damaged(z, m->id, m->last_seq_at_court + 1))
             m->first_seq = m->next_seq = m->last_seq_at_court + 1;
@@ -153,7 +157,7 @@ void certificate_zips_skip_to_missing_records(struct certificate_zips *z,
     }
 }
 
-bool certificate_zips_are_all_received(const struct certificate_zips *z)
+bool certificate_zips_are_all_received(const struct loan_certificate_zip_packer *z)
 {
     POOL_EACH(m, z->matters)
         if (m->last_seq_at_court < m->last_seq) return false;

@@ -1,6 +1,5 @@
-/* Packs the certificates of a loan's records into ZIP files, for sending to a court. One delivery
- * contains the records that the court lacks, and a special record that marks where the loan's
- * records currently end. */
+/* Packs the certificates of a loan's records into ZIP files for a court. It includes only the
+ * records that the court lacks, plus one that states that the loan has no later records so far. */
 #pragma once
 #include <jansson.h>
 
@@ -8,7 +7,7 @@
 #include "litigation/memory_pool.h"
 #include "store/evidence/record.h"
 
-struct certificate_zips {
+struct loan_certificate_zip_packer {
     /* The caller sets `bank`, `db`, `end_marker_record` and `bytes_max`. */
     const struct bank *bank;
     struct db         *db;
@@ -32,21 +31,22 @@ struct certificate_zips {
     struct memory_pool pool;
 };
 void certificate_zips_fini(
-    struct certificate_zips *z); /* Frees the delivery's state. Use with DEFER. */
+    struct loan_certificate_zip_packer *z); /* Frees the delivery's state. Use with DEFER. */
 
 /* Starts sending a loan's records to the court. Until the court reports otherwise, it is assumed to
  * have the records up to the database id last_delivered_record_id. */
-enum gz_err certificate_zips_begin(struct certificate_zips *z, int64_t last_delivered_record_id);
-bool        certificate_zips_have_more(const struct certificate_zips *z);
+enum gz_err certificate_zips_begin(struct loan_certificate_zip_packer *z,
+                                   int64_t                             last_delivered_record_id);
+bool        certificate_zips_have_more(const struct loan_certificate_zip_packer *z);
 /* Appends the next ZIP file to `zip` and reports how many certificates it holds. The output is
  * deterministic. A damaged record is left out, so that the court gets the others and sees the gap.
  * GZ_BUSY: a record is not cosigned by the courts yet. GZ_ERASED: the loan's data was destroyed. */
-enum gz_err certificate_zips_pack_next(struct certificate_zips *z, struct buf *zip,
+enum gz_err certificate_zips_pack_next(struct loan_certificate_zip_packer *z, struct buf *zip,
                                        size_t *certificate_count);
-/* Continues with the records that the court still lacks. `court_positions` comes from the court's
- * response to the last ZIP. A loan's records form one or more numbered series, and for each series
- * it gives the last number that the court holds. */
-void        certificate_zips_skip_to_missing_records(struct certificate_zips *z,
-                                                     const json_t            *court_positions);
+/* Moves on to the records that the court still lacks. `court_positions` comes from the court's
+ * response to the last ZIP. It gives the last record number that the court holds in each of the
+ * loan's series of records. */
+void        certificate_zips_skip_to_missing_records(struct loan_certificate_zip_packer *z,
+                                                     const json_t                       *court_positions);
 /* Returns true if the court's last answer shows that it has every record of this delivery. */
-bool        certificate_zips_are_all_received(const struct certificate_zips *z);
+bool        certificate_zips_are_all_received(const struct loan_certificate_zip_packer *z);

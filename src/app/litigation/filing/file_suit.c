@@ -116,7 +116,7 @@ static enum gz_err build_suit_filing_package(const struct litigation_context *l,
     TRY(suit_content_decrypt_suit_json(l->bank, l->db, s, &text));
     enum gz_err e = suit_parse(buf_bytes(&text), &suit);
     if (e == GZ_OK) {
-        TRY(find_court_code(l, suit_facts_of(suit)->court, code, why));
+        TRY(find_court_code(l, parsed_suit_get_facts(suit)->court, code, why));
         e = filing_package_build_for_suit(l, suit, s, code, out);
     }
     /* The draft is too incomplete to generate its documents, for example because the suit was
@@ -196,22 +196,23 @@ static enum gz_err build_supplement_package(struct existing_filings *existing, c
 
 /* The extra state for filing through a court's website. Functions get NULL instead of this struct
  * when filing through the API. */
-struct website_filing_state {
+struct website_filing_in_preparation {
     const struct website_filing_channel *channel;
     struct website_filing_package        package;
     struct website_filing_row
-        original_filing; /* for a supplement: the suit's own filing on the website */
+        original_filing; /* for a supplement: the filing that opened the suit */
 };
 
-static void website_filing_state_fini(struct website_filing_state *s)
+static void website_filing_in_preparation_fini(struct website_filing_in_preparation *s)
 {
     website_filing_package_fini(&s->package);
 }
 
 /* Checks that a suit keeps the channel, API or website, by which it was first filed. */
-static enum gz_err check_same_filing_channel(const struct litigation_context *l,
-                                             const struct existing_filings   *existing,
-                                             struct website_filing_state *site, struct buf *why)
+static enum gz_err check_same_filing_channel(const struct litigation_context      *l,
+                                             const struct existing_filings        *existing,
+                                             struct website_filing_in_preparation *site,
+                                             struct buf                           *why)
 {
     struct website_filing_row s;
     if (existing->main_filing->row.id == 0) return GZ_OK;
@@ -226,10 +227,10 @@ static enum gz_err check_same_filing_channel(const struct litigation_context *l,
 
 /* Builds the filing for a court's website. It stores the fields that the robot types and the files
  * that it uploads, in the same form as an API filing. */
-static enum gz_err build_court_website_filing_package(const struct litigation_context *l,
-                                                      const struct suit               *s,
-                                                      struct website_filing_state *website_state,
-                                                      struct filing_package *out, struct buf *why)
+static enum gz_err build_court_website_filing_package(
+    const struct litigation_context *l, const struct suit *s,
+    struct website_filing_in_preparation *website_state, struct filing_package *out,
+    struct buf *why)
 {
     DEFER(buf_fini) struct buf                  text = {0};
     DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
@@ -237,7 +238,7 @@ static enum gz_err build_court_website_filing_package(const struct litigation_co
     TRY(suit_content_decrypt_suit_json(l->bank, l->db, s, &text));
     TRY(suit_parse(buf_bytes(&text), &suit));
     TRY(website_filing_package_build(l, suit, s, p, why));
-    const struct bytes court = suit_facts_of(suit)->court;
+    const struct bytes court = parsed_suit_get_facts(suit)->court;
     out->filing =
         json_pack("{s:s, s:s, s:s%, s:O}", "reference", s->reference, "kind", "first_instance",
                   "court", court.p, court.n, "application", p->form_values);
@@ -283,11 +284,11 @@ static enum gz_err create_website_robot_task(const struct litigation_context    
                                              const struct website_filing_row     *original_filing,
                                              struct website_filing_package       *package)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    struct website_filing_row        s = {.task_state = ROBOT_WAITING};
-    struct website_filing_order      order = {&f, original_filing->login,
-                                              original_filing->receipt_number, package};
-    enum filing_action_kind          act;
+    DEFER(filing_fini) struct filing      f = {0};
+    struct website_filing_row             s = {.task_state = ROBOT_WAITING};
+    struct robot_order_to_file_on_website order = {&f, original_filing->login,
+                                                   original_filing->receipt_number, package};
+    enum filing_action_kind               act;
     TRY(filing_get(l->db, bytes_str(reference), &f));
     TRY(website_robot_task_discard(l->db, f.id, clock_now()));
     TRY(channel->create_robot_task(channel->ctx, &order, &s.task_id));
@@ -371,9 +372,10 @@ static enum gz_err check_suit_still_approved(const struct litigation_context *l,
     return refuse(why, GZ_CONFLICT, "只能提交已复核的诉讼：请先由另一人批准");
 }
 
-/* The state that a filing was built from, which store_filing checks again in its transaction. */
+/* What must still be true when a filing is stored. The filing is built outside a transaction, so
+ * store_filing checks these values again. */
 struct filing_preconditions {
-    const struct suit *suit; /* NULL: the filing is a withdrawal or an amendment */
+    const struct suit *suit; /* the suit to file; NULL for a withdrawal or an amendment */
     /* The sequence number of the loan's newest record when the draft was last checked for
      * changes. */
     uint64_t           newest_record_seq;
@@ -389,8 +391,8 @@ static enum gz_err refuse_if_filing_has_blocking_task(enum filing_staff_task tas
 
 static enum gz_err store_filing(const struct litigation_context *l, const struct account *by,
                                 const struct filing_preconditions *approved, struct filing *f,
-                                struct filing_package *p, struct website_filing_state *site,
-                                struct buf *why)
+                                struct filing_package                *p,
+                                struct website_filing_in_preparation *site, struct buf *why)
 {
     enum filing_staff_task task = FILING_TASK_NONE;
     DB_BEGIN(l->db);
@@ -405,8 +407,8 @@ static enum gz_err store_filing(const struct litigation_context *l, const struct
         TRY(stamped_pages_mark_filed(l->db, f->suit_id));
     }
     if (strcmp(f->kind, "amendment") == 0 && task == FILING_TASK_NONE)
-        TRY(amendment_link_to_loan_changed_task(l->db, approved->main_filing_id, f->id,
-                                                ALL_CHANGES));
+        TRY(attach_amendment_to_loan_change_task(l->db, approved->main_filing_id, f->id,
+                                                 ALL_CHANGES));
     if (site != NULL && task == FILING_TASK_NONE)
         TRY(create_website_robot_task(l, f->reference, site->channel, &site->original_filing,
                                       &site->package));
@@ -503,7 +505,7 @@ static enum gz_err check_rights_not_expired(const struct litigation_context *l,
 
 static enum gz_err file_suit(const struct litigation_context *l, const struct account *by,
                              struct bytes reference, struct bytes batch,
-                             struct website_filing_state *site, struct buf *why)
+                             struct website_filing_in_preparation *site, struct buf *why)
 {
     DEFER(suit_fini) struct suit                         s = {0};
     DEFER(existing_filings_fini) struct existing_filings existing = {0};
@@ -550,7 +552,8 @@ enum gz_err suit_submit_on_website(const struct litigation_context *l, const str
                                    struct bytes reference, struct bytes batch,
                                    const struct website_filing_channel *channel, struct buf *why)
 {
-    DEFER(website_filing_state_fini) struct website_filing_state site = {.channel = channel};
+    DEFER(website_filing_in_preparation_fini)
+    struct website_filing_in_preparation site = {.channel = channel};
     return file_suit(l, by, reference, batch, &site, why);
 }
 
@@ -574,7 +577,7 @@ enum gz_err suit_uses_court_api(const struct litigation_context *l, struct bytes
     TRY(suit_content_decrypt_suit_json(l->bank, l->db, &s, &text));
     TRY(suit_parse(buf_bytes(&text), &suit));
     TRY(court_sync_state_get(l->db, &feed));
-    const enum gz_err e = court_find_code_by_name(&feed, suit_facts_of(suit)->court, code);
+    const enum gz_err e = court_find_code_by_name(&feed, parsed_suit_get_facts(suit)->court, code);
     if (e == GZ_BUSY) return refuse(why, e, "尚未获取法院的受理规则：请稍后重试");
     *uses_api = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -677,12 +680,12 @@ enum gz_err filing_abandon(struct db *db, struct filing *f, bool *is_abandoned, 
 enum gz_err suit_preview_reply_to_supplement_request(const struct litigation_context *l,
                                                      struct bytes reference, json_t **answers)
 {
-    DEFER(suit_fini) struct suit                                 s = {0};
-    DEFER(existing_filings_fini) struct existing_filings         existing = {0};
-    DEFER(filing_package_fini) struct filing_package             p = {0};
-    DEFER(website_filing_state_fini) struct website_filing_state site = {0};
-    DEFER(json_unref) json_t                                    *rules = NULL;
-    DEFER(buf_fini) struct buf                                   why = {0};
+    DEFER(suit_fini) struct suit                                                   s = {0};
+    DEFER(existing_filings_fini) struct existing_filings                           existing = {0};
+    DEFER(filing_package_fini) struct filing_package                               p = {0};
+    DEFER(website_filing_in_preparation_fini) struct website_filing_in_preparation site = {0};
+    DEFER(json_unref) json_t                                                      *rules = NULL;
+    DEFER(buf_fini) struct buf                                                     why = {0};
     *answers = NULL;
     enum gz_err e = suit_get(l->db, reference, &s);
     if (e == GZ_OK) e = load_existing_filings(l, &s, &existing);
@@ -693,14 +696,15 @@ enum gz_err suit_preview_reply_to_supplement_request(const struct litigation_con
         if (e == GZ_OK) e = read_court_filing_rules(l->db, &rules);
         const struct supplement_build_input asked = {&existing.main_filing->status, rules,
                                                      existing.merged_json, p.filing};
-        if (e == GZ_OK) *answers = supplement_answer_per_court_request_json(&asked);
+        if (e == GZ_OK) *answers = describe_how_supplement_meets_requests(&asked);
     }
     /* This is only a preview, so other errors are ignored. They are reported when the supplement is
      * filed. */
     return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
 }
 
-static enum gz_err refuse_if_operator_needed(const struct court_answer *a, struct buf *why)
+static enum gz_err refuse_if_court_error_needs_operator(const struct court_answer *a,
+                                                        struct buf                *why)
 {
     const char *obstacle = court_error_message_for_operator(a);
     if (obstacle == NULL) return GZ_OK;
@@ -715,7 +719,7 @@ static enum gz_err request_court_precheck(struct court_client *c, const struct f
     TRY(filing_serialise(p->filing, &line));
     TRY(buf_add_byte(&line, '\n'));
     TRY(court_api_send_request(c, "/v1/check", "application/x-ndjson", buf_bytes(&line), &a));
-    TRY(refuse_if_operator_needed(&a, why));
+    TRY(refuse_if_court_error_needs_operator(&a, why));
     json_t *first = json_array_get(json_object_get(a.body, "results"), 0);
     if (a.outcome != COURT_DONE || first == NULL)
         return refusef(why, GZ_IO, "法院平台未答复：请稍后重试 (%s)",
@@ -748,7 +752,7 @@ static enum gz_err upload_filing_files_to_court(const struct litigation_context 
         TRY(upload_file_in_chunks(
             c, f->sm3, buf_bytes(f->evidence_number[0] != 0 ? &original : &f->encrypted_content),
             UPLOAD_PIECE_MAX, &a, &has_all));
-        TRY(refuse_if_operator_needed(&a, why));
+        TRY(refuse_if_court_error_needs_operator(&a, why));
     }
     return GZ_OK;
 }

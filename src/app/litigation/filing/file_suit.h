@@ -10,7 +10,7 @@
 #include "store/people/user_account.h"
 
 /* An order for an RPA robot to submit a filing on a court's website. All pointers are borrowed. */
-struct website_filing_order {
+struct robot_order_to_file_on_website {
     const struct filing           *f;
     /* The site account and receipt number of the suit that the filing belongs to; "" for a new
      * suit. */
@@ -32,11 +32,11 @@ enum gz_err suit_submit_to_court(const struct litigation_context *l, const struc
  * in the transaction that stores the filing, so that the filing and the robot's task are created
  * together. */
 struct website_filing_channel {
-    struct bytes site_name; /* the website's name in the RPA flows */
+    struct bytes site_name; /* the name by which robot scripts refer to the website */
     void        *ctx;
     /* Creates the robot's task and returns its id in *task. order->login is the site account that
      * must be used; "" means any. */
-    enum gz_err (*create_robot_task)(void *ctx, const struct website_filing_order *order,
+    enum gz_err (*create_robot_task)(void *ctx, const struct robot_order_to_file_on_website *order,
                                      int64_t *task);
 };
 /* Queues the suit's approved documents for a robot to submit on a court's website. Fails as
@@ -56,7 +56,7 @@ enum gz_err suit_precheck_at_court(const struct litigation_context *l, const str
                                    struct bytes reference, json_t **result, struct buf *why);
 
 /* Previews how a supplement from the current draft would answer each of the court's requests
- * (supplement_answer_per_court_request_json). *answers is a new reference, or NULL if no supplement
+ * (describe_how_supplement_meets_requests). *answers is a new reference, or NULL if no supplement
  * is requested or none can be made. */
 enum gz_err suit_preview_reply_to_supplement_request(const struct litigation_context *l,
                                                      struct bytes reference, json_t **answers);

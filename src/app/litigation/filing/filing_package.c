@@ -141,7 +141,7 @@ static enum gz_err add_identity_document(struct filing_package *p, struct bytes 
 }
 
 /* The state for adding to a filing the certificates of the loan records that its exhibits cite. */
-struct cited_records_packaging_context {
+struct cited_record_certificate_collector {
     const struct litigation_context *l;
     struct loan_facts                facts;
     /* The digests of the certificates already added, by the evidence number of their record.
@@ -150,14 +150,14 @@ struct cited_records_packaging_context {
     /* How many loan records the filing's exhibits cite so far */
     size_t                           cited_record_count;
 };
-static void cited_records_packaging_context_fini(struct cited_records_packaging_context *loan)
+static void cited_record_certificate_collector_fini(struct cited_record_certificate_collector *loan)
 {
     loan_facts_fini(&loan->facts);
     json_decref(loan->certificate_digests);
 }
 
-static enum gz_err read_loan_of_record(struct bytes                            id,
-                                       struct cited_records_packaging_context *loan)
+static enum gz_err load_facts_of_loan_owning_record(struct bytes                               id,
+                                                    struct cited_record_certificate_collector *loan)
 {
     DEFER(record_fini) struct record r = {0};
     struct matter                    matter;
@@ -168,7 +168,7 @@ static enum gz_err read_loan_of_record(struct bytes                            i
                            &loan->facts, &why);
 }
 
-static enum gz_err add_record_certificate(struct cited_records_packaging_context *loan,
+static enum gz_err add_record_certificate(struct cited_record_certificate_collector *loan,
                                           struct bytes id, struct filing_package *p, json_t *item)
 {
     DEFER(buf_fini) struct buf certificate = {0};
@@ -188,7 +188,7 @@ static enum gz_err add_record_certificate(struct cited_records_packaging_context
 /* Attaches the certificates of the records that an exhibit cites. They are left out if there are
  * too many, and so is any that cannot be certified now. The suit is filed anyway, and the court
  * then notes that the exhibit's sources were not checked. */
-static enum gz_err add_cited_record_certificates(struct cited_records_packaging_context *loan,
+static enum gz_err add_cited_record_certificates(struct cited_record_certificate_collector *loan,
                                                  struct bytes id, struct filing_package *p,
                                                  json_t *item)
 {
@@ -206,10 +206,10 @@ static enum gz_err add_cited_record_certificates(struct cited_records_packaging_
 
 /* Adds one item of evidence. The cells of `row` are its number, name, source and purpose in the
  * evidence list. */
-static enum gz_err add_evidence_to_package(struct cited_records_packaging_context *loan,
-                                           const struct suit_exhibit              *e,
-                                           const struct court_document_row        *row,
-                                           struct filing_package                  *p)
+static enum gz_err add_evidence_to_package(struct cited_record_certificate_collector *loan,
+                                           const struct suit_exhibit                 *e,
+                                           const struct court_document_row           *row,
+                                           struct filing_package                     *p)
 {
     const struct litigation_context *l = loan->l;
     DEFER(buf_fini) struct buf       original = {0}, certificate = {0};
@@ -240,13 +240,13 @@ static enum gz_err add_evidence_to_package(struct cited_records_packaging_contex
 static enum gz_err add_suit_exhibits_to_package(const struct litigation_context *l,
                                                 struct parsed_suit *s, struct filing_package *p)
 {
-    const struct suit_facts   *f = suit_facts_of(s);
+    const struct suit_facts   *f = parsed_suit_get_facts(s);
     const struct suit_exhibit *e = f->evidence.first;
     struct paper               list;
-    DEFER(cited_records_packaging_context_fini)
-    struct cited_records_packaging_context loan = {.l = l, .certificate_digests = json_object()};
+    DEFER(cited_record_certificate_collector_fini)
+    struct cited_record_certificate_collector loan = {.l = l, .certificate_digests = json_object()};
     TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
-    if (f->evidence.n > 0) TRY(read_loan_of_record(e->id, &loan));
+    if (f->evidence.n > 0) TRY(load_facts_of_loan_owning_record(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
         TRY(add_evidence_to_package(&loan, &e[i], &list.rows[i], p));
     return GZ_OK;
@@ -255,10 +255,10 @@ static enum gz_err add_suit_exhibits_to_package(const struct litigation_context 
 enum gz_err filing_package_add_evidence(const struct litigation_context *l,
                                         const json_t *evidence_items, struct filing_package *p)
 {
-    DEFER(cited_records_packaging_context_fini)
-    struct cited_records_packaging_context loan = {.l = l, .certificate_digests = json_object()};
-    const json_t                          *item;
-    size_t                                 i;
+    DEFER(cited_record_certificate_collector_fini)
+    struct cited_record_certificate_collector loan = {.l = l, .certificate_digests = json_object()};
+    const json_t                             *item;
+    size_t                                    i;
     json_array_foreach(evidence_items, i, item) {
         const struct suit_exhibit       e = {.id = json_member_bytes(item, "id"),
                                              .file = suit_evidence_item_file(item).file_number,
@@ -266,7 +266,7 @@ enum gz_err filing_package_add_evidence(const struct litigation_context *l,
         const struct court_document_row row = {.cells = {[1] = json_member_bytes(item, "name"),
                                                          json_member_bytes(item, "source"),
                                                          json_member_bytes(item, "proves")}};
-        if (i == 0) TRY(read_loan_of_record(e.id, &loan));
+        if (i == 0) TRY(load_facts_of_loan_owning_record(e.id, &loan));
         TRY(add_evidence_to_package(&loan, &e, &row, p));
     }
     return GZ_OK;

@@ -3,7 +3,7 @@
 #include "app/decoded_filing_status.h"
 #include "store/litigation/filing_todo.h"
 
-static enum gz_err detect_unverified_website_filing(void *ctx, const struct filing_todo *t)
+static enum gz_err detect_task_to_check_website_filing(void *ctx, const struct filing_todo *t)
 {
     *(bool *)ctx |= t->task == FILING_TASK_DOUBLE || t->task == FILING_TASK_UNCHECKED;
     return GZ_OK;
@@ -17,7 +17,7 @@ enum gz_err filing_display_state(struct db *db, const struct filing *f, const ch
     TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
     bool is_in_doubt =
         !status.website_flags.is_filed_on_website || status.website_flags.is_missing_from_site_list;
-    TRY(filing_todo_list(db, f->id, detect_unverified_website_filing, &is_in_doubt));
+    TRY(filing_todo_list(db, f->id, detect_task_to_check_website_filing, &is_in_doubt));
     if (is_in_doubt) *out = "已提交，请到法院网站核对";
     return GZ_OK;
 }

@@ -85,7 +85,7 @@ enum gz_err store_filing_known_only_to_court(struct db *db, const json_t *court_
 
 /* A search for the loan of a filing that the court lists but the bank does not know. It finds the
  * loans whose records contain a file that the filing cites as evidence. */
-struct loans_by_evidence_search {
+struct loans_holding_cited_evidence {
     size_t  n;
     int64_t loan_ids[LOANS_MAX];
     /* True if one of the cited files is in no filing that the bank knows to have sent to a
@@ -95,16 +95,16 @@ struct loans_by_evidence_search {
 
 static enum gz_err collect_loan_id_of_evidence_record(void *ctx, const struct record *r)
 {
-    struct loans_by_evidence_search *x = ctx;
+    struct loans_holding_cited_evidence *x = ctx;
     for (size_t i = 0; i < x->n; i++)
         if (x->loan_ids[i] == r->matter_id) return GZ_OK;
     if (x->n < LOANS_MAX) x->loan_ids[x->n++] = r->matter_id;
     return GZ_OK;
 }
 
-static enum gz_err find_loans_by_evidence_files(const struct filing_sender      *s,
-                                                const json_t                    *filing_data,
-                                                struct loans_by_evidence_search *x)
+static enum gz_err find_loans_by_evidence_files(const struct filing_sender          *s,
+                                                const json_t                        *filing_data,
+                                                struct loans_holding_cited_evidence *x)
 {
     JSON_EACH(item, json_object_get(filing_data, "evidence")) {
         const char  *digest = json_member_str(item, "sm3");
@@ -125,8 +125,9 @@ static enum gz_err find_loans_by_evidence_files(const struct filing_sender      
 /* Sets *is_match if the filing names this loan's contract number. A matching evidence file alone
  * does not identify the loan, because the same file, such as an identity card, can belong to
  * several loans of one customer. */
-static enum gz_err filing_names_loan_contract(const struct filing_sender *s, int64_t matter_id,
-                                              const json_t *filing_data, bool *is_match)
+static enum gz_err does_filing_cite_loan_contract_no(const struct filing_sender *s,
+                                                     int64_t matter_id, const json_t *filing_data,
+                                                     bool *is_match)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     const char                              *why = "";
@@ -143,16 +144,16 @@ static enum gz_err filing_names_loan_contract(const struct filing_sender *s, int
 }
 
 /* Finds the loan of a filing that only the court knows, and stores its ID in
- * l->filing_row.matter_id (0 if there is none). Sets *is_from_bank if the filing cites an original
- * file that only the bank had, or was sent in a period whose data was lost in a database
- * restore. */
+ * l->filing_row.matter_id (0 if there is none). Sets *is_from_bank if the bank itself evidently
+ * sent the filing: it cites a file that only the bank had, or its date falls in a period that a
+ * database restore erased. */
 static enum gz_err find_loan_of_filing(const struct filing_sender    *s,
                                        struct filing_being_recovered *l, bool *is_from_bank)
 {
-    DEFER(filing_fini) struct filing about = {0};
-    struct loans_by_evidence_search  x = {0};
-    const json_t                    *filing_data = l->package.filing;
-    const char                      *named = json_member_str(filing_data, "about");
+    DEFER(filing_fini) struct filing    about = {0};
+    struct loans_holding_cited_evidence x = {0};
+    const json_t                       *filing_data = l->package.filing;
+    const char                         *named = json_member_str(filing_data, "about");
     TRY(is_time_in_period_lost_in_db_restore(s->db, l->filing_row.context.sent_s * 1000,
                                              FILING_FENCE_S * 1000, is_from_bank));
     TRY(find_loans_by_evidence_files(s, filing_data, &x));
@@ -165,7 +166,7 @@ static enum gz_err find_loan_of_filing(const struct filing_sender    *s,
     }
     for (size_t i = 0; i < x.n && l->filing_row.matter_id == 0; i++) {
         bool is_it = false;
-        TRY(filing_names_loan_contract(s, x.loan_ids[i], filing_data, &is_it));
+        TRY(does_filing_cite_loan_contract_no(s, x.loan_ids[i], filing_data, &is_it));
         if (is_it) l->filing_row.matter_id = x.loan_ids[i];
     }
     return GZ_OK;
@@ -247,7 +248,7 @@ enum gz_err assign_court_only_filing_to_loan(const struct litigation_context *l,
 
 /* --- automatically recovering filings that only the court knows ------------------------------- */
 
-enum state_of_filing_known_only_to_court mark_filing_withheld_if_unread_too_long(
+enum state_of_filing_known_only_to_court state_after_waiting_for_filing_content(
     enum state_of_filing_known_only_to_court state, int64_t waited_ms)
 {
     return state == FOUND_UNREAD && waited_ms > UNREAD_MS_MAX ? FOUND_WITHHELD : state;
@@ -259,7 +260,7 @@ static enum gz_err set_state_of_court_only_filing(struct db *db, const char *ref
     DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {0};
     DB_BEGIN(db);
     TRY(filing_known_only_to_court_get(db, bytes_str(reference), &f));
-    state = mark_filing_withheld_if_unread_too_long(state, time_to_ms(clock_now()) - f.found_ms);
+    state = state_after_waiting_for_filing_content(state, time_to_ms(clock_now()) - f.found_ms);
     if (state != f.state && filing_known_only_to_court_needs_staff(state))
         alarm_raise(ALARM_FILING_FOREIGN, "", "filing", "a person is needed reference=%s found=%s",
                     reference, filing_known_only_to_court_state_name(state));
@@ -270,9 +271,9 @@ static enum gz_err set_state_of_court_only_filing(struct db *db, const char *ref
     return db_commit(db);
 }
 
-/* Tries to recover a filing that the court lists but the bank does not know, and returns its new
- * state in *out. Only the state FOUND_TAKEN (recovered) is already stored then; the caller stores
- * any other. */
+/* Tries to recover a filing that the court lists but the bank does not know. *out receives the
+ * filing's new state. The caller must store that state, unless it is FOUND_TAKEN (recovered), which
+ * is stored here. */
 static enum gz_err try_restore_filing_from_court(struct filing_sender                     *s,
                                                  const struct filing_known_only_to_court  *found,
                                                  enum state_of_filing_known_only_to_court *out)
@@ -332,7 +333,7 @@ static enum gz_err restore_court_only_filings_due_for_retry(struct filing_sender
     return GZ_BUSY;
 }
 
-static enum gz_err retry_all_court_only_filings_now(struct db *db)
+static enum gz_err mark_court_only_filings_due_for_retry(struct db *db)
 {
     DB_BEGIN(db);
     TRY(filings_known_only_to_court_recheck_soon(db));
@@ -345,12 +346,12 @@ enum gz_err restore_filings_known_only_to_court(struct filing_sender *s, bool ig
     size_t            taken = 0;
     log_service_status(s->bank->log, &log);
     if (log.state == LOG_ASKING) return GZ_OK;
-    if (ignore_retry_times) TRY(retry_all_court_only_filings_now(s->db));
+    if (ignore_retry_times) TRY(mark_court_only_filings_due_for_retry(s->db));
     TRY(restore_court_only_filings_due_for_retry(s, &taken));
     /* Try all remaining filings again. A supplement or motion can be recovered only after its suit,
      * which may come later in the court's list. */
     for (size_t i = 0; taken > 0 && i < ROUNDS_MAX; i++) {
-        TRY(retry_all_court_only_filings_now(s->db));
+        TRY(mark_court_only_filings_due_for_retry(s->db));
         TRY(restore_court_only_filings_due_for_retry(s, &taken));
     }
     return GZ_OK;

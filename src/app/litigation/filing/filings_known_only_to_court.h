@@ -30,7 +30,7 @@ enum gz_err store_filing_known_only_to_court(struct db *db, const json_t *court_
 /* Returns the state of a filing that only the court knows, `waited_ms` after it was found in the
  * court's list. If the court has not returned the filing's content within UNREAD_MS_MAX, the state
  * becomes FOUND_WITHHELD; otherwise it is unchanged. */
-enum state_of_filing_known_only_to_court mark_filing_withheld_if_unread_too_long(
+enum state_of_filing_known_only_to_court state_after_waiting_for_filing_content(
     enum state_of_filing_known_only_to_court state, int64_t waited_ms);
 /* Closes a filing that the court lists but the bank does not know, after a reviewer has confirmed
  * that it is no suit of the bank's or is resolved with the court. GZ_MISSING: no such filing awaits
@@ -45,7 +45,7 @@ enum gz_err assign_court_only_filing_to_loan(const struct litigation_context *l,
                                              const struct account *by, struct bytes reference,
                                              struct bytes contract_no, struct buf *why);
 /* Tries to restore the filings that the court lists but the bank does not know. Only those due for
- * a retry are tried, unless `ignore_retry_times` is set. Does nothing while the bank is still
- * checking with the courts whether its own evidence log has lost entries. GZ_BUSY: the court does
- * not answer now. */
+ * a retry are tried, unless `ignore_retry_times` is set. GZ_BUSY: the court does not answer now.
+ * Nothing is tried while the bank is still asking the courts whether its evidence log is
+ * complete. */
 enum gz_err restore_filings_known_only_to_court(struct filing_sender *s, bool ignore_retry_times);

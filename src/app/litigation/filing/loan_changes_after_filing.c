@@ -60,11 +60,10 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
 
 /* --- holding back unsent filings -------------------------------------------------------------- */
 
-/* Stops an outdated filing from being sent, by treating it as rejected with the error "changed", so
- * that a person submits newer documents. This applies only to a filing that is still waiting (in
- * the queue, for a busy court or for a robot's working hours) and that cannot have reached the
- * court in an earlier attempt. A filing that the court has lost is resent unchanged instead. Call
- * this in a transaction. */
+/* Stops an outdated filing from being sent. The filing is marked as rejected with the error
+ * "changed", so that staff submit newer documents. This applies only to a filing that is still
+ * waiting and cannot have reached the court. A filing that the court has lost is resent unchanged.
+ * Call this in a transaction. */
 static enum gz_err stop_filing_from_being_sent(struct db *db, int64_t filing_id)
 {
     DEFER(filing_fini) struct filing f = {0};
@@ -95,7 +94,7 @@ static enum gz_err hold_back_unsent_filing(struct db *db, int64_t suit_id)
     return stop_filing_from_being_sent(db, newest);
 }
 
-enum gz_err outdated_filing_block_sending(struct db *db, int64_t filing_id)
+enum gz_err block_sending_of_outdated_filing(struct db *db, int64_t filing_id)
 {
     DB_BEGIN(db);
     TRY(stop_filing_from_being_sent(db, filing_id));
@@ -114,7 +113,7 @@ enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, con
     TRY(suit_get_by_id(l->db, f->suit_id, &s));
     TRY(suit_changes_find_since_draft(l, &loaded, &c));
     *seq = c.seq;
-    return c.rows == NULL ? GZ_OK : outdated_filing_block_sending(l->db, f->id);
+    return c.rows == NULL ? GZ_OK : block_sending_of_outdated_filing(l->db, f->id);
 }
 
 enum gz_err filing_check_not_outdated_before_send(const struct litigation_context *l,
@@ -230,7 +229,7 @@ static enum gz_err find_last_record_known_to_court_or_staff(
                                                                     : c->task.from_seq;
     if (*from != 0) return GZ_OK;
     TRY(loaded_suit_get_last_record_seq(s, from));
-    TRY(newest_suit_relevant_record_after(s->db, s->row->matter_id, *from, &newest));
+    TRY(newest_record_that_can_affect_suit(s->db, s->row->matter_id, *from, &newest));
     if (newest.seq != 0) TRY(find_last_record_seq_reported_to_staff(s->db, s->row, &reported_seq));
     if (reported_seq > *from) *from = reported_seq;
     return GZ_OK;
@@ -315,9 +314,9 @@ static bool amendment_covers_changes(const struct changed_loan_task     *t,
            (t->change_reason_bits & ~covered.reasons) == 0;
 }
 
-enum gz_err amendment_link_to_loan_changed_task(struct db *db, int64_t main_filing_id,
-                                                int64_t                             amendment_id,
-                                                struct changes_covered_by_amendment covered)
+enum gz_err attach_amendment_to_loan_change_task(struct db *db, int64_t main_filing_id,
+                                                 int64_t                             amendment_id,
+                                                 struct changes_covered_by_amendment covered)
 {
     struct changed_loan_task t;
     TRY(changed_loan_task_get(db, main_filing_id, &t));
@@ -377,7 +376,7 @@ enum gz_err suit_proceed_despite_loan_changes(struct db *db, const struct accoun
     TRY(filing_get(db, reference, &f));
     TRY(changed_loan_task_get(db, f.id, &t));
     if (t.from_seq == 0) return GZ_MISSING;
-    TRY(changed_loan_task_may_confirm_reason(&t, by)
+    TRY(changed_loan_task_user_may_approve_reason(&t, by)
             ? confirm_reason_for_ignoring_loan_changes(db, by, &f, &t, reason, why)
             : store_reason_for_ignoring_loan_changes(db, by, &f, &t, reason, why));
     return db_commit(db);

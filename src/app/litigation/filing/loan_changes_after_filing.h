@@ -12,9 +12,9 @@
  * documents, and raises, updates or ends the staff's task to tell the court. Call this outside a
  * transaction. */
 enum gz_err suit_check_loan_changes(const struct litigation_context *l, const struct suit *s);
-/* Checks an already loaded suit for changed records, as suit_check_loan_changes does, and may
- * reload the suit's filings. `found` is NULL, or a fresh result of suit_changes_find_since_draft,
- * which usually saves comparing the loan again. */
+/* Does the same as suit_check_loan_changes for a suit that is already loaded, and may reload its
+ * filings. If the caller has just found the loan's changes, passing them in `found` usually saves
+ * searching again. `found` may be NULL. */
 enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
                                            struct loaded_suit *s, const struct suit_changes *found);
 /* suit_get_loan_change_task reads the staff task that is raised when a loan's records change after
@@ -25,20 +25,20 @@ enum gz_err suit_get_loan_change_task(struct db *db, const struct suit *s,
 enum gz_err suit_list_loan_changes_since_filing(const struct litigation_context *l,
                                                 struct loaded_suit *s, struct suit_changes *out);
 
-/* The changes to a loan that an amendment reports to the court: those with the given `reasons`, up
- * to the record with the sequence number `seq`. The staff's task to report changes stays open for
- * any other reason or later record. */
+/* Describes which changes to a loan an amendment reports to the court: the kinds of change
+ * (`reasons`) and the last loan record included (`seq`). Staff must still report any other
+ * change. */
 struct changes_covered_by_amendment {
     uint64_t seq;
-    unsigned reasons; /* bits of enum suit_outdated_reason */
+    unsigned reasons; /* the kinds of change, as bits of enum suit_outdated_reason */
 };
 #define ALL_CHANGES ((struct changes_covered_by_amendment){UINT64_MAX, ~0u})
 /* Attaches an amendment to the staff task about the loan's changed records. That task belongs to
  * the filing that opened the suit, main_filing_id. Call this in the transaction that stores the
  * amendment. The changes count as reported once the court has received the amendment. */
-enum gz_err amendment_link_to_loan_changed_task(struct db *db, int64_t main_filing_id,
-                                                int64_t                             amendment_id,
-                                                struct changes_covered_by_amendment covered);
+enum gz_err attach_amendment_to_loan_change_task(struct db *db, int64_t main_filing_id,
+                                                 int64_t                             amendment_id,
+                                                 struct changes_covered_by_amendment covered);
 /* Marks changes to the loan's records as reported to the court, for an amendment that the court
  * already has on paper. Call this in a transaction. */
 enum gz_err suit_mark_loan_changes_reported(struct db *db, const struct suit *s,
@@ -58,9 +58,9 @@ enum gz_err filing_check_not_outdated_before_send(const struct litigation_contex
                                                   int64_t filing_id, struct buf *why);
 /* Stops an outdated, unsent filing from being sent. On success it returns GZ_BUSY instead of
  * GZ_OK. */
-enum gz_err outdated_filing_block_sending(struct db *db, int64_t filing_id);
-/* Holds back a filing whose documents are outdated, and then returns GZ_BUSY. Call this before
- * sending the filing through the API. On GZ_OK the filing may be sent as long as the loan has no
- * record after the sequence number *seq; a *seq of 0 sets no such condition. */
+enum gz_err block_sending_of_outdated_filing(struct db *db, int64_t filing_id);
+/* Call this before sending a filing through the API. If its documents are outdated, the filing is
+ * held back and the result is GZ_BUSY. Otherwise *seq receives the number of the loan's newest
+ * record; the filing must not be sent if a later record arrives. 0 means no such condition. */
 enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, const struct filing *f,
                                          uint64_t *seq);

@@ -27,7 +27,7 @@ app_sources += files(
   'calculate_payment_due.c',
   'court_api_capabilities.c',
   'poll_filing_statuses.c',
-  'respond_to_defendant_task.c',
+  'task_to_answer_defendant_documents.c',
   'review_suit_draft.c',
   'stamped_scan_upload_queue.c',
   'electronic_seal_client.c',

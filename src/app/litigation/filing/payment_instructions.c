@@ -21,19 +21,19 @@ static bool represents_borrower(const struct person_role_in_loan *person)
     return person->role == PERSON_BORROWER || person->role == PERSON_OWNER;
 }
 
-static bool is_served_with_suit(const struct borrower_or_guarantor_loan_view *l, const char *suit)
+static bool is_served_with_suit(const struct loan_as_seen_by_debtor *l, const char *suit)
 {
     return suit != NULL && l->served->suit != NULL && strcmp(l->served->reference, suit) == 0;
 }
 
-struct party_ids_in_loan_history party_ids_in_loan_history_of(
-    const struct borrower_or_guarantor_loan_view *l, const char *suit)
+struct party_keys_of_person history_party_keys_of_person(const struct loan_as_seen_by_debtor *l,
+                                                         const char                          *suit)
 {
     const struct person_viewing_suit        who = suit_viewer_from_loan_party(l->facts, l->person);
     const struct participant_list_as_filed *participant_list =
         suit_as_filed_participants_at(&l->served->on_file, NULL);
-    const struct bytes               numbers[] = {who.credit_code, who.id_number};
-    struct party_ids_in_loan_history keys = {0};
+    const struct bytes          numbers[] = {who.credit_code, who.id_number};
+    struct party_keys_of_person keys = {0};
     if (!is_served_with_suit(l, suit)) {
         for (size_t i = 0; i < COUNT_OF(numbers); i++)
             if ((keys.keys[keys.n] = loan_history_find_party_key(l->history, numbers[i])) != NULL)
@@ -50,11 +50,10 @@ struct party_ids_in_loan_history party_ids_in_loan_history_of(
     return keys;
 }
 
-static struct payer_liability liability_under_contract(
-    const struct borrower_or_guarantor_loan_view *l)
+static struct payer_liability liability_under_contract(const struct loan_as_seen_by_debtor *l)
 {
-    struct payer_liability                 who = {LIABLE_DEBTOR, .today = l->history->day};
-    const struct party_ids_in_loan_history keys = party_ids_in_loan_history_of(l, NULL);
+    struct payer_liability            who = {LIABLE_DEBTOR, .today = l->history->day};
+    const struct party_keys_of_person keys = history_party_keys_of_person(l, NULL);
     if (represents_borrower(l->person)) return who;
     who.liability = l->person->role == PERSON_GUARANTOR ? LIABLE_JOINT : LIABLE_COLLATERAL;
     for (size_t i = 0; i < keys.n; i++) {
@@ -69,11 +68,11 @@ static struct payer_liability liability_under_contract(
 
 /* --- gathering the facts of a suit that determine the amount due ------------------------------ */
 
-static enum gz_err calculate_party_share_of_debt(const struct borrower_or_guarantor_loan_view *l,
+static enum gz_err calculate_party_share_of_debt(const struct loan_as_seen_by_debtor *l,
                                                  const char *suit, struct loan_debt *out)
 {
-    const struct party_ids_in_loan_history keys = party_ids_in_loan_history_of(l, suit);
-    bool                                   is_unnamed = false;
+    const struct party_keys_of_person keys = history_party_keys_of_person(l, suit);
+    bool                              is_unnamed = false;
     *out = (struct loan_debt){0};
     for (size_t i = 0; i < keys.n; i++) {
         struct loan_debt one;
@@ -82,22 +81,22 @@ static enum gz_err calculate_party_share_of_debt(const struct borrower_or_guaran
         is_unnamed |= one.liability == LIABLE_UNNAMED;
         if (one.liability > out->liability) *out = one;
     }
-    /* A person with several roles in the suit is free of liability only if the judgment's operative
-     * part names every role. */
+    /* A person may have several roles, such as guarantor and mortgagor. If the judgment releases
+     * one role but does not mention another, the debt is unknown rather than zero. */
     if (is_unnamed && out->liability == LIABLE_NONE) *out = (struct loan_debt){0};
     return GZ_OK;
 }
 
 /* Returns true if staff's entries show that the decision was served on the person or is final. For
  * a suit filed on paper there is no other source. */
-static bool did_staff_record_service_of_decision(const struct borrower_or_guarantor_loan_view *l,
-                                                 const char                                   *suit)
+static bool did_staff_record_service_of_decision(const struct loan_as_seen_by_debtor *l,
+                                                 const char                          *suit)
 {
-    const struct party_ids_in_loan_history keys = party_ids_in_loan_history_of(l, suit);
-    const struct loan_event   *filed = suit_last_event_of_kinds(l->history, suit, ON(FILED));
-    const enum loan_event_kind service =
+    const struct party_keys_of_person keys = history_party_keys_of_person(l, suit);
+    const struct loan_event          *filed = suit_last_event_of_kinds(l->history, suit, ON(FILED));
+    const enum loan_event_kind        service =
         suit_summarise_decision(l->history, suit).is_decided_on_appeal ? EVENT_FINAL_SERVED
-                                                                       : EVENT_DECISION_SERVED;
+                                                                              : EVENT_DECISION_SERVED;
     for (size_t i = 0; filed != NULL && i < keys.n; i++) {
         if (!identifier_list_contains(filed->parties, bytes_str(keys.keys[i]))) continue;
         POOL_EACH(e, l->history->events)
@@ -132,10 +131,9 @@ static bool is_plan_superseded(const struct agreed_repayment_plan *plan,
     return true;
 }
 
-/* Returns the status of the repayment plan that a person is shown once the suit is decided. A
- * running plan applies until the person is served with the mediated settlement (调解书), even if
- * staff have already entered that settlement. If the served settlement has other terms than the
- * plan, no plan is returned, so no amount is shown until staff have entered the new terms. */
+/* Returns the status of the repayment plan to show to a debtor once the suit is decided. The debtor
+ * keeps seeing a running plan until served with the mediated settlement (调解书). After that, the
+ * plan is hidden if the settlement has other terms. */
 static struct instalment_plan_status repayment_plan_status_after_judgment(
     const struct agreed_repayment_plan *plan, const struct suit_in_history *suit,
     const struct facts_for_payment_due *c)
@@ -148,7 +146,7 @@ static struct instalment_plan_status repayment_plan_status_after_judgment(
     return is_over ? (struct instalment_plan_status){0} : plan->standing;
 }
 
-static enum gz_err gather_facts_for_payment_due(const struct borrower_or_guarantor_loan_view *l,
+static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_debtor *l,
                                                 const char *suit, struct facts_for_payment_due *c)
 {
     const struct loan_history          *h = l->history;
@@ -214,10 +212,11 @@ static bool is_loan_note_covered_by_suit_or_plan(const struct loan_history      
 }
 
 /* Calculates what the person must pay on the loan notes that are not in the list `covered`. The
- * amount is unknown if a second suit is decided or an overdue note was sold. */
-static enum gz_err amount_due_on_uncovered_loan_notes(
-    const struct borrower_or_guarantor_loan_view *l, const struct facts_for_payment_due *c,
-    struct identifier_list covered, struct payment_due *out)
+ * amount is unknown if the loan has more than one decided suit, or if an overdue note was sold. */
+static enum gz_err amount_due_outside_suit_or_plan(const struct loan_as_seen_by_debtor *l,
+                                                   const struct facts_for_payment_due  *c,
+                                                   struct identifier_list               covered,
+                                                   struct payment_due                  *out)
 {
     const struct loan_history       *h = l->history;
     const struct payer_liability     who = liability_under_contract(l);
@@ -241,8 +240,8 @@ static enum gz_err amount_due_on_uncovered_loan_notes(
     return GZ_OK;
 }
 
-static enum gz_err calculate_payment_due(const struct borrower_or_guarantor_loan_view *l,
-                                         struct payment_instructions                  *out)
+static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
+                                         struct payment_instructions         *out)
 {
     const struct loan_history   *h = l->history;
     const char                  *suit = loan_newest_suit_reference(h);
@@ -270,7 +269,7 @@ static enum gz_err calculate_payment_due(const struct borrower_or_guarantor_loan
             POOL_APPEND(&out->pool, out->settled_notes, &key);
     }
     if (out->due.ground != GROUND_CONTRACT) out->notes_without_schedule = covered;
-    TRY(amount_due_on_uncovered_loan_notes(l, &c, covered, &other));
+    TRY(amount_due_outside_suit_or_plan(l, &c, covered, &other));
     const bool is_silent = out->due.kind == PAY_NOTHING &&
                            (out->due.ground == GROUND_CONTRACT || other.kind != PAY_NOTHING);
     if (is_silent) out->due = other;
@@ -292,12 +291,13 @@ struct bytes repayment_account_last_digits(const struct loan_facts          *f,
 
 /* Chooses the account to pay into. After a decision the bank's own account is preferred, because
  * the borrower's may be frozen. */
-static struct payee_account choose_payment_account(const struct borrower_or_guarantor_loan_view *l,
-                                                   const struct payment_due *due)
+static struct payee_account choose_payment_account(const struct loan_as_seen_by_debtor *l,
+                                                   const struct payment_due            *due)
 {
-    const struct branch_account bank = suit_settings_repayment_account(l->settings, l->facts);
-    const struct bytes          tail = repayment_account_last_digits(l->facts, l->person);
-    const bool is_judged = due->kind == PAY_JUDGED || due->ground == GROUND_JUDGMENT ||
+    const struct branch_repayment_account bank =
+        suit_settings_repayment_account(l->settings, l->facts);
+    const struct bytes tail = repayment_account_last_digits(l->facts, l->person);
+    const bool         is_judged = due->kind == PAY_JUDGED || due->ground == GROUND_JUDGMENT ||
                            due->ground == GROUND_MEDIATION ||
                            due->ground == GROUND_MEDIATION_BROKEN;
     if (due->ground == GROUND_SOLD) return (struct payee_account){.phone = bank.phone};
@@ -311,8 +311,8 @@ static struct payee_account choose_payment_account(const struct borrower_or_guar
         .phone = bank.phone};
 }
 
-enum gz_err payment_instructions_calculate(const struct borrower_or_guarantor_loan_view *loan,
-                                           struct payment_instructions                  *out)
+enum gz_err payment_instructions_calculate(const struct loan_as_seen_by_debtor *loan,
+                                           struct payment_instructions         *out)
 {
     const bool is_blind = loan->history == NULL || loan_has_conflicting_borrowers(loan->facts);
     const enum gz_err e = is_blind ? GZ_MISSING : calculate_payment_due(loan, out);

@@ -9,7 +9,8 @@
 struct payee_account {
     /* Last digits of the borrower's own account; shown only to the borrower. */
     struct bytes borrower_account_digits;
-    /* The bank's account to pay into. It is shown when the borrower's own account is not. */
+    /* The bank's own account for repayments, shown if the payer is not told the borrower's
+     * account. */
     struct bytes name, number, bank, contract_no;
     struct bytes phone; /* the bank's contact number */
 };
@@ -32,7 +33,7 @@ void payment_instructions_fini(
 
 /* The data from which one borrower's or guarantor's view of a loan is calculated. All pointers are
  * borrowed, and must outlive the result. */
-struct borrower_or_guarantor_loan_view {
+struct loan_as_seen_by_debtor {
     const json_t                          *settings;
     const struct loan_facts               *facts;
     const struct person_role_in_loan      *person;
@@ -41,19 +42,18 @@ struct borrower_or_guarantor_loan_view {
     /* The suit that was served on the person. If there is none, served->suit is NULL. */
     const struct suit_served_on_defendant *served;
 };
-/* The keys under which the loan's history knows a person and the person's firm or shop. If the suit
- * (which may be NULL) was served on the person, party_ids_in_loan_history_of returns one key for
- * each of the person's roles in the suit. That key is "" if the history does not know the party. */
-struct party_ids_in_loan_history {
+/* The keys by which the loan's history identifies a person and that person's firm or shop. If the
+ * given suit (which may be NULL) was served on the person, there is one key per role in it, such as
+ * borrower or guarantor. A key is "" if the history does not know the party. */
+struct party_keys_of_person {
     const char *keys[4];
     size_t      n;
-} party_ids_in_loan_history_of(const struct borrower_or_guarantor_loan_view *loan,
-                               const char                                   *suit);
+} history_party_keys_of_person(const struct loan_as_seen_by_debtor *loan, const char *suit);
 
 /* Calculates what the person should pay on the loan, and into which account. *out must start as
  * {0}. The only error is GZ_MEMORY. */
-enum gz_err  payment_instructions_calculate(const struct borrower_or_guarantor_loan_view *loan,
-                                            struct payment_instructions                  *out);
+enum gz_err  payment_instructions_calculate(const struct loan_as_seen_by_debtor *loan,
+                                            struct payment_instructions         *out);
 /* The last digits of the recorded repayment account. Empty for anybody but the borrower. */
 struct bytes repayment_account_last_digits(const struct loan_facts          *f,
                                            const struct person_role_in_loan *person);

@@ -92,7 +92,7 @@ struct search_for_record_containing_file {
     char    found_record_id[ENTRY_ID_SIZE + 1];
 };
 
-static enum gz_err save_record_id_if_loan_matches(void *ctx, const struct record *r)
+static enum gz_err remember_record_if_of_wanted_loan(void *ctx, const struct record *r)
 {
     struct search_for_record_containing_file *x = ctx;
     if (r->matter_id == x->matter_id)
@@ -112,7 +112,7 @@ static enum gz_err recover_file_by_digest(struct filing_sender *s, struct filing
     uint8_t                                  keyed[HASH_SIZE];
     if (text_from_hex(bytes_str(digest), sm3.b, HASH_SIZE) != GZ_OK) return GZ_OK;
     lookup_hash_file(s->bank, sm3, keyed);
-    TRY(search_by_file(s->db, keyed, 0, save_record_id_if_loan_matches, &x));
+    TRY(search_by_file(s->db, keyed, 0, remember_record_if_of_wanted_loan, &x));
     if (x.found_record_id[0] != 0 &&
         evidence_read_first_file(s->bank, s->db, bytes_str(x.found_record_id), &content) == GZ_OK &&
         hash_eq(hash_of(SUITE_GM, buf_bytes(&content)), sm3))
@@ -228,8 +228,9 @@ static enum gz_err encrypt_recovered_suit(struct filing_sender                *s
     return suit_content_encrypt(s->bank, s->db, &(struct suit_stored_content){.suit = text}, out);
 }
 
-/* Keeps one active suit per loan. A draft that was never filed is dropped in favour of the
- * recovered suit. If the recovered suit has already ended, it is stored as dropped instead. */
+/* Ensures that recovering a suit does not leave its loan with two active suits. If the recovered
+ * suit was rejected or withdrawn, it is marked as dropped. Otherwise any draft for that loan that
+ * was never filed is dropped. */
 static enum gz_err ensure_one_active_suit_per_loan(struct db                           *db,
                                                    const struct filing_being_recovered *l,
                                                    struct suit                         *recovered)
@@ -260,8 +261,8 @@ static enum gz_err store_recovered_suit(struct db *db, struct filing_being_recov
     if (e == GZ_OK && known.matter_id != l->filing_row.matter_id) return GZ_CONFLICT;
     l->filing_row.suit_id = known.id;
     l->filing_row.approved = known.content_hash;
-    /* The bank had dropped this suit, but the court has it. Marking the filing as dropped makes the
-     * court's status raise a task for staff. */
+    /* The bank had dropped this suit, but the court has it. Mark the filing as dropped too, so that
+     * staff get a task about the conflict when the court's status is applied. */
     if (known.state == SUIT_DROPPED) l->filing_row.context.state = FILING_DROPPED;
     if (e == GZ_OK && known.state != SUIT_DRAFTING) return GZ_OK;
     recovered->state = SUIT_APPROVED;

@@ -32,7 +32,7 @@ static uint32_t to_printable_code_point(uint32_t code_point)
                : code_point;
 }
 
-json_t *json_string_as_printable_line(struct bytes text)
+json_t *printable_single_line_json_string(struct bytes text)
 {
     DEFER(wiped_buf_fini) struct buf line = {0};
     size_t                           end = 0;
@@ -59,14 +59,15 @@ struct court_change_request_collector {
 
 /* Keeps the new JSON value alive until `d` is freed, and returns it. Returns NULL if memory runs
  * out. */
-static json_t *retain_json_until_requests_freed(struct draft_change_requests *d, json_t *value)
+static json_t *keep_json_alive_with_change_requests(struct draft_change_requests *d, json_t *value)
 {
     return json_array_append_new(d->retained_texts, value) == 0 ? value : NULL;
 }
 
-static const char *retain_string_until_requests_freed(struct draft_change_requests *d, json_t *text)
+static const char *keep_string_alive_with_change_requests(struct draft_change_requests *d,
+                                                          json_t                       *text)
 {
-    return json_string_value(retain_json_until_requests_freed(d, text));
+    return json_string_value(keep_json_alive_with_change_requests(d, text));
 }
 
 const char *change_request_source_name(enum change_request_source from)
@@ -103,9 +104,8 @@ static enum gz_err add_change_request(struct draft_change_requests *d,
     return GZ_OK;
 }
 
-/* Adds a change request for each of the court's demands or validation errors in `items`.
- * `list_number` becomes part of the requests' keys, to distinguish this list from an earlier one
- * about the same filing. */
+/* Adds a change request for each of the court's demands or validation errors in `items`. A court
+ * may send several such lists for one filing, so each request's key includes `list_number`. */
 static enum gz_err add_court_change_request_list(const struct court_change_request_collector *x,
                                                  enum change_request_source                   from,
                                                  int64_t list_number, const json_t *items)
@@ -120,12 +120,12 @@ static enum gz_err add_court_change_request_list(const struct court_change_reque
                                               x->filing_reference, (long long)list_number, i);
         const struct draft_change_request request = {
             .from = from,
-            .key = retain_string_until_requests_freed(x->out, key),
-            .code = retain_string_until_requests_freed(x->out, json_string(code)),
-            .title =
-                retain_string_until_requests_freed(x->out, json_string_as_printable_line(title)),
-            .detail = label.n > 0 ? retain_string_until_requests_freed(
-                                        x->out, json_string_as_printable_line(detail))
+            .key = keep_string_alive_with_change_requests(x->out, key),
+            .code = keep_string_alive_with_change_requests(x->out, json_string(code)),
+            .title = keep_string_alive_with_change_requests(
+                x->out, printable_single_line_json_string(title)),
+            .detail = label.n > 0 ? keep_string_alive_with_change_requests(
+                                        x->out, printable_single_line_json_string(detail))
                                   : ""};
         TRY(add_change_request(x->out, request));
     }
@@ -178,9 +178,9 @@ static enum gz_err add_reviewer_comments(const struct suit *s, struct draft_chan
     struct bytes rest = bytes_str(s->note);
     for (size_t i = 0; rest.n > 0; i++) {
         const size_t end = bytes_find(rest, '\n');
-        const char  *text = retain_string_until_requests_freed(
-             out, json_string_as_printable_line(bytes_slice(rest, 0, end)));
-        const char *key = retain_string_until_requests_freed(
+        const char  *text = keep_string_alive_with_change_requests(
+             out, printable_single_line_json_string(bytes_slice(rest, 0, end)));
+        const char *key = keep_string_alive_with_change_requests(
             out,
             json_sprintf("reviewer/%s/%llu/%zu", s->reference, (unsigned long long)s->version, i));
         if (text != NULL && text[0] != 0) TRY(add_reviewer_change_request(out, key, text));
@@ -264,13 +264,14 @@ static json_t *find_change_to_same_field(const json_t *rows, const json_t *row)
     return NULL;
 }
 
-/* Returns true if any edit that staff made in answer to a request, since the last draft, is still
- * in place. Replaces the answer's list of changes with those that remain in `amended`. */
+/* Returns true if at least one edit that staff made to satisfy a change request has not been
+ * undone. `amended` lists all current edits since the last draft. Undone edits are removed from
+ * `answer`. */
 static bool are_edits_for_request_still_in_place(struct draft_change_requests *d,
                                                  struct change_request_answer *answer,
                                                  const json_t                 *amended)
 {
-    json_t *own = retain_json_until_requests_freed(d, json_array());
+    json_t *own = keep_json_alive_with_change_requests(d, json_array());
     JSON_EACH(row, amended)
         if (find_change_to_same_field(answer->changes, row) != NULL) json_array_append(own, row);
     answer->changes = own;
@@ -292,8 +293,9 @@ static bool is_reply_in_draft_still_valid(const struct draft_change_request *req
     return is_drafted && is_kept;
 }
 
-/* Discards staff's answers to change requests if the edits that they consist of have been reverted.
- * `drafted_replies` holds the replies to the court that the current draft contains. */
+/* Staff can answer a change request by editing the suit. This function discards such an answer if
+ * its edits were undone later. `drafted_replies` holds the replies to the court that are in the
+ * current draft. */
 static enum gz_err discard_answers_whose_edits_were_undone(const struct litigation_context *l,
                                                            struct loaded_suit              *s,
                                                            const json_t *drafted_replies,
@@ -383,22 +385,22 @@ json_t *screening_override_storage_key(enum screening_finding_code id)
     return json_sprintf("finding/%s", screening_finding_definition_of(id)->code);
 }
 
-json_t *screening_joined_reasons_for_code(const struct screening_results *findings,
-                                          enum screening_finding_code     id)
+json_t *screening_join_texts_of_results_with_code(const struct screening_results *findings,
+                                                  enum screening_finding_code     id)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     POOL_EACH(one, *findings)
         if (one->id == id && buf_add_all(&text, text.n == 0 ? "" : "；", one->reason) != GZ_OK)
             return NULL;
-    return json_string_as_printable_line(buf_bytes(&text));
+    return printable_single_line_json_string(buf_bytes(&text));
 }
 
 struct change_request_answer screening_find_override_reason(
     const struct draft_change_requests *d, const struct screening_results *findings,
     enum screening_finding_code id)
 {
-    DEFER(json_unref) json_t          *key = screening_override_storage_key(id);
-    DEFER(json_unref) json_t          *text = screening_joined_reasons_for_code(findings, id);
+    DEFER(json_unref) json_t *key = screening_override_storage_key(id);
+    DEFER(json_unref) json_t *text = screening_join_texts_of_results_with_code(findings, id);
     const struct change_request_answer answer =
         change_requests_find_answer(d, json_string_value(key));
     const bool holds =

@@ -35,19 +35,19 @@ struct draft_change_request {
 };
 
 struct draft_change_requests {
-    /* The requested changes: the court's first, then the reviewer's. For a draft that awaits
-     * review, they include the reviewer's last requests with their answers. */
+    /* The requested changes, first the court's and then the reviewer's. If the suit was redrafted
+     * and awaits review, the reviewer's earlier requests are still listed, with their answers. */
     struct {
         struct draft_change_request *all;
         size_t                       n;
     } items;
     json_t *retained_texts; /* owns the strings to which the requests point */
     json_t *answers;        /* all answers that staff have given for the loan, by request key */
-    /* The current answers to the court, as sentences for the supplement's cover letter. */
+    /* Staff's replies to the court's requests, as sentences for the supplement's cover letter. */
     json_t *replies;
     bool    is_version_submitted; /* the court has this version of the suit */
-    /* Staff's current answers to the court's requests differ from the answers in the draft, and the
-     * court has not received that draft yet. */
+    /* True if staff have changed their answers to the court's requests since the draft was made,
+     * and the court has not received that draft yet. */
     bool    replies_differ_from_draft;
 };
 void change_requests_fini(struct draft_change_requests *requests);
@@ -72,12 +72,12 @@ bool    is_draft_outdated_by_staff_answers(const struct draft_change_requests *d
 json_t *edits_not_answering_any_request(const struct draft_change_requests *d, const struct suit *s,
                                         const json_t *changes);
 
-/* Staff may override a screening result by giving a reason. That reason is stored with a key (first
- * function) and the result's current text (second function); both are new references. It covers all
- * results with the same code, until their text changes. */
+/* Staff may override a screening result by giving a reason. The first function returns the key
+ * under which that reason is stored. The second returns the current text of all results with this
+ * code; the override lapses if that text changes. Both return new references. */
 json_t *screening_override_storage_key(enum screening_finding_code id);
-json_t *screening_joined_reasons_for_code(const struct screening_results *findings,
-                                          enum screening_finding_code     id);
+json_t *screening_join_texts_of_results_with_code(const struct screening_results *findings,
+                                                  enum screening_finding_code     id);
 /* Returns the stored reason for overriding this screening result. Its is_given is false if none
  * applies. */
 struct change_request_answer screening_find_override_reason(
@@ -89,10 +89,10 @@ struct change_request_answer screening_find_override_reason(
 void screening_apply_stored_overrides(const struct draft_change_requests *d,
                                       struct screening_results           *results);
 
-/* Applies staff's answers to change requests, and their screening overrides, to a new draft. If a
- * court's request is answered, the suit gets the field "supplement", from which the cover letter
- * (补正说明) is written. `stored_edits` then gets "replies" and "promises_seals"
- * (suit_content_encryption.h). */
+/* Applies staff's answers to change requests, and their screening overrides, to a new draft.
+ * Replies to a court go into the suit's field "supplement", from which the cover letter (补正说明)
+ * is written. They are also saved in `stored_edits`, with a flag for whether they promise sealed
+ * documents. */
 enum gz_err change_requests_apply_answers_to_draft(const struct litigation_context *l,
                                                    struct screened_loan            *loan,
                                                    json_t                          *stored_edits);
@@ -105,4 +105,4 @@ json_t *change_requests_court_replies_json(const struct draft_change_requests *d
 
 /* Converts a text to one trimmed line that court documents can print, and returns it as a new JSON
  * string. */
-json_t *json_string_as_printable_line(struct bytes text);
+json_t *printable_single_line_json_string(struct bytes text);

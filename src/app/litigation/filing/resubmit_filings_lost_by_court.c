@@ -32,8 +32,8 @@ static enum gz_err detect_task_about_lost_filing(void *ctx, const struct filing_
     return GZ_OK;
 }
 
-/* Serialises the saved court status, after appending the docket entries that only `new_status`
- * has. */
+/* Writes a filing's saved court status to `out` as JSON, with any additional docket entries of
+ * `new_status` appended. */
 static enum gz_err write_status_with_merged_docket(const json_t *saved, const json_t *new_status,
                                                    struct buf *out)
 {
@@ -104,7 +104,7 @@ static enum gz_err requeue_filing(struct db *db, const struct account *by, struc
 {
     enum filing_action_kind act;
     TRY(filing_apply_event(db, f, (struct filing_event){.kind = FILING_RESEND}, NULL, &act, NULL));
-    TRY(filing_file_reset_upload_marks(db, f->id));
+    TRY(filing_file_mark_all_not_uploaded(db, f->id));
     return audit_resubmission(db, by, f);
 }
 
@@ -145,7 +145,7 @@ struct court_document_search_by_index {
     struct court_document found; /* its filing_id is 0 if there is no document at that index */
 };
 
-static enum gz_err copy_document_at_wanted_index(void *ctx, const struct court_document *p)
+static enum gz_err keep_nth_court_document(void *ctx, const struct court_document *p)
 {
     struct court_document_search_by_index *x = ctx;
     if (x->index++ != x->wanted_index) return GZ_OK;
@@ -168,7 +168,7 @@ static enum gz_err upload_stored_court_documents(struct court_client *c, const s
         DEFER(court_document_search_by_index_fini)
         struct court_document_search_by_index x = {.wanted_index = i};
         DEFER(buf_fini) struct buf            content = {0};
-        TRY(court_document_list(db, f->id, copy_document_at_wanted_index, &x));
+        TRY(court_document_list(db, f->id, keep_nth_court_document, &x));
         if (x.found.filing_id == 0) return GZ_OK;
         TRY(court_issued_document_decrypt(bank, db, f, &x.found, &content));
         TRY(upload_file_in_chunks(c, x.found.sm3, buf_bytes(&content), chunk_max, answer,
@@ -177,10 +177,10 @@ static enum gz_err upload_stored_court_documents(struct court_client *c, const s
     return GZ_OK;
 }
 
-enum gz_err lost_filing_restore_status_to_court(struct court_client *c, const struct bank *bank,
-                                                struct db *db, const struct filing *f,
-                                                size_t chunk_max, struct court_answer *answer,
-                                                bool *is_all_uploaded)
+enum gz_err reupload_saved_status_of_lost_filing(struct court_client *c, const struct bank *bank,
+                                                 struct db *db, const struct filing *f,
+                                                 size_t chunk_max, struct court_answer *answer,
+                                                 bool *is_all_uploaded)
 {
     DEFER(kept_status_fini) struct kept_status k = {0};
     const enum gz_err                          e = kept_status_get(db, f->id, &k);

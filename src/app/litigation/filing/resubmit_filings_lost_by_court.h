@@ -8,8 +8,8 @@
 
 /* Returns true if the stored court status has a docket entry that the new status lacks. */
 bool        docket_has_lost_entries(const json_t *stored_status, const json_t *new_status);
-/* Marks filing f as lost by the court: saves the court's last status of f, and raises the staff
- * task `vanished` and an alarm. Call this in a transaction. */
+/* Marks filing f as lost by the court. Saves the last status that the court had reported for it,
+ * and raises an alarm and a staff task. Call this in a transaction. */
 enum gz_err filing_mark_lost_by_court(struct db *db, const struct filing *f);
 
 /* Queues again, in order, all filings of this suit that the court has lost. *has_resubmitted says
@@ -22,7 +22,7 @@ enum gz_err filing_close_task_about_lost_filing(struct db *db, int64_t id);
 /* If the court has lost filing f, uploads the saved status and the documents that the court had
  * issued. Call this before resending f. *is_all_uploaded says whether every upload succeeded; if
  * not, *answer is the court's response. */
-enum gz_err lost_filing_restore_status_to_court(struct court_client *c, const struct bank *bank,
-                                                struct db *db, const struct filing *f,
-                                                size_t chunk_max, struct court_answer *answer,
-                                                bool *is_all_uploaded);
+enum gz_err reupload_saved_status_of_lost_filing(struct court_client *c, const struct bank *bank,
+                                                 struct db *db, const struct filing *f,
+                                                 size_t chunk_max, struct court_answer *answer,
+                                                 bool *is_all_uploaded);

@@ -225,8 +225,8 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
     }
     bool is_free = true;
     if (may_be_pending) TRY(suit_abandon_filing(l->db, &s, &is_free, why));
-    /* The court may have the suit, so it is not dropped. Its filing's new state is still
-     * committed. */
+    /* The suit is not dropped, because the court may have it. The attempt may have changed the
+     * filing's state, so commit anyway. */
     if (!is_free) {
         TRY(db_commit(l->db));
         return GZ_CONFLICT;

@@ -28,10 +28,10 @@ enum gz_err suit_check_review_allowed(struct db *db, const struct account *by,
 enum gz_err suit_apply_review(const struct litigation_context *l, const struct account *by,
                               const struct suit_review_request *r, struct time now,
                               struct buf *why);
-/* Checks that the draft is not outdated. Call this outside the transaction, before approving or
- * filing. GZ_CONFLICT: the loan's records have changed; *why says how, and what to do. If nothing
- * is overdue any more, the suit is also dropped in the name of `by`, unless a court may have it.
- * *newest_record_seq receives the loan's newest record number, for suit_check_no_new_records. */
+/* Checks that the loan's records have not changed since the suit was drafted; otherwise returns
+ * GZ_CONFLICT with advice in *why. If the loan is no longer overdue, the suit is also dropped,
+ * unless a court may have it. *newest_record_seq receives the number of the loan's newest record.
+ * Call this outside a transaction, before approving or filing. */
 enum gz_err suit_check_draft_up_to_date(const struct litigation_context *l,
                                         const struct account *by, const struct suit *s,
                                         uint64_t *newest_record_seq, struct buf *why);

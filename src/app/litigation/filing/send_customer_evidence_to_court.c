@@ -8,9 +8,11 @@
 #include "host/alarm.h"
 #include "store/litigation/customer_evidence_queued_for_court.h"
 
-/* Uploads the content, and appends the JSON field "member":"digest" to the request. */
-static enum gz_err upload_and_add_digest_field(struct filing_sender *s, const char *member,
-                                               struct bytes content, struct buf *request)
+/* Uploads the content to the court, and appends its digest to the JSON request as the field named
+ * by `member`. */
+static enum gz_err upload_file_and_add_digest_to_request(struct filing_sender *s,
+                                                         const char *member, struct bytes content,
+                                                         struct buf *request)
 {
     DEFER(court_answer_fini) struct court_answer answer = {0};
     const struct hash                            digest = hash_of(SUITE_GM, content);
@@ -30,8 +32,8 @@ static enum gz_err send_customer_evidence_record(struct filing_sender *s, struct
     TRY(issue_record_certificate_for_party(s->bank, s->db, record, &certificate));
     TRY(evidence_read_first_file(s->bank, s->db, record, &file));
     TRY(buf_add_byte(&request, '{'));
-    TRY(upload_and_add_digest_field(s, "sm3", buf_bytes(&file), &request));
-    TRY(upload_and_add_digest_field(s, "certificate", buf_bytes(&certificate), &request));
+    TRY(upload_file_and_add_digest_to_request(s, "sm3", buf_bytes(&file), &request));
+    TRY(upload_file_and_add_digest_to_request(s, "certificate", buf_bytes(&certificate), &request));
     TRY(buf_addf(&request, "\"about\":\"%s\"}", reference));
     TRY(court_api_send_request(&s->client, "/v1/kept", "application/json", buf_bytes(&request),
                                &answer));

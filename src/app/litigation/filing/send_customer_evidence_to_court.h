@@ -1,5 +1,5 @@
-/* Passes the encrypted evidence that customers have deposited (app/kept_holder.h) to the court,
- * once a suit about their loan is served. Staff take no part in this. */
+/* Customers can leave encrypted evidence with the bank for safekeeping. This module automatically
+ * passes it to the court once a suit about their loan is served. */
 #pragma once
 #include "app/litigation/filing/send_filings.h"
 

@@ -169,8 +169,8 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
     TRY(upload_filing_files(&s->client, s->bank, s->db, f, s->limits, &answer,
                             &line.are_files_uploaded));
     if (line.are_files_uploaded)
-        TRY(lost_filing_restore_status_to_court(&s->client, s->bank, s->db, f, s->limits.piece,
-                                                &answer, &line.are_files_uploaded));
+        TRY(reupload_saved_status_of_lost_filing(&s->client, s->bank, s->db, f, s->limits.piece,
+                                                 &answer, &line.are_files_uploaded));
     if (answer.status != 0 || !line.are_files_uploaded) filing_sender_update_backoff(s, &answer);
     if (court_gateway_rejects_size(&answer)) {
         TRY(postpone_filing_too_large_for_gateway(s->db, f->id));
@@ -187,10 +187,9 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
     return GZ_OK;
 }
 
-/* Marks the batch's filings as sent and builds the request body. A filing is left out if it has
- * changed, or its loan has new records, since it was added to the batch. This runs just before the
- * request, because the time in which a request may still take effect (FILING_FENCE_S) counts from
- * here. */
+/* Marks the batch's filings as sent and builds the request body. A filing is left out if it or its
+ * loan has changed since it joined the batch. Call this just before sending, because it starts the
+ * period (FILING_FENCE_S) in which the request may still take effect at the court. */
 static enum gz_err mark_batch_sent_and_build_body(struct filing_sender         *s,
                                                   struct outgoing_filing_batch *b)
 {
@@ -203,8 +202,8 @@ static enum gz_err mark_batch_sent_and_build_body(struct filing_sender         *
         struct newest_loan_record        newest = {0};
         TRY(filing_get_by_id(s->db, line.id, &f));
         if (line.checked_record_seq != 0)
-            TRY(newest_suit_relevant_record_after(s->db, f.matter_id, line.checked_record_seq,
-                                                  &newest));
+            TRY(newest_record_that_can_affect_suit(s->db, f.matter_id, line.checked_record_seq,
+                                                   &newest));
         if (f.context.state != FILING_READY || !hash_eq(f.line, line.json_hash) || newest.seq != 0)
             continue;
         TRY(filing_apply_event(s->db, &f, (struct filing_event){.kind = FILING_WAIT_OVER}, NULL,
@@ -235,7 +234,7 @@ static bool errors_are_only_missing_files(const json_t *errors)
 static enum gz_err mark_files_not_uploaded(struct db *db, int64_t id)
 {
     DB_BEGIN(db);
-    TRY(filing_file_reset_upload_marks(db, id));
+    TRY(filing_file_mark_all_not_uploaded(db, id));
     return db_commit(db);
 }
 

@@ -95,7 +95,7 @@ struct undelivered_record_search {
     bool       is_found;
 };
 
-static enum gz_err flag_record_if_it_affects_claim(void *ctx, const struct record *r)
+static enum gz_err detect_record_that_affects_claim(void *ctx, const struct record *r)
 {
     struct undelivered_record_search *x = ctx;
     x->last_record_id = r->id;
@@ -108,7 +108,7 @@ static enum gz_err has_undelivered_records(struct db *db, int64_t loan_id,
     struct undelivered_record_search x = {.db = db, .last_record_id = last_delivered_id};
     for (int64_t after = 0; !x.is_found && after != x.last_record_id;) {
         after = x.last_record_id;
-        TRY(search_by_loan(db, loan_id, after, flag_record_if_it_affects_claim, &x));
+        TRY(search_by_loan(db, loan_id, after, detect_record_that_affects_claim, &x));
     }
     *out = x.is_found;
     return GZ_OK;
@@ -141,11 +141,10 @@ static enum gz_err calculate_delivery_due_time(const struct filing_sender       
                                                struct progress_of_sending_records_to_court *d)
 {
     DEFER(court_status_fini) struct court_status status = {0};
-    struct input_for_scheduling_records_to_court facts = {
-        clock_now().s, f->context.sent_s, d->delivered_s,
-        .omitted_damaged_record = d->failing_since_s != 0};
-    int64_t loan_id;
-    bool    is_ended = false;
+    struct record_delivery_timing_input facts = {clock_now().s, f->context.sent_s, d->delivered_s,
+                                                 .omitted_damaged_record = d->failing_since_s != 0};
+    int64_t                             loan_id;
+    bool                                is_ended = false;
     TRY(joined_matter_loan(s->db, f->matter_id, &loan_id));
     TRY(loan_count_records(s->db, loan_id, &d->loan_record_count));
     TRY(has_undelivered_records(s->db, loan_id, d->delivered_end_marker_id,
@@ -202,7 +201,7 @@ struct record_delivery_attempt {
     struct filing_sender                       *sender;
     struct filing                               filing;
     struct progress_of_sending_records_to_court delivery;
-    struct certificate_zips                     zips;
+    struct loan_certificate_zip_packer          zips;
     struct court_answer                         answer;
     /* Whether the ZIP file sent last was uploaded completely, and whether the court accepted it. */
     bool                                        is_uploaded, is_accepted;
@@ -390,7 +389,7 @@ static enum gz_err send_loan_records_for_next_due_suits(struct loan_record_sende
     for (size_t i = 0; i < ROUND_SUITS; i++) {
         int64_t           tally_id = 0;
         const enum gz_err e =
-            next_filing_due_to_send_records_to_court(s->filing_sender.db, clock_now().s, &id);
+            next_suit_with_records_to_send_to_court(s->filing_sender.db, clock_now().s, &id);
         *has_more = e != GZ_MISSING;
         if (!*has_more) break;
         TRY(e);
@@ -413,7 +412,7 @@ static enum gz_err alarm_if_delivery_stuck(struct db *db)
 {
     char              reference[FILING_REFERENCE_MAX + 1];
     const enum gz_err e =
-        find_suit_failing_to_send_records_to_court(db, clock_now().s - DAY_S, reference);
+        find_suit_whose_records_fail_to_reach_court(db, clock_now().s - DAY_S, reference);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     alarm_set_if(ALARM_FILING_STUCK, "records", e == GZ_OK);
     return GZ_OK;
@@ -434,8 +433,8 @@ enum gz_err loan_records_send_next_batch(struct loan_record_sender *s, bool *has
         return GZ_OK;
     }
     TRY(postpone_sending_records_if_filings_due(s));
-    /* Each delivery publishes a record on the evidence chain. After a restore from backup,
-     * publishing is stopped until the operator accepts the restored data, so deliveries wait
+    /* Each delivery adds a record to the evidence chain. After a restore from backup, nothing is
+     * added to the chain until the operator accepts the restored data, so deliveries must wait
      * too. */
     if (publish_stop_why(s->filing_sender.bank, s->filing_sender.db) != NULL) return GZ_OK;
     if (!witness_clock_is_trusted(s->filing_sender.bank->clock)) return GZ_BUSY;

@@ -46,7 +46,7 @@ struct changed_loan_task changed_loan_task_decode(const struct filing_todo *t)
     return c;
 }
 
-static enum gz_err load_if_changed_loan_task(void *out, const struct filing_todo *t)
+static enum gz_err decode_task_if_about_loan_changes(void *out, const struct filing_todo *t)
 {
     if (t->task == FILING_TASK_CHANGED)
         *(struct changed_loan_task *)out = changed_loan_task_decode(t);
@@ -56,7 +56,7 @@ static enum gz_err load_if_changed_loan_task(void *out, const struct filing_todo
 enum gz_err changed_loan_task_get(struct db *db, int64_t filing_id, struct changed_loan_task *out)
 {
     *out = (struct changed_loan_task){.filing_id = filing_id};
-    return filing_todo_list(db, filing_id, load_if_changed_loan_task, out);
+    return filing_todo_list(db, filing_id, decode_task_if_about_loan_changes, out);
 }
 
 enum gz_err changed_loan_task_store(struct db *db, const struct changed_loan_task *t)
@@ -82,8 +82,8 @@ enum gz_err changed_loan_task_close(struct db *db, int64_t filing_id)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-bool changed_loan_task_may_confirm_reason(const struct changed_loan_task *t,
-                                          const struct account           *who)
+bool changed_loan_task_user_may_approve_reason(const struct changed_loan_task *t,
+                                               const struct account           *who)
 {
     const struct permission_request review = account_build_permission_request(who, ACT_SUIT_REVIEW);
     return t->reason_by != 0 && account_role_allows(who, ACT_SUIT_REVIEW) &&

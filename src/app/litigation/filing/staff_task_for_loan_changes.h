@@ -1,6 +1,5 @@
-/* The staff task FILING_TASK_CHANGED, which is raised when a loan's records change after its suit
- * was filed. Tasks are stored unencrypted, so this one holds no loan data, only the sequence
- * numbers of the changed records. */
+/* The task that staff get when a loan's records change after its suit was filed. Tasks are stored
+ * unencrypted, so it holds only the sequence numbers of the changed records and no loan data. */
 #pragma once
 #include "app/litigation/screening_results.h"
 #include "litigation/suit_outdated_reasons.h"
@@ -30,8 +29,8 @@ enum gz_err changed_loan_task_close(struct db *db, int64_t filing_id);
 
 /* Returns true if `who` is a reviewer, and somebody else has given a reason for continuing the suit
  * unchanged, which a reviewer must confirm. */
-bool        changed_loan_task_may_confirm_reason(const struct changed_loan_task *t,
-                                                 const struct account           *who);
+bool        changed_loan_task_user_may_approve_reason(const struct changed_loan_task *t,
+                                                      const struct account           *who);
 /* Sets the task's display fields in the JSON object `to`: "words" (what to do), "due_on", "since"
  * (the kinds of change), and "reason" if one awaits confirmation. */
 enum gz_err changed_loan_task_add_to_json(const struct changed_loan_task *t, json_t *to);

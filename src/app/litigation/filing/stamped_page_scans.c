@@ -219,10 +219,10 @@ enum gz_err accept_scan_that_staff_confirm_is_stamped(
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     TRY(suit_check_documents_may_be_sealed(l, by, s, why));
     TRY(suit_seal_checklist_read(l, s, &seals));
-    return accept_scan_as_stamped_unchecked(l, by, &seals, confirmation, why);
+    return accept_stamped_scan_without_suit_check(l, by, &seals, confirmation, why);
 }
 
-enum gz_err accept_scan_as_stamped_unchecked(
+enum gz_err accept_stamped_scan_without_suit_check(
     const struct litigation_context *l, const struct account *by,
     const struct suit_seal_checklist                *seals,
     const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why)

@@ -65,7 +65,7 @@ enum gz_err accept_scan_that_staff_confirm_is_stamped(
 /* Accepts a document's scanned sheets because a person has confirmed that they bear the seal.
  * Unlike accept_scan_that_staff_confirm_is_stamped, this function does not check that the suit's
  * documents may be sealed; the caller must do that. */
-enum gz_err accept_scan_as_stamped_unchecked(
+enum gz_err accept_stamped_scan_without_suit_check(
     const struct litigation_context *l, const struct account *by,
     const struct suit_seal_checklist                *seals,
     const struct staff_confirmation_of_stamped_scan *confirmation, struct buf *why);

@@ -14,9 +14,9 @@
 #include "host/turn.h"
 
 enum {
-    /* The distance that is added when a scanned sheet would be matched to a page of another suit
-     * than its neighbouring sheet. It exceeds any real distance, so pages of the same suit are
-     * preferred. */
+    /* A penalty used when choosing the printed page for a scanned sheet. It is added to the
+     * distance of a page that belongs to another suit than the neighbouring sheet, so that pages of
+     * the same suit always win. */
     OTHER_SUIT = 1000000,
     UNPLACED_MAX = 32,
 };
@@ -85,7 +85,7 @@ struct scan_batch_queue {
     struct scan_batch *first;
 };
 
-/* The context of one step of the thread that reads uploaded scans. */
+/* What the background thread needs to match a batch of uploaded scans to printed pages. */
 struct scan_matching_thread_context {
     struct scan_batch_queue         *queue;
     struct scan_batch               *batch;
@@ -159,16 +159,16 @@ static enum gz_err mark_page_changes_since_last_version(
     TRY(extract_printed_text(w, former, &lines));
     TRY(normalise_text_for_comparison(buf_bytes(&lines), &text));
     for (; first_page < w->batch->pages_n; first_page++)
-        TRY(mark_text_changed_since_previous_version(&w->batch->pages[first_page].text, &text));
+        TRY(mark_text_changed_since_previous_draft(&w->batch->pages[first_page].text, &text));
     return GZ_OK;
 }
 
 /* Adds a document's printed pages to those that the scans are matched against. Pages that already
  * have a good scan are added too. Otherwise a second scan of such a page would be mistaken for a
  * page of another suit. */
-static enum gz_err list_document_pages_expected_in_scans(
-    const struct scan_matching_thread_context *w, int64_t suit_id,
-    const struct document_seal_status *p)
+static enum gz_err add_expected_pages_of_document(const struct scan_matching_thread_context *w,
+                                                  int64_t                            suit_id,
+                                                  const struct document_seal_status *p)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     struct stamped_document_or_page  part = {.suit_id = suit_id, .text_hash = p->text_hash};
@@ -196,7 +196,7 @@ static enum gz_err list_document_pages_expected_in_scans(
     return GZ_OK;
 }
 
-static enum gz_err list_motion_pages_expected_in_scans(const struct scan_matching_thread_context *w)
+static enum gz_err add_expected_pages_of_motion(const struct scan_matching_thread_context *w)
 {
     struct scan_batch                 *pile = w->batch;
     const struct suit_seal_checklist  *s = pile->motion_documents;
@@ -205,17 +205,16 @@ static enum gz_err list_motion_pages_expected_in_scans(const struct scan_matchin
     pile->prepared_suit_count++;
     for (const struct document_seal_status *p = s->documents; p < s->documents + s->n; p++)
         if (pile->document_name[0] == 0 ? p->needs_seal : p == only)
-            TRY(list_document_pages_expected_in_scans(w, pile->suits[0], p));
+            TRY(add_expected_pages_of_document(w, pile->suits[0], p));
     return GZ_OK;
 }
 
-static enum gz_err list_next_suit_pages_expected_in_scans(
-    const struct scan_matching_thread_context *w)
+static enum gz_err add_expected_pages_of_next_suit(const struct scan_matching_thread_context *w)
 {
     DEFER(suit_fini) struct suit                               s = {0}, former = {0};
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0}, before = {0};
     struct scan_batch                                         *pile = w->batch;
-    if (pile->motion_documents != NULL) return list_motion_pages_expected_in_scans(w);
+    if (pile->motion_documents != NULL) return add_expected_pages_of_motion(w);
     TRY(suit_get_by_id(w->l->db, pile->suits[pile->prepared_suit_count++], &s));
     /* Skip a suit that lost its approval after the upload. */
     if (s.state != SUIT_APPROVED) return GZ_OK;
@@ -232,7 +231,7 @@ static enum gz_err list_next_suit_pages_expected_in_scans(
         const struct document_seal_status *old =
             suit_seal_checklist_find_document(&before, bytes_str(p->name));
         const size_t first = pile->pages_n;
-        TRY(list_document_pages_expected_in_scans(w, s.id, p));
+        TRY(add_expected_pages_of_document(w, s.id, p));
         if (old != NULL && !hash_eq(old->text_hash, p->text_hash))
             TRY(mark_page_changes_since_last_version(w, old, first));
     }
@@ -420,8 +419,7 @@ void scan_batch_queue_process_next_step(struct scan_batch_queue   *p,
     enum gz_err e = litigation_context_acquire(p->pool, &l, &why);
     const struct scan_matching_thread_context w = {p, pile, l, ocr_engine};
     if (e == GZ_OK)
-        e = is_listed ? ocr_and_match_next_sheet(&w, &why)
-                      : list_next_suit_pages_expected_in_scans(&w);
+        e = is_listed ? ocr_and_match_next_sheet(&w, &why) : add_expected_pages_of_next_suit(&w);
     if (e == GZ_OK && is_last)
         e = assign_pages_to_ambiguous_scans(&w, (struct scanned_sheet_with_known_page){0});
     if (e != GZ_OK && why.n == 0) {

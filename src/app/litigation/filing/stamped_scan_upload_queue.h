@@ -49,10 +49,10 @@ bool        scan_batch_queue_has_suit(struct scan_batch_queue *p, int64_t suit_i
 json_t     *scan_batch_queue_progress_json(struct scan_batch_queue *p, int64_t account_id,
                                            int64_t suit_id);
 
-/* Only the single thread that reads scans may call the next two functions. The first returns true
- * if a scan batch is unfinished, and does not block. The second prepares one suit's pages or reads
- * one sheet, which takes a few seconds. If `ocr_engine` is NULL, sheets are assigned in printing
- * order, and a person must check them. */
+/* scan_batch_queue_has_work returns true if a scan batch is unfinished.
+ * scan_batch_queue_process_next_step then does a few seconds of that work: it lists one suit's
+ * pages or reads one scanned sheet. Without an `ocr_engine`, it assumes printing order, and a
+ * person must check the sheets. Only the one thread that reads scans may call them. */
 bool scan_batch_queue_has_work(struct scan_batch_queue *p);
 void scan_batch_queue_process_next_step(struct scan_batch_queue   *p,
                                         struct recognition_engine *ocr_engine);

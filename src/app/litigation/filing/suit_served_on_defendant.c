@@ -76,7 +76,7 @@ struct served_suit_search {
 };
 
 /* The data loaded for one suit while checking whether it was served on a person. */
-struct suit_checked_for_service_on_person {
+struct suit_data_for_service_check {
     const struct served_suit_search *search;
     struct loaded_suit               suit;
     const struct suit_filings       *filings;
@@ -86,14 +86,14 @@ struct suit_checked_for_service_on_person {
     /* The digest of the version of the suit that the court received last. */
     struct hash                      received_digest;
 };
-static void suit_checked_for_service_fini(struct suit_checked_for_service_on_person *s)
+static void suit_data_for_service_check_fini(struct suit_data_for_service_check *s)
 {
     loaded_suit_fini(&s->suit);
     suit_as_filed_fini(&s->on_file);
     json_decref(s->request_data);
 }
 
-static enum gz_err load_suit_filings(struct suit_checked_for_service_on_person *s)
+static enum gz_err load_suit_filings(struct suit_data_for_service_check *s)
 {
     TRY(loaded_suit_get_filings(&s->suit, &s->filings));
     POOL_EACH(f, *s->filings)
@@ -108,9 +108,9 @@ static enum gz_err load_suit_filings(struct suit_checked_for_service_on_person *
 
 /* Adds one of the bank's filings to the list of requests that a defendant may see. A filing for
  * which the court has reported no status is still in transit, and is not disclosed. */
-static enum gz_err add_filing_to_list_shown_to_defendant(
-    struct suit_checked_for_service_on_person *s, const struct loaded_filing *loaded,
-    struct bank_motions_at_court *list)
+static enum gz_err add_filing_to_list_shown_to_defendant(struct suit_data_for_service_check *s,
+                                                         const struct loaded_filing         *loaded,
+                                                         struct bank_motions_at_court       *list)
 {
     const struct filing             *f = &loaded->row;
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -127,8 +127,8 @@ static enum gz_err add_filing_to_list_shown_to_defendant(
 
 /* Reads the version of the suit that the court has. That may be the previous one, if a supplement
  * was drafted but not received. */
-static enum gz_err read_suit_version_at_court(
-    const struct suit_checked_for_service_on_person *candidate, const struct suit *s, json_t **out)
+static enum gz_err read_suit_version_at_court(const struct suit_data_for_service_check *candidate,
+                                              const struct suit *s, json_t **out)
 {
     const struct served_suit_search *x = candidate->search;
     DEFER(suit_fini) struct suit     former = {0};
@@ -146,7 +146,7 @@ static enum gz_err read_suit_version_at_court(
 /* Adds the person to the defendants in the suit's JSON if an amendment has made that person a
  * defendant. Such a defendant is in the court's participant list, but not in the stored suit. */
 static enum gz_err add_defendant_joined_by_amendment(
-    const struct suit_checked_for_service_on_person *candidate, json_t *suit)
+    const struct suit_data_for_service_check *candidate, json_t *suit)
 {
     const struct person_viewing_suit *who = candidate->search->person;
     json_t                           *defendants = json_object_get(suit, "defendants");
@@ -170,9 +170,9 @@ static enum gz_err add_defendant_joined_by_amendment(
 /* Finds the person's numbers in the court's list of participants. Returns false if the person is
  * not a defendant. The numbers come from the filings that the court has received, so a later draft
  * does not change them. */
-static bool find_person_participant_numbers(
-    const struct suit_checked_for_service_on_person *candidate, const json_t *suit,
-    struct participant_numbers_of_one_defendant *out)
+static bool find_person_participant_numbers(const struct suit_data_for_service_check    *candidate,
+                                            const json_t                                *suit,
+                                            struct participant_numbers_of_one_defendant *out)
 {
     const json_t *defendants = json_object_get(suit, "defendants");
     bool          is_against = false;
@@ -189,17 +189,17 @@ static bool find_person_participant_numbers(
 
 /* Completes *out, a defendant's view of a suit, with the case updates and the deadlines. The fields
  * `suit` and `defendant_case_status` of *out must already be set. */
-static enum gz_err fill_defendant_view_of_suit(struct suit_checked_for_service_on_person *candidate,
+static enum gz_err fill_defendant_view_of_suit(struct suit_data_for_service_check *candidate,
                                                const struct suit *s, uint64_t defendant_bits,
                                                struct suit_served_on_defendant *out)
 {
     const struct served_suit_search *x = candidate->search;
     memcpy(out->reference, s->reference, sizeof s->reference);
-    struct defendant_case_update_input file = {.suit = out->suit,
-                                               .suit_on_file = &candidate->on_file,
-                                               .defendant_bits = defendant_bits,
-                                               .docket =
-                                                   &candidate->on_file.status.progress.docket};
+    struct inputs_for_updates_shown_to_defendant file = {
+        .suit = out->suit,
+        .suit_on_file = &candidate->on_file,
+        .defendant_bits = defendant_bits,
+        .docket = &candidate->on_file.status.progress.docket};
     candidate->request_data = json_array();
     POOL_EACH(f, *candidate->filings)
         TRY(add_filing_to_list_shown_to_defendant(candidate, f, &file.requests));
@@ -212,8 +212,8 @@ static enum gz_err fill_defendant_view_of_suit(struct suit_checked_for_service_o
     return GZ_OK;
 }
 
-static bool is_any_defendant_served(const struct suit_checked_for_service_on_person *candidate,
-                                    const struct suit                               *s)
+static bool is_any_defendant_served(const struct suit_data_for_service_check *candidate,
+                                    const struct suit                        *s)
 {
     const struct loan_history *history = candidate->search->person->history;
     const struct docket       *docket = &candidate->filings->first_instance->status.progress.docket;
@@ -221,15 +221,15 @@ static bool is_any_defendant_served(const struct suit_checked_for_service_on_per
            (history != NULL && suit_last_event_of_kinds(history, s->reference, ON(SERVED)) != NULL);
 }
 
-/* Called for each of a loan's suits, newest first. The newest suit that was served on the person
- * becomes the search result. Of the served suit before that one, only the date of service and the
- * person's stage in the proceedings are kept. */
-static enum gz_err select_suit_if_served(void *ctx, const struct suit *s)
+/* Keeps the suit as the search result if it is the newest one that was served on the person. Called
+ * for each of the loan's suits, newest first. For the next older suit that was served, it keeps
+ * only the date of service and the person's stage in the proceedings. */
+static enum gz_err keep_newest_suit_served_on_person(void *ctx, const struct suit *s)
 {
     struct served_suit_search *x = ctx;
-    DEFER(suit_checked_for_service_fini)
-    struct suit_checked_for_service_on_person candidate = {
-        .search = x, .suit = loaded_suit_init(x->bank, x->db, s)};
+    DEFER(suit_data_for_service_check_fini)
+    struct suit_data_for_service_check          candidate = {.search = x,
+                                                             .suit = loaded_suit_init(x->bank, x->db, s)};
     DEFER(json_unref) json_t                   *suit = NULL;
     struct participant_numbers_of_one_defendant party_numbers;
     struct case_status                          status;
@@ -268,7 +268,7 @@ enum gz_err find_suit_served_on_defendant(const struct bank *bank, struct db *db
     DEFER(suit_served_on_defendant_fini) struct suit_served_on_defendant found = {0};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     struct served_suit_search x = {.bank = bank, .db = db, .person = who, .out = &found};
-    TRY(suit_list_of_loan(db, matter_id, select_suit_if_served, &x));
+    TRY(suit_list_of_loan(db, matter_id, keep_newest_suit_served_on_person, &x));
     if (found.suit == NULL) return GZ_MISSING;
     *out = found;
     found = (struct suit_served_on_defendant){0};

@@ -6,7 +6,7 @@
 #include "app/docket_decoding.h"
 #include "app/litigation/filing/staff_tasks_from_docket.h"
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
-#include "app/litigation/filing/respond_to_defendant_task.h"
+#include "app/litigation/filing/task_to_answer_defendant_documents.h"
 #include "base/money.h"
 #include "base/text.h"
 #include "core/receipt.h"
@@ -180,9 +180,8 @@ static enum gz_err reject_invalid_court_status(struct db *db, const struct filin
     return raise_staff_task_for_filing(db, f, FILING_TASK_RECEIPT, NULL);
 }
 
-/* A docket entry about a party's evidence does not count if the court's server created it
- * automatically. Such an entry only adds a certificate that arrived late, not a document from a
- * defendant. */
+/* An entry about a party's evidence is not a defendant's document if the court's server created it
+ * automatically. Such an entry only adds a certificate that arrived late. */
 bool docket_entry_is_defendant_document(const json_t *status, const struct docket_entry *e)
 {
     const uint64_t codes = DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
@@ -227,8 +226,9 @@ static enum gz_err update_staff_task_on_declined_settlement(struct db *db, const
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Raises the tasks for changes in a status that the filing's state machine does not see: lost
- * docket entries, a dismissal, and defendants' documents. */
+/* Compares the court's new status of a filing with the stored one. Raises a staff task if docket
+ * entries have disappeared, the suit was dismissed, or a defendant has submitted documents. The
+ * filing's state machine notices none of these. */
 static enum gz_err raise_staff_tasks_for_court_status_changes(struct db *db, const struct filing *f,
                                                               const struct court_status *new_status,
                                                               uint64_t                   version)

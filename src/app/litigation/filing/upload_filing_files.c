@@ -48,9 +48,8 @@ struct file_upload_batch {
         struct buf          content;
         struct court_answer answer;
         enum gz_err         error;
-        /* The number of consecutive requests that the court has left unanswered. The count starts
-         * from that of the connection shared by the whole batch; after that, only this file's
-         * requests change it. */
+        /* How many requests in a row the court has not answered. Each file has its own count, which
+         * starts at the count of the batch's shared connection. */
         unsigned            unanswered_count;
         bool                is_started, is_accepted;
     } uploads[UPLOAD_GROUP];

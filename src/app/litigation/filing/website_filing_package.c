@@ -125,7 +125,7 @@ static enum gz_err add_exhibit_as_pdf(const struct litigation_context *l,
 
 /* --- adding PDF files to the package ---------------------------------------------------------- */
 
-struct upload_field_file_adder {
+struct upload_field_being_filled {
     struct website_filing_package *package;
     const char                    *field_name, *file_stem;
     size_t                         file_count;
@@ -133,9 +133,9 @@ struct upload_field_file_adder {
 
 static enum gz_err add_suffixed_pdf_to_upload_field(void *ctx, const char *suffix, struct bytes pdf)
 {
-    struct upload_field_file_adder *f = ctx;
-    struct website_filing_package  *p = f->package;
-    struct website_upload_file     *more = reallocarray(p->files, p->n + 1, sizeof *more);
+    struct upload_field_being_filled *f = ctx;
+    struct website_filing_package    *p = f->package;
+    struct website_upload_file       *more = reallocarray(p->files, p->n + 1, sizeof *more);
     if (more == NULL) return GZ_MEMORY;
     p->files = more;
     struct website_upload_file *one = &more[p->n];
@@ -168,8 +168,8 @@ static enum gz_err add_merged_pdfs_to_field(struct website_filing_package *p,
                                             enum website_upload_field field, const char *file_stem,
                                             struct buf *why)
 {
-    DEFER(buf_fini) struct buf     whole = {0};
-    struct upload_field_file_adder f = {
+    DEFER(buf_fini) struct buf       whole = {0};
+    struct upload_field_being_filled f = {
         .package = p, .field_name = slots[field].name, .file_stem = file_stem};
     enum gz_err e = s->n == 0 ? GZ_OK : pdf_join_list_merge(s, &whole);
     if (e == GZ_OK && s->n > 0)
@@ -190,8 +190,8 @@ static enum gz_err fill_upload_field(struct website_filing_package     *p,
 {
     const char *rest = field == UPLOAD_EVIDENCE ? "证据清单" : slots[field].name;
     for (size_t i = 0; i < COUNT_OF(papers); i++) {
-        const struct pdf_join_list    *s = &all->signed_documents[i];
-        struct upload_field_file_adder f = {
+        const struct pdf_join_list      *s = &all->signed_documents[i];
+        struct upload_field_being_filled f = {
             .package = p, .field_name = slots[field].name, .file_stem = papers[i].title};
         if (papers[i].slot != field || s->n == 0) continue;
         for (size_t k = 0; k < s->n; k++) TRY(add_pdf_to_upload_field(&f, buf_bytes(&s->pdfs[k])));
@@ -205,7 +205,7 @@ static enum gz_err fill_upload_field(struct website_filing_package     *p,
 static enum gz_err add_exhibits_to_package(struct website_filing_package *p,
                                            const struct pdf_join_list *exhibits, struct buf *why)
 {
-    struct upload_field_file_adder   f = {.package = p,
+    struct upload_field_being_filled f = {.package = p,
                                           .field_name = slots[UPLOAD_EVIDENCE].name,
                                           .file_stem = slots[UPLOAD_EVIDENCE].name};
     const struct website_file_limits room = {slots[UPLOAD_EVIDENCE].files -
@@ -235,7 +235,7 @@ enum gz_err website_filing_package_build(const struct litigation_context *l, str
 {
     DEFER(website_filing_package_fini) struct website_filing_package p = {0};
     DEFER(pdfs_by_upload_field_fini) struct pdfs_by_upload_field     all = {0};
-    const struct suit_facts                                         *f = suit_facts_of(s);
+    const struct suit_facts                                         *f = parsed_suit_get_facts(s);
     const struct suit_exhibit                                       *e = f->evidence.first;
     TRY(website_form_values_make(s, &p.form_values, why));
     TRY(suit_for_each_sealed_or_plain_pdf(l, stored, sort_document_into_upload_field, &all));

@@ -82,7 +82,8 @@ static enum gz_err read_suit_into_form_values(struct parsed_suit *s, json_t *out
     TRY(suit_build_document_content(s, PAPER_COMPLAINT, &complaint));
     TRY(suit_build_document_content(s, PAPER_SITE, &rows));
     for (size_t i = 0; i < rows.rows_n; i++) {
-        DEFER(json_unref) json_t *value = filing_form_field_value(&complaint, &rows.rows[i]);
+        DEFER(json_unref)
+        json_t *value = filing_json_value_for_template_row(&complaint, &rows.rows[i]);
         if (value != NULL) TRY(set_form_value_by_dotted_key(out, rows.rows[i].cells[0], value));
     }
     return GZ_OK;

@@ -8,7 +8,8 @@
 #include "store/litigation/suit_table.h"
 
 /* Maps each result that a court's website can show for a motion to the filing state that the
- * courts' API would report. flows/words.yaml normalises the website's wording first. */
+ * courts' API would report. The robot has already converted each website's own wording to these
+ * standard texts (flows/words.yaml). */
 static const struct website_motion_outcome {
     /* The result as the website words it, the corresponding state of the filing, and the text to
      * add to the suit's docket (NULL for none). */

@@ -1,7 +1,6 @@
-/* Tracks a motion filed through a court's website (flows/court-application.yaml). What the website
- * reports is written to the motion's status and to its suit's docket in the format of the courts'
- * API. The bank's deadlines therefore end in the same way as for a motion filed through the API.
- * All functions use the caller's transaction. */
+/* Tracks a motion that a robot filed on a court's website. What the website reports is stored in
+ * the motion's status and its suit's docket, in the format of the courts' API. Deadlines are then
+ * calculated as for a motion filed through the API. All functions use the caller's transaction. */
 #pragma once
 #include "app/litigation/filing/website_filing_status.h"
 

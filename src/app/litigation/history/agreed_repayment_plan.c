@@ -77,7 +77,7 @@ static int64_t fen_paid_but_not_deducted_in_offer(struct dated_sums             
                                                   const struct repayment_settlement *s)
 {
     const int32_t made_on = days_since_1970_or_zero(s->agreed.made_on);
-    const struct debt_basis_of_settlement_offer *basis = &s->agreed_basis;
+    const struct notes_and_payments_behind_offer *basis = &s->agreed_basis;
     if (basis->is_total_paid_known)
         return sum_paid_through_day(payments, made_on) - basis->paid_fen;
     const int64_t that_day =
@@ -109,9 +109,10 @@ static int64_t overdue_principal_on_day(const struct loan_under_repayment_plan *
 
 /* --- finding the loan notes that a repayment plan covers -------------------------------------- */
 
-static struct identifier_list loan_notes_with_event(const struct loan_history *h,
-                                                    enum loan_event_kind kind, struct date until,
-                                                    struct memory_pool *pool)
+static struct identifier_list loan_notes_having_event_by_date(const struct loan_history *h,
+                                                              enum loan_event_kind       kind,
+                                                              struct date                until,
+                                                              struct memory_pool        *pool)
 {
     struct identifier_list notes = {0};
     POOL_EACH(e, h->events)
@@ -129,8 +130,10 @@ static struct identifier_list loan_notes_of_plan(const struct loan_history      
                                                  struct memory_pool                *pool)
 {
     struct identifier_list named = s->agreed_basis.notes, notes = {0};
-    if (named.n == 0) named = loan_notes_with_event(h, EVENT_MISSED, s->agreed.made_on, pool);
-    if (named.n == 0) named = loan_notes_with_event(h, EVENT_LENT, s->agreed.made_on, pool);
+    if (named.n == 0)
+        named = loan_notes_having_event_by_date(h, EVENT_MISSED, s->agreed.made_on, pool);
+    if (named.n == 0)
+        named = loan_notes_having_event_by_date(h, EVENT_LENT, s->agreed.made_on, pool);
     POOL_EACH(note, h->notes) {
         const struct bytes key = bytes_str(note->key);
         if (identifier_list_contains(named, key)) POOL_APPEND(pool, notes, &key);
@@ -138,7 +141,7 @@ static struct identifier_list loan_notes_of_plan(const struct loan_history      
     return notes;
 }
 
-struct debt_basis_of_settlement_offer debt_basis_for_offer_made_today(
+struct notes_and_payments_behind_offer notes_and_payments_for_new_offer(
     const struct loan_facts *f, const struct loan_calc_result *a, const struct loan_history *h,
     struct memory_pool *pool)
 {
@@ -152,7 +155,7 @@ struct debt_basis_of_settlement_offer debt_basis_for_offer_made_today(
     }
     const struct dated_sums paid = collect_plan_payments(&x);
     const int64_t           all = sum_paid_through_day(paid, OWED_NEVER);
-    return (struct debt_basis_of_settlement_offer){
+    return (struct notes_and_payments_behind_offer){
         x.notes, all, all - sum_paid_through_day(paid, days_since_1970_or_zero(h->day) - 1),
         .is_total_paid_known = true};
 }
@@ -181,9 +184,10 @@ static int32_t day_plan_notes_were_settled(const struct loan_history *h)
 
 /* --- evaluating whether a plan is running, fulfilled or breached ------------------------------ */
 
-/* Sets the plan's state from the payments. A payment made before the offer but recorded later
- * counts towards the plan, and a reversed one is added to the last instalment. A borrower who has
- * paid off the whole debt owes no further instalment, even if the plan's total is higher. */
+/* Determines from the payments whether the repayment plan is running, fulfilled or breached. A
+ * payment that the offer did not yet know of counts towards the plan. A payment that the offer
+ * deducted but that was reversed later is added to the last instalment. Paying off the whole debt
+ * fulfils the plan, even if the plan's total is higher. */
 static void evaluate_repayment_plan(const struct loan_facts *f, const struct loan_calc_result *a,
                                     struct repayment_settlement *s, bool is_debt_paid_off,
                                     struct loan_history *h)
@@ -237,9 +241,9 @@ static void evaluate_applicable_repayment_plan(const struct loan_facts       *f,
     evaluate_repayment_plan(f, a, s, is_debt_paid_off, h);
 }
 
-/* Returns true if a mediated settlement (调解书) has replaced the repayment plan. `basis` says
- * whether the loan's debt as a whole follows such a settlement. That is not enough if the loan has
- * notes outside the plan, so each suit's decision is checked as well. */
+/* Returns true if a mediated settlement (调解书) has replaced the repayment plan. `basis` tells
+ * what the whole loan's debt is calculated from. The suits are checked one by one as well, because
+ * a settlement may cover only some of the loan's notes. */
 static bool is_plan_replaced_by_mediation(const struct loan_history         *h,
                                           const struct repayment_settlement *s,
                                           enum debt_basis                    basis)
@@ -274,9 +278,9 @@ static void mark_notes_settled_by_fulfilled_plan(struct loan_history *h)
             loan_event_list_add(&h->events, (struct loan_event){EVENT_SETTLED, on, .note = *note});
 }
 
-/* Marks the repayment plan as replaced by a mediated settlement (调解书). The bank's books do not
- * know of that settlement, so once it is paid they show a remainder to waive, as after a fulfilled
- * plan. */
+/* Marks the repayment plan as replaced by a mediated settlement (调解书). If that settlement is
+ * paid, also calculates the debt to waive: the bank's books ignore the settlement, and still show
+ * the rest as owed. */
 static void mark_plan_replaced_by_mediation(struct loan_history *h)
 {
     const int32_t paid_on = day_plan_notes_were_settled(h);

@@ -23,16 +23,16 @@ struct agreed_repayment_plan {
      * was offered. */
     bool                          has_waiver;
     struct identifier_list        notes; /* the loan notes that the plan covers */
-    /* The amount that the core banking system still shows as owed after the plan is fulfilled, and
-     * that the bank must therefore waive. It is also set once a mediated settlement (调解书) that
-     * replaced the plan is paid; `standing.since` is then the day of that payment. */
+    /* The debt that the bank must waive because the core banking system still shows it after the
+     * plan is fulfilled. If a mediated settlement (调解书) replaced the plan, this is set once that
+     * is paid, and `standing.since` is the day of payment. */
     int64_t                       remainder_to_waive;
 
     /* A mediated settlement (调解书) based on this plan states the debt as of this day, and counts
      * only the payments made after it. */
     int32_t cut_off_day;
-    /* The fen that were paid on or before the cut-off day (cut_off_day) but still count towards the
-     * plan's instalments. */
+    /* The amount, in fen, that was paid by cut_off_day and nevertheless counts as paying the plan's
+     * instalments. */
     int64_t paid_before_cut_off;
     int64_t overdue_principal; /* the principal overdue on the settlement's cut-off day */
 };
@@ -51,7 +51,7 @@ enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
 
 /* Returns the basis for a settlement offer made today: the loan notes that the offer covers, and
  * the payments already deducted from the debt. */
-struct debt_basis_of_settlement_offer debt_basis_for_offer_made_today(
+struct notes_and_payments_behind_offer notes_and_payments_for_new_offer(
     const struct loan_facts *f, const struct loan_calc_result *a, const struct loan_history *h,
     struct memory_pool *pool);
 
@@ -60,9 +60,9 @@ struct debt_basis_of_settlement_offer debt_basis_for_offer_made_today(
 struct instalment_plan_status judgment_instalment_status(const struct loan_history   *h,
                                                          const struct operative_part *part,
                                                          struct instalment_status *per_instalment);
-/* Returns the first day on which the repayment plan or a mediated settlement (调解书) counts as
- * breached if no further payment arrives. The breach counts from the hour at which that day's
- * payment files are due (the setting files_in_by). The year is 0 if there is no such day. */
+/* Returns the first day on which the repayment plan or a mediated settlement (调解书) is breached
+ * if no further payment arrives; year 0 if there is none. On that day, the breach counts from the
+ * hour by which the core banking system reports payments (the setting files_in_by). */
 struct date                   agreed_plan_next_breach_day(const struct loan_history *h);
 
 /* Returns true if the repayment plan is running or fulfilled. Staff must then give a reason for

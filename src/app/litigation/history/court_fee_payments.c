@@ -67,8 +67,8 @@ static void apply_fee_overpayment(const struct loan_history              *h,
         suit->fee_entered.extra_open += money_fen(p->overpayment);
 }
 
-/* The court's status reports only the fee of the first instance. The court requests any other fee
- * on paper, and such a fee counts as confirmed once an officer enters the court's receipt. */
+/* The court's API confirms only the fee for the first instance. Other fees, such as for an appeal,
+ * are demanded on paper, and count as confirmed once an officer enters the court's receipt. */
 bool fee_payment_apply_to_suit(const struct loan_history              *h,
                                const struct entered_court_fee_payment *p,
                                struct suit_in_history                 *suit)

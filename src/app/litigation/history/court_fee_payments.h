@@ -46,10 +46,10 @@ struct entered_court_fee_payment {
     struct optional_amount fee_charged;
     struct money overpayment; /* if not 0, the entry only reports an overpayment of this amount */
 };
-/* Applies a court fee payment that staff have entered to the suit. Returns true if the payment ends
- * the deadline for the fee, and must therefore be added as an event. Otherwise the payment may be
- * stored in suit->fee_sent as unconfirmed. Apply payments in date order, after all other events:
- * only later manual entries about fees may be missing from the history. */
+/* Applies a court fee payment that staff have entered to the suit. Returns true if the payment
+ * meets the fee's deadline, so that the caller must add it as an event. Otherwise it may be kept in
+ * suit->fee_sent until the court confirms it. Call this in date order, once the history has all
+ * events other than staff's later entries about fees. */
 bool fee_payment_apply_to_suit(const struct loan_history              *h,
                                const struct entered_court_fee_payment *p,
                                struct suit_in_history                 *suit);

@@ -65,9 +65,9 @@ static bool has_event_between(const struct loan_history *h, uint64_t kinds, stru
     return false;
 }
 
-static bool does_event_precede_decision_on_remand(const struct loan_history    *h,
-                                                  const struct reported_appeal *a,
-                                                  const struct loan_event      *e)
+static bool is_event_before_retrial_decision(const struct loan_history    *h,
+                                             const struct reported_appeal *a,
+                                             const struct loan_event      *e)
 {
     return a->remanded_on.year != 0 && !has_event_between(h, ON_DECISION, a->remanded_on, e);
 }
@@ -83,7 +83,7 @@ static bool is_event_voided_by_docket(const struct loan_history *h, const struct
     if (e->kind == EVENT_HEARING)
         return loan_event_days_since_1970(e) < days_since_1970_or_zero(a->remanded_on);
     return loan_event_kind_is_in(e, ON_DECISION | ON_APPEAL) &&
-           does_event_precede_decision_on_remand(h, a, e);
+           is_event_before_retrial_decision(h, a, e);
 }
 
 struct step_contradicting_effective_date {
@@ -109,7 +109,7 @@ static struct step_contradicting_effective_date find_step_contradicting_effectiv
     POOL_EACH(e, h->events)
         if (e->kind == EVENT_EFFECTIVE && e->record == NULL && bytes_eq(e->suit, entered->suit))
             return none;
-    if (does_event_precede_decision_on_remand(h, a, entered))
+    if (is_event_before_retrial_decision(h, a, entered))
         return (struct step_contradicting_effective_date){a->remanded_on,
                                                           docket_outcome_label(RESULT_REMANDED)};
     if (end.on.year != 0)

@@ -11,8 +11,8 @@ struct reported_appeal {
     /* When an appeal against the newest decision was lodged, withdrawn and decided. */
     struct date lodged_on, withdrawn_on, decided_on;
     struct date remanded_on;
-    /* The day on which an appeal was withdrawn, if no other party's appeal then remained for the
-     * bank to answer. */
+    /* The day on which the opposing parties' last pending appeal was withdrawn, leaving the bank no
+     * appeal to answer. */
     struct date no_appeal_to_answer_on;
 };
 struct reported_appeals {

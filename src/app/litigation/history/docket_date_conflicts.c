@@ -14,7 +14,7 @@
 /* The procedural steps for which the date that staff entered is compared with the court's. A step
  * can happen again, for example after a remand. Two events of the same kind are separate
  * occurrences if an event in `restarting_events` lies between their dates. */
-static const struct procedural_step_to_compare_dates_of {
+static const struct procedural_step_comparison_rule {
     enum loan_event_kind kind;
     const char          *date_label;
     uint64_t             restarting_events;
@@ -29,15 +29,15 @@ static const struct procedural_step_to_compare_dates_of {
     {EVENT_EFFECTIVE, "生效日", 0},
     {EVENT_ENFORCEMENT_ENDED, "执行完毕日", ON(ENFORCEMENT)},
 };
-static const struct procedural_step_to_compare_dates_of *const step_of_decision =
-    &governed_steps[0];
+static const struct procedural_step_comparison_rule *const step_of_decision = &governed_steps[0];
 
 /* The working state for comparing the dates of one manual entry with the court's docket. */
 struct manual_vs_court_date_comparison {
     struct loan_history    *history;
     struct suit_in_history *suit;
     const char             *entry_record_id;
-    struct buf              differences; /* a sentence for each difference found */
+    /* One sentence per date that staff and court disagree on */
+    struct buf              differences;
 };
 
 static void manual_vs_court_date_comparison_fini(struct manual_vs_court_date_comparison *x)
@@ -90,9 +90,9 @@ static bool is_day_between_events(struct date day, const struct loan_event *a,
            (days_since_1970_or_zero(day) > loan_event_days_since_1970(b));
 }
 
-/* Returns true if the event `e` restarts a procedural step such as service, so that the step before
- * `e` and the step after `e` are two separate occurrences. Dropping a defendant restarts steps only
- * for that party. A judgment restarts them only if it follows an appeal. */
+/* Returns true if the event `e` makes a procedural step, such as service, necessary again. The
+ * step's dates before and after `e` then do not conflict. Dropping a defendant has this effect only
+ * for that defendant, and a judgment only if it follows an appeal. */
 static bool does_event_restart_procedural_step(const struct loan_event_list *original_events,
                                                const struct loan_event *e, struct bytes party)
 {
@@ -105,9 +105,9 @@ static bool does_event_restart_procedural_step(const struct loan_event_list *ori
     return false;
 }
 
-static bool is_same_procedural_step(const struct loan_event_list *original_events,
-                                    const struct suit_in_history *suit,
-                                    const struct procedural_step_to_compare_dates_of *step,
+static bool is_same_procedural_step(const struct loan_event_list                 *original_events,
+                                    const struct suit_in_history                 *suit,
+                                    const struct procedural_step_comparison_rule *step,
                                     const struct loan_event *a, const struct loan_event *b)
 {
     if (a->kind != b->kind || !bytes_eq(a->suit, b->suit) || !bytes_eq(a->party, b->party) ||
@@ -136,7 +136,7 @@ static bool is_reported_by_court(const struct loan_event *e)
  * for EVENT_EFFECTIVE, and the latest for other kinds. */
 static const struct loan_event *find_court_event_for_step(
     const struct loan_event_list *original_events, const struct suit_in_history *suit,
-    const struct procedural_step_to_compare_dates_of *step, const struct loan_event *staff_event)
+    const struct procedural_step_comparison_rule *step, const struct loan_event *staff_event)
 {
     const struct loan_event *found = NULL;
     POOL_EACH(e, *original_events) {
@@ -259,7 +259,7 @@ static enum gz_err compare_payment_deadline(struct manual_vs_court_date_comparis
 
 static enum gz_err reconcile_entered_and_court_date(
     struct manual_vs_court_date_comparison *x, const struct loan_event_list *original_events,
-    const struct procedural_step_to_compare_dates_of *step, const struct loan_event *entered,
+    const struct procedural_step_comparison_rule *step, const struct loan_event *entered,
     const struct loan_event *reported)
 {
     const char *party = loan_event_text_as_c_string(entered->party);
@@ -282,9 +282,9 @@ static enum gz_err reconcile_entered_and_court_date(
     return describe_date_conflict(x, step->date_label, reported->on, entered->on);
 }
 
-static bool is_newest_decision(const struct manual_vs_court_date_comparison *x,
-                               const struct loan_event_list                 *original_events,
-                               const struct loan_event                      *entered)
+static bool is_entered_decision_the_newest(const struct manual_vs_court_date_comparison *x,
+                                           const struct loan_event_list *original_events,
+                                           const struct loan_event      *entered)
 {
     POOL_EACH(e, *original_events)
         if (e->kind == EVENT_DECIDED && bytes_eq(e->suit, entered->suit) &&
@@ -294,13 +294,13 @@ static bool is_newest_decision(const struct manual_vs_court_date_comparison *x,
     return !suit_summarise_decision(x->history, x->suit->reference).is_decided_on_appeal;
 }
 
-/* Resolves the date conflicts between one manual entry and the court's docket. `original_events` is
- * a copy of the history's events from before any change. If the court has reported the same
- * procedural step, entered values that prevail are copied into the court's event, and the entry's
- * own event is marked for removal. */
-static enum gz_err resolve_entry_date_conflicts(
-    struct loan_history *h, const struct loan_event_list *original_events,
-    const struct procedural_step_to_compare_dates_of *step, const struct loan_event *entered)
+/* Resolves the date conflicts between one manual entry and the court's docket. If both describe the
+ * same procedural step, only the court's event is kept, and it receives any entered values that
+ * take precedence. `original_events` is a copy of the history's events from before any change. */
+static enum gz_err resolve_entry_date_conflicts(struct loan_history          *h,
+                                                const struct loan_event_list *original_events,
+                                                const struct procedural_step_comparison_rule *step,
+                                                const struct loan_event *entered)
 {
     DEFER(manual_vs_court_date_comparison_fini)
     struct manual_vs_court_date_comparison x = {
@@ -310,7 +310,7 @@ static enum gz_err resolve_entry_date_conflicts(
     const struct loan_event *reported =
         find_court_event_for_step(original_events, x.suit, step, entered);
     bool do_days_count = false;
-    if (entered->has_number && is_newest_decision(&x, original_events, entered))
+    if (entered->has_number && is_entered_decision_the_newest(&x, original_events, entered))
         TRY(compare_days_to_pay(&x, entered->number, &do_days_count));
     if (reported != NULL) {
         struct loan_event *kept = &h->events.all[reported - original_events->all];

@@ -1,8 +1,7 @@
-/* Resolves conflicts between the court's docket and manual entries about dates of service, the
- * effective date and the time allowed for payment. The docket wins. An entry counts only if the
- * court has reported nothing, or if a reviewer has preferred it to the court's current value. Any
- * other difference is referred to a reviewer (CHECK_DATE_CONFLICT). The history's events keep only
- * the winning values. */
+/* Resolves conflicts between the court's docket and staff's entries about dates of service, the
+ * effective date and the time allowed for payment. Normally the docket's value is kept, and a
+ * reviewer is asked to check the difference. Staff's value is kept instead if the court has
+ * reported none, or if a reviewer has chosen it. */
 #pragma once
 #include "litigation/loan_event.h"
 
@@ -15,9 +14,9 @@ struct court_payment_period {
     bool                 has_days;
     int                  days;
     struct date          effective_on, pay_by;
-    /* The court's payment period as text: the number of days, or the deadline if that does not
-     * follow from the days. When a reviewer overrules the court's value, this text is stored to
-     * identify it. */
+    /* The payment period as text: the number of days, or the deadline's date if the days do not
+     * determine it. A reviewer's decision to overrule the court stores this text, to show which
+     * value was overruled. */
     struct iso_date_text comparison_text;
 };
 

@@ -29,9 +29,9 @@ static bool is_party_listed_as_defendant(const struct loan_history              
 }
 
 /* Sets the key that identifies this defendant in the loan's history. The defendant is looked up by
- * identity number. Since that number may have been corrected after filing, the name is tried next,
- * unless the party with that name is another defendant in the list. A defendant who is in none of
- * the loan's records, such as an heir, is added as a new party. */
+ * identity number first. The number may have been corrected after filing, so the name is tried
+ * next; a match that is another defendant does not count. An unknown defendant, such as an heir, is
+ * added as a new party. */
 static void set_defendant_key(struct loan_history                    *history,
                               const struct participant_list_as_filed *participant_list,
                               struct party_as_filed                  *defendant)
@@ -43,8 +43,8 @@ static void set_defendant_key(struct loan_history                    *history,
         is_party_listed_as_defendant(history, participant_list, key))
         key = NULL;
     if (key == NULL) {
-        const struct history_lookup_key own =
-            history_lookup_key_from_name(number.n > 0 ? number : name);
+        const struct note_asset_or_party_key own =
+            note_asset_or_party_key_from_name(number.n > 0 ? number : name);
         if (own.text[0] == 0) return;
         key = pool_copy_string(&history->pool, bytes_str(own.text));
         const struct party_in_history party = {.key = key,
@@ -64,7 +64,7 @@ static struct identifier_list keys_of_loan_notes_claimed_in_suit(struct suit_as_
         if (on_file->loan_note_numbers.all[i].n == 0) continue;
         const struct bytes key = bytes_str(pool_copy_string(
             &on_file->pool,
-            bytes_str(history_lookup_key_from_name(on_file->loan_note_numbers.all[i]).text)));
+            bytes_str(note_asset_or_party_key_from_name(on_file->loan_note_numbers.all[i]).text)));
         POOL_APPEND(&on_file->pool, keys, &key);
     }
     return keys;
@@ -94,7 +94,7 @@ static struct identifier_list keys_of_collateral_claimed_in_suit(const struct lo
 
 /* --- adding one filed suit to the loan's history ---------------------------------------------- */
 
-static struct participant_list_snapshot participant_list_to_keys(
+static struct participant_list_snapshot convert_participants_to_party_keys(
     const struct participant_list_as_filed *list, struct memory_pool *pool)
 {
     struct participant_list_snapshot participant_list = {.valid_from_ms = list->at_ms,
@@ -139,7 +139,7 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed               
     };
     POOL_EACH(one, on_file->participant_lists) {
         const struct participant_list_snapshot participant_list =
-            participant_list_to_keys(one, &scratch);
+            convert_participants_to_party_keys(one, &scratch);
         POOL_APPEND(&scratch, c.participant_lists, &participant_list);
     }
     c.is_mediation_void = settlement_is_void(&status->progress);

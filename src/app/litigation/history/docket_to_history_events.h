@@ -13,15 +13,15 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
                                          struct loaded_suit      *already_loaded,
                                          struct loan_history     *history,
                                          struct reported_appeals *appeals);
-/* Adds the events of one filed suit to the loan's history. Each of the suit's defendants must
- * already have its key in that history. The suit's `loan_note_numbers` and `collateral` must be
- * lists of the history's keys for loan notes and assets; a list whose array is NULL means all. */
+/* Adds the events of one filed suit to the loan's history. The caller must first map the suit's
+ * defendants, `loan_note_numbers` and `collateral` to the keys that the history uses for them. A
+ * list whose array is NULL means all notes or all assets. */
 enum gz_err docket_events_add_for_suit(const struct suit_as_filed                 *on_file,
                                        enum side_that_deadlines_are_calculated_for viewpoint,
                                        struct loan_history                        *history);
-/* Sets is_end_unknown for each concluded suit whose outcome is unknown, and removes the parties who
- * were served after all from each suit's list of unserved parties. Call this after the manually
- * entered events are in the history. */
+/* Flags each concluded suit whose outcome is unknown (is_end_unknown). Also removes from each
+ * suit's list of unserved parties those who were served later. Call this after the manually entered
+ * events are in the history. */
 void        mark_closed_suits_with_unknown_outcome(struct loan_history *history);
 /* Sets the costs of each suit that was drafted in this system and filed on paper, as its complaint
  * claims them. The history must already have the events that staff have entered. */

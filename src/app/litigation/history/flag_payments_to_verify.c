@@ -140,7 +140,7 @@ static int64_t fen_known_only_from_manual_entries(const struct loan_facts       
     return rest;
 }
 
-static enum gz_err flag_manual_payments_needed_for_payoff(
+static enum gz_err flag_manual_payments_if_payoff_needs_them(
     const struct payment_verification_context *x, const struct suit_in_history *suit,
     int64_t overpaid)
 {
@@ -160,8 +160,8 @@ static enum gz_err flag_manual_payments_needed_for_payoff(
 
 /* Returns whether the bank's books would still show overdue principal after booking all the money
  * that was received for the suit. */
-static bool has_overdue_principal_in_books(const struct loan_history    *h,
-                                           const struct suit_in_history *suit)
+static bool is_principal_overdue_after_suit_payments(const struct loan_history    *h,
+                                                     const struct suit_in_history *suit)
 {
     const struct loan_event *filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED));
     int64_t                  left = 0;
@@ -173,8 +173,8 @@ static bool has_overdue_principal_in_books(const struct loan_history    *h,
     return left > 0;
 }
 
-static enum gz_err flag_operative_part_leaving_no_debt(struct loan_history          *h,
-                                                       const struct suit_in_history *suit)
+static enum gz_err flag_judgment_entered_as_leaving_no_debt(struct loan_history          *h,
+                                                            const struct suit_in_history *suit)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct judgment_entry     *entry = judgment_current_operative_part(h, suit->reference);
@@ -203,16 +203,16 @@ static enum gz_err flag_suit_payments_for_review(const struct payment_verificati
     const bool is_paid = debt.sums.paid_on != OWED_NEVER;
     if (awarded_sums_total(suit->part->sums) == 0 ||
         (is_paid && !debt.is_enforced_with_shortfall && !debt.is_plan_fulfilled &&
-         has_overdue_principal_in_books(x->history, suit)))
-        TRY(flag_operative_part_leaving_no_debt(x->history, suit));
-    return is_paid ? flag_manual_payments_needed_for_payoff(x, suit, debt.sums.overpaid) : GZ_OK;
+         is_principal_overdue_after_suit_payments(x->history, suit)))
+        TRY(flag_judgment_entered_as_leaving_no_debt(x->history, suit));
+    return is_paid ? flag_manual_payments_if_payoff_needs_them(x, suit, debt.sums.overpaid) : GZ_OK;
 }
 
 /* --- flagging loans that are paid off only according to manual entries ------------------------ */
 
 static bool loan_note_has_arrears(const struct loan_history *h, const struct loan_note *n)
 {
-    const struct history_lookup_key key = history_lookup_key_from_name(n->no);
+    const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(n->no);
     if (agreed_plan_has_settled_note(&h->plan, key.text, h->day)) return false;
     POOL_EACH(note, h->notes)
         if (strcmp(note->key, key.text) == 0) return loan_sums_total(note->overdue) > 0;
@@ -244,7 +244,7 @@ static enum gz_err could_repayment_have_paid_off_debt(const struct payment_verif
     *out = is_final_repayment_of_note(x->calculation, e);
     if (*out) return GZ_OK;
     q.day = date_of_days(e->day);
-    if (loan_calculate(&q, &memory, &then, &why) == GZ_MEMORY) return GZ_MEMORY;
+    if (loan_calculate_claim(&q, &memory, &then, &why) == GZ_MEMORY) return GZ_MEMORY;
     *out = then.default_status == LOAN_IN_DEFAULT;
     return GZ_OK;
 }
@@ -252,7 +252,7 @@ static enum gz_err could_repayment_have_paid_off_debt(const struct payment_verif
 /* Returns whether this repayment in the bank's books is the same money as a transfer that staff
  * entered by hand for a suit that is paid off. A reviewer then verifies the transfer instead of the
  * repayment. */
-static bool duplicates_manual_transfer_of_paid_suit(const struct loan_history *h,
+static bool is_repayment_also_entered_for_paid_suit(const struct loan_history *h,
                                                     struct bytes               repayment_record)
 {
     POOL_EACH(suit, h->suits)
@@ -280,7 +280,7 @@ static enum gz_err flag_manually_entered_payoff(const struct payment_verificatio
         return GZ_OK;
     }
     if (!x->history->is_counted || loan_note_has_arrears(x->history, e->note) ||
-        duplicates_manual_transfer_of_paid_suit(x->history,
+        is_repayment_also_entered_for_paid_suit(x->history,
                                                 x->facts->rows.records[e->record_index].id))
         return GZ_OK;
     TRY(could_repayment_have_paid_off_debt(x, e, &settles));

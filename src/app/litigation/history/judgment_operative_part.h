@@ -58,7 +58,7 @@ struct operative_part {
 /* Decodes a stored operative part. Its texts are borrowed from `stored`, and its lists are
  * allocated in the pool. */
 struct operative_part operative_part_decode(const json_t *stored, struct memory_pool *pool);
-/* Converts, in place, the answers from the form for an operative part
- * (app/form/judgment_orders_form.h) to the JSON object that is stored. `p` is the parsed form, in
- * which each liable party must already have its key. */
+/* Converts, in place, staff's answers in the form for a judgment's orders to the JSON object that
+ * is stored. `p` is the same form after parsing; each liable party in it must already have its
+ * key. */
 enum gz_err operative_part_encode_form_answers(const struct judgment_orders *p, json_t *answers);

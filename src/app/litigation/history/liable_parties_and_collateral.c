@@ -15,7 +15,7 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/lenient_text_compare.h"
 
-struct history_parties_builder {
+struct party_and_collateral_collector {
     const struct loan_facts *facts;
     struct loan_history     *history;
     struct date              security_date;
@@ -106,7 +106,7 @@ static void add_party_alias(struct memory_pool *pool, struct party_in_history *p
 
 /* Adds each value that the record's field has ever had, before or after a correction, to the
  * party's aliases. */
-static void add_former_values_as_aliases(const struct history_parties_builder *x,
+static void add_former_values_as_aliases(const struct party_and_collateral_collector *x,
                                          const struct voucher_record *r, const char *field,
                                          struct party_in_history *party)
 {
@@ -133,15 +133,15 @@ static bool is_record_of_party(const struct loan_facts *f, const struct voucher_
 static struct party_in_history new_party(struct memory_pool *pool, struct bytes number,
                                          struct bytes name)
 {
-    const struct history_lookup_key key =
-        history_lookup_key_from_name(number.n > 0 ? number : name);
+    const struct note_asset_or_party_key key =
+        note_asset_or_party_key_from_name(number.n > 0 ? number : name);
     return (struct party_in_history){.key = pool_copy_string(pool, bytes_str(key.text)),
                                      .name = pool_copy_string(pool, name)};
 }
 
 /* Converts a suit's defendant to a party. A sole trader's business and its owner are one party. */
-static struct party_in_history party_of_defendant(const struct history_parties_builder *x,
-                                                  const json_t                         *defendant)
+static struct party_in_history party_of_defendant(const struct party_and_collateral_collector *x,
+                                                  const json_t *defendant)
 {
     const bool              is_person = json_member_is(defendant, "kind", "person");
     struct memory_pool     *pool = &x->history->pool;
@@ -171,7 +171,7 @@ static struct party_in_history *find_party(const struct loan_history *history, c
 
 /* Adds the contract's borrower, who may have no loan.party record, or a different name in that
  * record. */
-static void add_contract_borrower(const struct history_parties_builder *x)
+static void add_contract_borrower(const struct party_and_collateral_collector *x)
 {
     const struct voucher_record *r = loan_newest_record_of_kind(x->facts, "loan.contract", 0);
     if (r == NULL) return;
@@ -211,9 +211,9 @@ static struct bytes newest_party_field_value(const struct loan_facts *f, const j
     return (struct bytes){0};
 }
 
-/* Sets the guarantee period, in months, in the guarantee's event `e`. The defendant's JSON has no
- * guarantee terms if the party's record lacks the mode (joint or general). The period is then read
- * directly from that record. */
+/* Sets the length of the guarantee period, in months, in the guarantee's event `e`. The length
+ * comes from the defendant's JSON or, if it is missing there, from the party's newest record that
+ * states it. */
 static void set_guarantee_months(const struct loan_facts *f, const json_t *defendant,
                                  struct loan_event *e)
 {
@@ -228,8 +228,8 @@ static void set_guarantee_months(const struct loan_facts *f, const json_t *defen
 
 /* Adds to the loan's history an event for the guarantee, and one for any demand for payment that
  * staff have reported. Such a demand has no proof of delivery, so it counts as unproved. */
-static void add_guarantee_events(const struct history_parties_builder *x, const json_t *defendant,
-                                 struct party_in_history *party)
+static void add_guarantee_events(const struct party_and_collateral_collector *x,
+                                 const json_t *defendant, struct party_in_history *party)
 {
     const json_t *terms = json_object_get(defendant, "guarantee");
     if (json_member_is(terms, "mode", "joint")) party->mode = GUARANTEE_MODE_JOINT;
@@ -253,7 +253,8 @@ static void add_guarantee_events(const struct history_parties_builder *x, const 
         loan_event_list_add(&x->history->events, demand);
 }
 
-static void add_defendant_as_party(const struct history_parties_builder *x, const json_t *defendant)
+static void add_defendant_as_party(const struct party_and_collateral_collector *x,
+                                   const json_t                                *defendant)
 {
     struct party_in_history party = party_of_defendant(x, defendant);
     if (party.key[0] == 0 || find_party(x->history, party.key) != NULL) return;
@@ -276,10 +277,10 @@ void loan_history_mark_demands_not_proved_served(struct loan_history *history)
 
 /* --- adding the loan's collateral ------------------------------------------------------------- */
 
-static void add_mortgaged_asset(const struct history_parties_builder *x, struct bytes name)
+static void add_mortgaged_asset(const struct party_and_collateral_collector *x, struct bytes name)
 {
-    const struct history_lookup_key key = history_lookup_key_from_name(name);
-    struct memory_pool             *pool = &x->history->pool;
+    const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(name);
+    struct memory_pool                  *pool = &x->history->pool;
     if (key.text[0] == 0) return;
     POOL_EACH(known, x->history->things)
         if (id_numbers_match(bytes_str(known->key), bytes_str(key.text))) return;
@@ -293,7 +294,7 @@ static void add_mortgaged_asset(const struct history_parties_builder *x, struct 
 /* Adds a placeholder asset to the history if the loan's records name a mortgagor but do not
  * describe the mortgaged property. */
 static enum gz_err add_placeholder_for_undescribed_collateral(
-    const struct history_parties_builder *x, const json_t *collateral,
+    const struct party_and_collateral_collector *x, const json_t *collateral,
     const struct voucher_record *party)
 {
     DEFER(wiped_buf_fini) struct buf name = {0};
@@ -312,8 +313,8 @@ static enum gz_err add_placeholder_for_undescribed_collateral(
 /* Adds the loan's collateral to its history. Unregistered pledges are skipped, because a pledge in
  * the bank's possession does not expire.
  * LAW 担保解释#44 */
-static enum gz_err add_collateral_to_history(const struct history_parties_builder *x,
-                                             const json_t                         *collateral)
+static enum gz_err add_collateral_to_history(const struct party_and_collateral_collector *x,
+                                             const json_t *collateral)
 {
     JSON_EACH(asset, collateral)
         if (strcmp(json_member_str(asset, "kind"), "质押") != 0 ||
@@ -334,8 +335,8 @@ enum gz_err loan_history_add_parties_and_assets(const struct litigation_context 
                                                 struct date                      security_date,
                                                 struct loan_history             *history)
 {
-    DEFER(json_unref) json_t            *liable = NULL;
-    const struct history_parties_builder x = {f, history, security_date};
+    DEFER(json_unref) json_t                   *liable = NULL;
+    const struct party_and_collateral_collector x = {f, history, security_date};
     TRY(build_liable_parties_json(l, f, already_loaded, &liable));
     JSON_EACH(d, json_object_get(liable, "defendants")) add_defendant_as_party(&x, d);
     add_contract_borrower(&x);

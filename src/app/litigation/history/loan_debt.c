@@ -14,8 +14,8 @@ static int64_t lesser_of(int64_t a, int64_t b)
 
 /* --- calculating the debt under a court's decision -------------------------------------------- */
 
-bool loan_debt_deducts_payment(const struct operative_part *part, struct dated_sum paid,
-                               struct date day)
+bool loan_debt_is_reduced_by_payment(const struct operative_part *part, struct dated_sum paid,
+                                     struct date day)
 {
     return paid.day > part->terms.deducted_until && paid.day <= days_since_1970_or_zero(day);
 }
@@ -65,9 +65,9 @@ static bool is_debt_estimated(const struct judgment_debt_terms *t, const struct 
            (sums->balances[OWED_LATE_PENALTY] > 0 && judgment_rate_is_estimate(&t->late.rate, day));
 }
 
-/* Handles an instalment due yesterday that may have been paid, but is not yet reported by the core
- * banking system's nightly files. If there is one, moves its due date to today and returns true.
- * `terms` then points to a copy of the instalments in `buffer`. */
+/* Gives an instalment that was due yesterday one more day, because the core banking system may not
+ * have reported yesterday's payments yet. Returns true if there is such an instalment. `terms` then
+ * points to the adjusted instalments in `buffer`. */
 static bool defer_due_date_until_payments_reported(const struct loan_history   *h,
                                                    const struct operative_part *part,
                                                    struct judgment_debt_terms  *terms,
@@ -174,7 +174,7 @@ static void limit_debt_to_party(const struct operative_part *part, const char *p
     for (size_t i = 0; i < part->recoveries.n; i++) {
         const struct dated_sum *paid = &part->recoveries.all[i];
         if (bytes_equal_c_string(part->payers.all[i], party) &&
-            loan_debt_deducts_payment(part, *paid, day))
+            loan_debt_is_reduced_by_payment(part, *paid, day))
             d->liability_cap_left -= lesser_of(d->liability_cap_left, paid->amount);
     }
     if (is_principal_limit) apply_principal_liability_cap(part, d);
@@ -199,10 +199,9 @@ static void mark_debt_cleared(struct loan_debt *d, int32_t paid_on)
     if (d->basis == DEBT_UNKNOWN) d->basis = DEBT_JUDGMENT;
 }
 
-/* Calculates the debt after the court has completed enforcement (执行完毕), which does not mean
- * that the money has arrived. Interest stops on that day. The debt of that day stays owed until
- * payments cover it, or until a reviewer confirms a shortfall that is at least as large as the
- * rest. */
+/* Calculates the debt after the court has reported enforcement as complete (执行完毕). Interest
+ * stops on that day, but the bank may not have all the money yet. The rest stays owed until it
+ * arrives, or until a reviewer confirms that this much is missing. */
 static enum gz_err calculate_debt_after_enforcement(const struct loan_history        *h,
                                                     struct debt_suit_and_party_filter scope,
                                                     struct date day, struct loan_debt *d,
@@ -220,15 +219,15 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->is_estimate = then.is_estimate;
     if (part != NULL) {
         POOL_EACH(paid, part->recoveries)
-            if (paid->day > last && loan_debt_deducts_payment(part, *paid, day))
+            if (paid->day > last && loan_debt_is_reduced_by_payment(part, *paid, day))
                 debt_steps_append(steps, debt_step_deduct_payment(&d->sums, *paid));
         if (d->sums.total == 0 && !d->sums.lacks_late_penalty_figures) return GZ_OK;
     }
     d->is_enforced_with_shortfall = true;
     d->shortfall = d->sums.total;
     /* The debt counts as cleared if a reviewer has confirmed the amount that enforcement left
-     * unpaid. That requires the judgment's operative part to be entered, except for a suit that was
-     * not drafted in this program, where staff cannot enter it. */
+     * unpaid. Staff must also have entered the judgment's orders. That condition is dropped for a
+     * suit drafted outside this program, for which they cannot be entered. */
     const bool is_confirmed = suit->difference.is_known && (part != NULL || suit->is_entered) &&
                               d->shortfall <= money_fen(suit->difference.sum);
     if (is_confirmed) mark_debt_cleared(d, days_since_1970_or_zero(ended_on));
@@ -369,10 +368,10 @@ const char *loan_newest_suit_reference(const struct loan_history *h)
     return decided != NULL ? decided : pending;
 }
 
-/* Returns whether this suit's decision counts towards the debt being calculated. `scope_suit` is
- * the reference of the suit whose debt is wanted, or NULL for the whole loan. If `scope_suit` has
- * no decision of its own, for example because it was withdrawn, other suits' decisions about its
- * loan notes count. */
+/* Returns whether the court's decision in `suit` counts towards the debt being calculated.
+ * `scope_suit` names the suit whose debt is wanted, or is NULL for the whole loan. If that suit was
+ * never decided (it was withdrawn, say), decisions in other suits about the same loan notes count
+ * instead. */
 static bool decision_counts_towards_debt(const struct loan_history    *h,
                                          const struct suit_in_history *suit, const char *scope_suit)
 {

@@ -14,7 +14,8 @@ enum debt_basis {
     DEBT_CONTRACT,
     DEBT_JUDGMENT,
     DEBT_SETTLEMENT,
-    /* Different loan notes have different bases, for example the contract and a judgment. */
+    /* The loan notes' debts have different sources: one follows the contract, say, and another a
+     * judgment. */
     DEBT_MIXED,
 };
 
@@ -32,10 +33,11 @@ struct loan_debt {
      * dates `pay_by` and `paid_on` are calculated only after a court's decision. `paid_on` is set
      * once all of the selected debt is paid. */
     struct judgment_debt sums;
-    /* True if the amounts are only an estimate. Before a court's decision, that is so if the day
-     * asked for is not the day of the loan history, or if the party is a guarantor, whose guarantee
-     * may cover less. After a decision, it is so if a loan prime rate (LPR) is unknown, a penalty
-     * is not entered, or a party's liability is capped on principal alone. */
+    /* True if the amounts are only an estimate.
+     * - Before a court's decision: the history was built for another day than the one asked for, or
+     * the party is a guarantor, whose guarantee may cover less.
+     * - After a decision: a loan prime rate (LPR) is unknown, staff have not entered a penalty, or
+     * the party's liability cap applies only to principal. */
     bool                 is_estimate;
     /* Whether any selected loan note is sold, or written off. The amounts still include such
      * notes. */
@@ -79,7 +81,8 @@ static inline bool loan_debt_awaits_enforcement_proceeds(const struct loan_debt 
     return d->is_enforced_with_shortfall && d->sums.paid_on == OWED_NEVER;
 }
 
-/* The first day on which the decision can be enforced. pay_by must be known. */
+/* Returns the first day on which the decision can be enforced. Requires a known payment deadline
+ * (d->pay_by). */
 static inline struct date loan_debt_first_enforceable_day(const struct loan_debt *d)
 {
     return date_of_days(days_since_1970_or_zero(d->pay_by) + 1 + d->awaits_nightly_files);
@@ -95,8 +98,8 @@ const char *loan_newest_suit_reference(const struct loan_history *h);
 
 /* Returns whether the payment `paid` reduces the debt under a judgment as of `day`. Payments that
  * the judgment has already deducted do not. */
-bool loan_debt_deducts_payment(const struct operative_part *part, struct dated_sum paid,
-                               struct date day);
+bool loan_debt_is_reduced_by_payment(const struct operative_part *part, struct dated_sum paid,
+                                     struct date day);
 /* Fills *out with the calculation steps (debt_calculation_steps.h) that lead from what the court
  * ordered to the suit's debt on `day`. The steps ignore a fulfilled repayment plan. GZ_CORRUPT: the
  * operative part or the suit's events cannot be evaluated. */

@@ -99,11 +99,11 @@ const char *loan_history_asset_name(const struct loan_history *h, const char *ke
 
 /* --- deriving lookup keys from names ---------------------------------------------------------- */
 
-struct history_lookup_key history_lookup_key_from_name(struct bytes text)
+struct note_asset_or_party_key note_asset_or_party_key_from_name(struct bytes text)
 {
-    struct history_lookup_key key = {""};
-    char                      mark[2 * KEY_MARK_BYTES + 1];
-    size_t                    at = 0, cut = 0;
+    struct note_asset_or_party_key key = {""};
+    char                           mark[2 * KEY_MARK_BYTES + 1];
+    size_t                         at = 0, cut = 0;
     if (text.n == 0 || !text_is_utf8(text)) return key;
     for (size_t runes = 0; at < text.n && runes < KEY_RUNES_MAX; runes++) {
         (void)text_next_rune(text, &at);
@@ -132,7 +132,7 @@ static void add_event_derived_from_records(const struct loan_facts         *f,
             ? ""
             : key_of_party_named_in_record(h, f, &f->rows.records[t->entry->record_index]);
 
-    const struct history_lookup_key note = history_lookup_key_from_name(t->note);
+    const struct note_asset_or_party_key note = note_asset_or_party_key_from_name(t->note);
     if (party == NULL || !input_date_is_in_accepted_years(date_of_days(t->on))) return;
     struct loan_event e = {.kind = t->kind,
                            .on = date_of_days(t->on),
@@ -196,9 +196,8 @@ static bool has_entry_after_calculation_date(const struct loan_calc_result *a)
     return false;
 }
 
-/* Returns a loan note's debt after today's payments. It starts from the debt calculated for
- * tomorrow, which shows how the contract applies those payments, and subtracts the interest that
- * accrues today. */
+/* Returns a loan note's debt after today's payments. Those payments first show up in the debt
+ * calculated for tomorrow, so this takes tomorrow's debt and subtracts today's interest. */
 static struct loan_sums debt_after_todays_payments(struct loan_sums today_debt, int64_t paid_fen,
                                                    struct loan_sums tomorrow_debt)
 {
@@ -223,14 +222,14 @@ static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input
     const char                      *why;
     later.day = date_of_days(date_to_days(q->day) + 1);
     if (a->claim.notes_n > 0 && has_entry_after_calculation_date(a) &&
-        loan_calculate(&later, &memory, &next, &why) == GZ_MEMORY)
+        loan_calculate_claim(&later, &memory, &next, &why) == GZ_MEMORY)
         return GZ_MEMORY;
     h->is_counted = a->default_status == LOAN_IN_ORDER || a->claim.notes_n > 0;
     if (a->default_status != LOAN_IN_ORDER) h->doubt = find_reason_loan_amounts_are_unreliable(a);
     for (size_t i = 0; i < a->notes_n; i++) {
-        const struct loan_note         *n = &a->notes[i];
-        const struct loan_note         *then = next.notes_n == a->notes_n ? &next.notes[i] : NULL;
-        const struct history_lookup_key key = history_lookup_key_from_name(n->no);
+        const struct loan_note *n = &a->notes[i];
+        const struct loan_note *then = next.notes_n == a->notes_n ? &next.notes[i] : NULL;
+        const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(n->no);
         const int64_t paid = then == NULL ? 0 : fen_repaid_on_last_day_of_claim(&next, then);
         struct loan_note_in_history note = {.key = pool_copy_string(&h->pool, bytes_str(key.text)),
                                             .is_sold = n->is_sold,
@@ -305,7 +304,7 @@ static enum gz_err calculate_debt_and_build_history(const struct litigation_cont
     struct loan_calc_result          claim = {0};
     const char                      *why;
     TRY(loan_calc_input_from_records(f, suit_settings_interest_rules(l->settings, f), &given, &q));
-    if (loan_calculate(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
+    if (loan_calculate_claim(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
     return build_loan_history(l, f, already_loaded, &q, &claim, out);
 }
 
@@ -316,9 +315,9 @@ static bool were_records_awaiting_cosignature_omitted(const struct loan_facts *f
     return f->rows.unpublished > 0;
 }
 
-/* Builds the loan's history from its records `f`. `f` may omit the newest records, which the courts
- * have not cosigned yet. If the loan has a repayment plan, those are read too, because a missing
- * payment would make the plan look breached. */
+/* Builds the loan's history from its records `f`, which may lack the newest ones that the courts
+ * have not cosigned yet. For a loan with a repayment plan, those newest records are loaded too,
+ * because a missing payment would make the plan look breached. */
 enum gz_err loan_history_build_from_records(const struct litigation_context *l,
                                             const struct loan_facts *f, struct date today,
                                             struct loan_history **out)

@@ -4,7 +4,7 @@
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/docket_date_conflicts.h"
-#include "app/litigation/history/note_asset_party_keys.h"
+#include "app/litigation/history/history_item_keys.h"
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
@@ -34,7 +34,8 @@ struct suit_in_history {
     bool                  is_at_counter;  /* staff entered that the suit was filed on paper */
     bool                  is_entered;     /* the suit is known only from manual entries */
     bool                  is_end_unknown; /* the case is concluded, but its outcome is unknown */
-    /* ID of the newest record of a party signing a court settlement, or NULL. Not cached. */
+    /* The ID of the newest record which says that a party signed the court settlement, or NULL. Not
+     * cached. */
     const char           *settlement_signature_record;
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* reviewer-confirmed shortfall after enforcement */
@@ -48,11 +49,12 @@ struct suit_in_history {
     struct received_payment_list received_payments;
     int64_t                      waived_fen;
     struct operative_part       *part;       /* the current operative part; NULL if not entered */
-    struct court_operative_part *court_part; /* the court's version, or NULL; not cached */
-    bool        are_days_overruled;          /* the court's days to pay override staff's entry */
+    struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
+    /* The court's payment period overrides the one staff entered */
+    bool                         are_days_overruled;
     struct date paid_on;       /* the day on which the debt under the judgment was cleared */
     struct date part_due_on;   /* since when the judgment's orders await entry by staff */
-    struct date effect_due_on; /* date of a settlement that lacks an effective date */
+    struct date effect_due_on; /* a settlement's date, while its effective date is unknown */
     /* The first day on which the judgment can be enforced; absent if no enforcement is to start. */
     struct date enforce_from;
 };
@@ -67,7 +69,7 @@ struct loan_history {
     struct agreed_repayment_plan plan;
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps;
-    struct loan_event_list remarks; /* inquiries to a court; waivers awaiting review */
+    struct loan_event_list remarks; /* events: inquiries to a court, unreviewed waivers */
     struct discrepancies_to_verify checks;
     struct frozen_asset_label_list things;
     struct {
@@ -106,7 +108,8 @@ enum gz_err loan_history_build_from_records(const struct litigation_context *l,
 enum gz_err loan_history_build_for_suit(const struct litigation_context *l, struct loaded_suit *s,
                                         const struct loan_facts *f, struct date today,
                                         struct loan_history **out);
-/* Builds the history as of the date of claim `c`, including records that are not yet cosigned. */
+/* Builds the loan's history as of the day for which claim `c` was calculated. It includes records
+ * that the courts have not cosigned yet. */
 enum gz_err loan_history_build_for_claim(const struct litigation_context *l, struct loaded_suit *s,
                                          const struct loan_facts *f, const struct loan_claim *c,
                                          struct loan_history **out);

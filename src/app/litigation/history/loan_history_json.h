@@ -1,6 +1,6 @@
-/* Converts a loan's history to and from JSON, for the cache behind the list pages
- * (store/litigation/loan_history_cache.h). The JSON fields are named like the C fields, `suits` is
- * an object keyed by reference, and events have the input format of `guzheng calc deadlines`. */
+/* Converts a loan's history to and from JSON, so that list pages can cache it. The JSON fields are
+ * named like the C fields, and `suits` is an object keyed by suit reference. Events have the format
+ * that the command `guzheng calc deadlines` reads. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 

@@ -8,7 +8,7 @@
 struct loan_history;
 struct party_in_history {
     const char                           *key, *name; /* events refer to the party by `key` */
-    const char                           *label; /* the display name (namesake_party_labels.h) */
+    const char                           *label; /* the display name, which tells namesakes apart */
     bool                                  is_guarantor;
     enum loan_event_multiple_choice_value mode; /* joint or general guarantee */
     /* The guarantee's maximum amount in fen, or 0 if it has none. The field is not stored in the
@@ -51,7 +51,8 @@ const char *key_of_party_named_in_record(const struct loan_history *h, const str
 /* Sets each party's display label, which tells apart parties with the same name. Call this once all
  * parties are known. */
 void loan_history_label_parties(struct loan_history *h);
-/* Lists in h->ambiguous_party_records the records that name a party ambiguously, and sets
- * h->unclear_on to the earliest one's day. Call this once the suits have their manual entries. */
+/* Finds the loan's records whose party name fits several parties. Stores them in
+ * h->ambiguous_party_records, and the earliest one's day in h->unclear_on. Call this after staff's
+ * entries have been added to the suits. */
 void find_records_naming_party_ambiguously(struct loan_history *h, const struct loan_facts *f,
                                            const struct loan_calc_result *a);

@@ -200,8 +200,9 @@ json_t *manual_entry_party_label(const struct loan_history *history, const char 
     return json_string(strcmp(key, "bank") == 0 ? ENTERED_BANK : "其他当事人");
 }
 
-static json_t *party_note_or_asset_name_of_key(const struct loan_history   *history,
-                                               enum manual_entry_field_type type, const char *key)
+static json_t *display_name_of_party_note_or_asset(const struct loan_history   *history,
+                                                   enum manual_entry_field_type type,
+                                                   const char                  *key)
 {
     if (type == ENTERED_PARTY) return manual_entry_party_label(history, key);
     const char *name = type == ENTERED_ASSET ? loan_history_asset_name(history, key) : "";
@@ -236,8 +237,8 @@ json_t *list_party_note_or_asset_names(const struct loan_history   *history,
     json_t *list = list_party_note_or_asset_keys(history, type), *key;
     size_t  i;
     json_array_foreach(list, i, key)
-        json_array_set_new(list, i,
-                           party_note_or_asset_name_of_key(history, type, json_string_value(key)));
+        json_array_set_new(
+            list, i, display_name_of_party_note_or_asset(history, type, json_string_value(key)));
     return list;
 }
 
@@ -292,11 +293,11 @@ json_t *manual_entry_value_text(const struct loan_history *history, const json_t
 {
     const char *text = json_member_str(entry, m->key);
     if (text[0] == 0) return NULL;
-    if (!m->is_list) return party_note_or_asset_name_of_key(history, m->type, text);
+    if (!m->is_list) return display_name_of_party_note_or_asset(history, m->type, text);
     DEFER(json_unref) json_t *list = split_name_list(text);
     for (size_t i = 0; i < json_array_size(list); i++)
         json_array_set_new(list, i,
-                           party_note_or_asset_name_of_key(
+                           display_name_of_party_note_or_asset(
                                history, m->type, json_string_value(json_array_get(list, i))));
     return join_name_list(list);
 }

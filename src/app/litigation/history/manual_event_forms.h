@@ -1,6 +1,6 @@
-/* The forms for manually entering events that affect deadlines (docs/dev/deadlines.md), and their
- * parser. An entry is a JSON object of strings: `event`, `on`, its form's fields, and `reason`. It
- * stores parties and assets by key (loan_history.h), and choices by Chinese label. */
+/* Defines and parses the forms in which staff enter events that affect deadlines. An entry is a
+ * JSON object of strings: `event`, the date `on`, the form's fields, and `reason`. It stores a
+ * party or asset as its key in the loan's history, and a choice as its Chinese label. */
 #pragma once
 #include <jansson.h>
 #include <stdbool.h>
@@ -29,8 +29,8 @@ struct manual_entry_form {
 /* The forms, in the order in which their events occur in a suit. */
 extern const struct manual_entry_form entered_forms[];
 extern const size_t                   entered_forms_n;
-/* Returns the form for entering this kind of event, or NULL if there is none. It also finds the
- * forms that the list entered_forms omits, such as those for the events "waived" and "asked". */
+/* Returns the form for entering this kind of event, or NULL if there is none. The search covers all
+ * forms, including those missing from the array entered_forms, such as the form for a waiver. */
 const struct manual_entry_form       *manual_entry_form_of_event(const char *event);
 /* Returns the form that asks a reviewer to confirm a sale or write-off, or NULL if this value of
  * loan.status needs no review. */

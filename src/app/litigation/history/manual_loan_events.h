@@ -1,10 +1,10 @@
 /* Reads the events that staff have entered manually for a loan (case.event records) and adds them
- * to its history (loan_history.h).
+ * to its history.
  *
- * A record whose field "about" names an earlier record replaces that record, or revokes it if the
- * event is "taken_back". The events "confirmed" and "sent_back" are a reviewer's decision on a
- * waiver. A reviewer's answer about a discrepancy leaves the verified record unchanged. Later
- * corrections to single fields of a record are ignored, because they were not validated. */
+ * A record can name an earlier one in its field "about". It then replaces that record, with these
+ * exceptions: the event "taken_back" revokes it, "confirmed" and "sent_back" approve or return a
+ * waiver, and a reviewer's answer about a discrepancy leaves it unchanged. Later corrections to
+ * single fields of a record are ignored, because they were not validated. */
 #pragma once
 #include "app/litigation/history/manual_event_forms.h"
 
@@ -25,24 +25,25 @@ struct manual_entry {
     enum discrepancy_resolution_kind review;
     enum manual_entry_state          state;
     struct date                      on;
-    const char *record, *first_record; /* evidence numbers of this entry and of its first version */
+    /* Evidence numbers of this entry and its uncorrected original */
+    const char                      *record, *first_record;
     const char *scan_record; /* the evidence number of the record with the scanned proof */
     const char *entered_by, *reason, *suit, *code, *case_no;
     struct optional_amount
         court_fee_charged; /* the fee that the court was charging when this payment was entered */
     struct money  overpayment; /* the overpaid part of a fee payment (court_fee_payments.h) */
-    /* For a reviewer's answer: the evidence number of the reviewed record. */
+    /* If this entry is a reviewer's decision on a record: that record's evidence number. */
     const char   *related_record;
-    /* For a reviewer's answer: the shortfall after enforcement that the reviewer confirms. */
+    /* The amount that enforcement left unpaid, if this entry is a reviewer's confirmation of it. */
     struct money  shortfall;
-    /* For a reviewer's answer: the dates reported by the court that the reviewer overrules
-     * (discrepancies_to_verify.h). */
+    /* If a reviewer decides with this entry that dates reported by the court are wrong: those
+     * dates. */
     const char   *overruled_court_dates;
     /* For a payment of a court fee, the accounting voucher's number. Correcting the entry keeps the
      * number. */
     const char   *voucher;
     const char   *answered_by /* who revoked or reviewed the entry, or NULL */, *answer_reason;
-    const json_t *field_values; /* the values of the form's fields (manual_event_forms.h) */
+    const json_t *field_values; /* what staff entered in each field of the form */
 };
 struct manual_entries {
     struct manual_entry *all; /* a correction comes directly after the entry that it corrects */

@@ -29,7 +29,7 @@ static bool is_entry_for_claimed_loan_note(const struct suit_repayment_filter *s
     if (scope->notes.n == 0) return true;
     return e->note != NULL &&
            identifier_list_contains(scope->notes,
-                                    bytes_str(history_lookup_key_from_name(e->note->no).text));
+                                    bytes_str(note_asset_or_party_key_from_name(e->note->no).text));
 }
 
 static int64_t repayment_total_fen(const struct loan_entry *e)

@@ -59,8 +59,9 @@ static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const st
     return a_n == b_n;
 }
 
-/* Returns whether the court's operative part and the entered one award the same interest. Interest
- * periods are compared only if the court names any, because the bank otherwise derives its own. */
+/* Returns whether the judgment as the court sent it and as staff entered it award the same
+ * interest. The principal balances that bear interest are compared only if the court lists them;
+ * otherwise the bank derives them itself. */
 static bool awards_same_interest(const struct operative_part *court,
                                  const struct operative_part *entered)
 {
@@ -74,8 +75,9 @@ static bool awards_same_interest(const struct operative_part *court,
            (a->bases_n == 0 || are_dated_sums_equal(a->bases, a->bases_n, b->bases, b->bases_n));
 }
 
-static enum gz_err describe_term_differences(const struct suit_in_history *suit,
-                                             const struct operative_part *court, struct buf *out)
+static enum gz_err describe_judgment_term_differences(const struct suit_in_history *suit,
+                                                      const struct operative_part  *court,
+                                                      struct buf                   *out)
 {
     const struct operative_part      *entered = suit->part;
     const struct judgment_debt_terms *a = &court->terms, *b = &entered->terms;
@@ -124,7 +126,7 @@ enum gz_err operative_part_describe_differences(const struct loan_history    *h,
                                                 const struct operative_part *court, struct buf *out)
 {
     TRY(describe_awarded_sum_differences(court, suit->part, out));
-    TRY(describe_term_differences(suit, court, out));
+    TRY(describe_judgment_term_differences(suit, court, out));
     POOL_EACH(one, court->liable)
         TRY(describe_liability_difference(loan_history_party_by_key(h, one->key)->label, one,
                                           suit->part, out));

@@ -45,10 +45,10 @@ struct court_operative_part {
  * loan's history. */
 enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file,
                                              struct loan_history *h, struct suit_in_history *suit);
-/* Compares the operative part that staff have entered with the one that the court has sent. Sets
- * suit->part_due_on if staff must enter or recheck it. If the officer saw the court's version and
- * still entered something else, a reviewer is asked to verify that instead (CHECK_OPERATIVE_PART).
- * Call this after staff's entries are added to the suit. */
+/* Compares the judgment's orders as staff entered them with those that the court sent. Sets
+ * suit->part_due_on if staff must enter or recheck them. If staff knowingly deviated from the
+ * court's data, a reviewer is asked to verify that instead. Call this after staff's entries are
+ * added to the suit. */
 enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
                                                     struct suit_in_history *suit);
 

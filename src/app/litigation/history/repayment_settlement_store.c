@@ -117,7 +117,7 @@ bool settlement_plan_is_running(const struct repayment_settlement *s)
     return s->progress.state == INSTALMENT_PLAN_RUNNING;
 }
 
-struct event_actor settlement_event_actor(const struct account *person, struct time at)
+struct event_actor make_settlement_event_actor(const struct account *person, struct time at)
 {
     if (person == NULL) return (struct event_actor){.at = at, .role = ROLE_TIMER};
     return (struct event_actor){at, bytes_str(person->name), person->role};
@@ -128,7 +128,7 @@ enum event_refusal settlement_check_event_allowed(const struct repayment_settlem
                                                   enum settlement_event_kind         kind)
 {
     struct loan_settlement        copy = s->state_machine;
-    const struct settlement_event e = {kind, settlement_event_actor(who, copy.last_event_at),
+    const struct settlement_event e = {kind, make_settlement_event_actor(who, copy.last_event_at),
                                        .offer_number = copy.newest_offer.number};
     return settlement_handle_event(&copy, &e, &(struct settlement_side_effects){0});
 }
@@ -144,8 +144,8 @@ static const char *copy_json_text_field(const json_t *object, const char *name,
 
 /* Encodes a settlement offer as JSON. The field "paid_before" is written only because the previous
  * release reads it; it holds the payments made on the day of the offer. */
-static json_t *encode_offer(const struct settlement_offer               *o,
-                            const struct debt_basis_of_settlement_offer *basis)
+static json_t *encode_offer(const struct settlement_offer                *o,
+                            const struct notes_and_payments_behind_offer *basis)
 {
     if (o->number == 0) return json_null();
     DEFER(json_unref) json_t *plan = json_array();
@@ -166,7 +166,7 @@ static json_t *encode_offer(const struct settlement_offer               *o,
 }
 
 static struct settlement_offer decode_offer(const json_t *stored, struct memory_pool *pool,
-                                            struct debt_basis_of_settlement_offer *basis)
+                                            struct notes_and_payments_behind_offer *basis)
 {
     const json_t                 *list = json_object_get(stored, "plan");
     const size_t                  n = json_array_size(list);
@@ -177,10 +177,10 @@ static struct settlement_offer decode_offer(const json_t *stored, struct memory_
         plan[i].amount = money_of_fen(json_member_int(json_array_get(list, i), "amount"));
     }
     const json_t *known = json_object_get(stored, "paid_known");
-    *basis = (struct debt_basis_of_settlement_offer){.paid_fen = json_integer_value(known),
-                                                     .paid_on_offer_day =
-                                                         json_member_int(stored, "paid_before"),
-                                                     .is_total_paid_known = known != NULL};
+    *basis = (struct notes_and_payments_behind_offer){.paid_fen = json_integer_value(known),
+                                                      .paid_on_offer_day =
+                                                          json_member_int(stored, "paid_before"),
+                                                      .is_total_paid_known = known != NULL};
     JSON_EACH(note, json_object_get(stored, "notes")) {
         const struct bytes key = bytes_str(pool_copy_string(pool, json_string_bytes(note)));
         POOL_APPEND(pool, basis->notes, &key);
@@ -285,8 +285,8 @@ static void decode_repayment_plan_status(json_t *stored, int64_t paid_fen,
     s->remainder_to_waive = remainder;
     s->state_change_count = changes;
     s->state_changed_day = day;
-    s->misjudged = (struct period_of_misjudged_repayment_plan){(enum instalment_plan_state)as, from,
-                                                               until, has_sent != 0};
+    s->misjudged = (struct period_with_wrong_repayment_plan_state){(enum instalment_plan_state)as,
+                                                                   from, until, has_sent != 0};
 }
 
 static enum gz_err decode_settlement(const json_t *stored, struct repayment_settlement *s)

@@ -18,7 +18,7 @@ struct settlement_history_event {
 };
 
 /* The loan notes and payments from which the debt in a settlement offer was calculated. */
-struct debt_basis_of_settlement_offer {
+struct notes_and_payments_behind_offer {
     struct identifier_list
             notes; /* the keys of the loan notes covered; older releases stored none */
     /* The fen known to be paid on the offer's loan notes: in total, and on the day of the offer.
@@ -28,9 +28,9 @@ struct debt_basis_of_settlement_offer {
 };
 
 /* The days (since 1970) during which the bank wrongly saw a plan as fulfilled or breached. */
-struct period_of_misjudged_repayment_plan {
+struct period_with_wrong_repayment_plan_state {
     enum instalment_plan_state
-            assumed_state; /* INSTALMENT_PLAN_NONE: staff have no misjudgment to acknowledge */
+            assumed_state; /* the wrongly assumed state; NONE if nothing is to acknowledge */
     int64_t from_day, until_day;
     bool    was_acted_on; /* a letter, suit, motion or waiver was issued in this period */
 };
@@ -41,13 +41,13 @@ struct repayment_settlement {
     struct loan_settlement  state_machine;
     struct settlement_offer agreed; /* the last agreed plan, even if fulfilled or breached */
     struct date             agreed_on;
-    struct debt_basis_of_settlement_offer newest_basis, agreed_basis;
+    struct notes_and_payments_behind_offer newest_basis, agreed_basis;
     /* The previous plan, if it was replaced before it was known to be fulfilled. If late records
      * show that the previous plan was fulfilled, it becomes the agreed plan again. */
     struct replaced_repayment_plan {
-        struct settlement_offer               offer;
-        struct debt_basis_of_settlement_offer basis;
-        struct date                           agreed_on;
+        struct settlement_offer                offer;
+        struct notes_and_payments_behind_offer basis;
+        struct date                            agreed_on;
     } previous;
     int64_t     officer, approver;   /* account IDs; 0 if none */
     const char *consenting_customer; /* the person who last agreed on behalf of the borrower */
@@ -60,15 +60,16 @@ struct repayment_settlement {
 
     /* The fields below are cached from the last comparison of the plan with the loan's records. */
     const char *handle, *borrower, *contract_no, *suit;
-    const char *claimed_payments_text;      /* the payments that defendants say they have made */
-    struct instalment_plan_status progress; /* how far the plan is paid; missed days are not set */
-    int64_t remainder_to_waive;             /* the fen to waive once the plan is fulfilled */
-    bool    needs_confirmation_motion; /* a pending case still needs a motion to confirm the plan */
+    const char *claimed_payments_text; /* the payments that defendants say they have made */
+    /* Payment status, without dates of missed instalments */
+    struct instalment_plan_status progress;
+    int64_t remainder_to_waive;        /* the fen to waive once the plan is fulfilled */
+    bool    needs_confirmation_motion; /* the bank has yet to ask the court to confirm the plan */
     bool    is_mediated; /* the terms of a court settlement (调解书) have replaced the plan */
     /* How often the agreed plan's state has changed, and the day of the last change. */
     int64_t state_change_count, state_changed_day;
     int64_t total_changed_s; /* when a reversed payment last changed the plan's total; 0: never */
-    struct period_of_misjudged_repayment_plan misjudged;
+    struct period_with_wrong_repayment_plan_state misjudged;
 
     struct memory_pool pool;
 };
@@ -92,7 +93,8 @@ struct dated_sums          settlement_offer_instalments(const struct settlement_
 /* Converts the offer to debt calculation terms. `buffer` holds OWED_INSTALMENTS_MAX items. */
 struct judgment_debt_terms settlement_offer_to_debt_terms(const struct settlement_offer *o,
                                                           struct dated_sum              *buffer);
-/* Adds `extra_fen` (if > 0) to the last instalment of a copy in buffer[OWED_INSTALMENTS_MAX]. */
+/* Returns a copy of the offer with any positive `extra_fen` added to its last instalment.
+ * `buffer` receives the instalments, and holds OWED_INSTALMENTS_MAX items. */
 struct settlement_offer    settlement_offer_raise_last_instalment(
        const struct settlement_offer *o, int64_t extra_fen, struct settlement_instalment *buffer);
 /* Returns the offer with `paid` fen deducted from its first instalments, omitting paid ones. */
@@ -106,7 +108,8 @@ void                    swap_agreed_plan_with_previous_plan(struct repayment_set
 struct instalment_plan_status settlement_offer_payment_status(const struct settlement_offer *o,
                                                               int64_t                   paid_fen,
                                                               struct instalment_status *statuses);
-/* Returns today's date, or yesterday's until core banking's nightly payment files are due. */
+/* Returns the earliest due date that is not overdue yet. That is today, or yesterday before the
+ * hour by which the core banking system reports yesterday's payments. */
 struct date earliest_due_date_not_overdue(const struct bank *bank, struct time now);
 
 bool               settlement_has_open_offer(const struct repayment_settlement *s);
@@ -117,4 +120,4 @@ enum event_refusal settlement_check_event_allowed(const struct repayment_settlem
                                                   const struct account              *who,
                                                   enum settlement_event_kind         kind);
 /* Describes who triggers a settlement event, and when. A NULL person means the program's timer. */
-struct event_actor settlement_event_actor(const struct account *person, struct time at);
+struct event_actor make_settlement_event_actor(const struct account *person, struct time at);

@@ -81,9 +81,9 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
 
 /* LAW 法释〔2014〕8号#3
  * Returns the day from which recovered money reduces the debt. That is normally the day of arrival.
- * Money from a seizure or an auction counts from the day of the court's ruling, however late it
- * arrives. But the judgment has already deducted payments up to `deducted_until`, so money that
- * arrived after that day never counts from that day or earlier. */
+ * Money from a seizure or an auction is backdated to the day of the court's ruling. It is never
+ * backdated into the period whose payments the judgment has already deducted, which ends on
+ * `deducted_until`. */
 static int32_t day_payment_reduces_debt(const struct received_payment *m,
                                         const struct operative_part   *part)
 {
@@ -93,7 +93,7 @@ static int32_t day_payment_reduces_debt(const struct received_payment *m,
     return seized > open ? seized : open;
 }
 
-size_t payment_index_by_debt_reduction_day(const struct suit_in_history *suit, size_t payment_index)
+size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit, size_t payment_index)
 {
     const int32_t own =
         day_payment_reduces_debt(&suit->received_payments.all[payment_index], suit->part);
@@ -193,9 +193,9 @@ static bool is_enforcement_waived(const struct loan_history *history, const char
     return false;
 }
 
-/* Sets the day on which the judgment was paid (paid_on) or from which it can be enforced
- * (enforce_from). Marks the loan notes of a paid judgment as settled, at the earliest from the day
- * on which the judgment takes effect. */
+/* Sets the day on which the judgment was paid (paid_on), or the day from which it can be enforced
+ * (enforce_from). If it is paid, its loan notes are marked as settled, but not as of a day before
+ * the judgment took effect. */
 static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
                                               struct suit_in_history *suit)
 {

@@ -40,8 +40,8 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
 enum gz_err judgments_add_to_history(const json_t *settings, const struct loan_facts *f,
                                      const struct loan_calc_result *calculation,
                                      struct loan_history           *history);
-/* Returns the criteria that select the loan's repayments that count for this suit: its loan notes
- * and the first day of payment (money_received_for_suit.h). */
+/* Returns the filter that selects the repayments that count for this suit: those on the suit's loan
+ * notes, from a certain day on. */
 struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts       *f,
                                                          const struct loan_calc_result *a,
                                                          const struct loan_history     *history,
@@ -49,5 +49,5 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
 /* Returns the index that a received payment has in the operative part's list `recoveries`, which is
  * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
  * index in suit->received_payments. */
-size_t                       payment_index_by_debt_reduction_day(const struct suit_in_history *suit,
+size_t                       index_of_payment_in_recoveries_list(const struct suit_in_history *suit,
                                                                  size_t                        payment_index);

@@ -51,7 +51,7 @@ static void move_fen_between_breakdowns(struct payment_breakdown *from, int64_t 
 /* Finds the next payment in the steps of a debt calculation, and returns its split into principal,
  * interest and costs. Advances *step_index past that step. A payment made when nothing was owed has
  * no step, and counts entirely as excess. */
-static struct payment_breakdown next_payment_split_from_debt_steps(
+static struct payment_breakdown read_breakdown_of_next_payment_step(
     const struct debt_calculation_steps *steps, size_t *step_index, int64_t amount)
 {
     while (*step_index < steps->n && steps->all[*step_index].kind != DEBT_STEP_PAYMENT)
@@ -82,11 +82,11 @@ static enum gz_err split_payments_into_judgment_debt_parts(
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     for (size_t i = 0, at = 0; i < n; i++) {
         const struct dated_sum paid = suit->part->recoveries.all[i];
-        if (paid.amount > 0 && loan_debt_deducts_payment(suit->part, paid, x->history->day))
-            applied[i] = next_payment_split_from_debt_steps(&steps, &at, paid.amount);
+        if (paid.amount > 0 && loan_debt_is_reduced_by_payment(suit->part, paid, x->history->day))
+            applied[i] = read_breakdown_of_next_payment_step(&steps, &at, paid.amount);
     }
     for (size_t i = 0; i < n; i++)
-        money->breakdowns[i] = applied[payment_index_by_debt_reduction_day(suit, i)];
+        money->breakdowns[i] = applied[index_of_payment_in_recoveries_list(suit, i)];
     return GZ_OK;
 }
 
@@ -155,10 +155,9 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
     if (m->amount > 0) POOL_APPEND(pool, x->history->suits.all[suit_index].receipts, &r);
 }
 
-/* Adds a transfer that staff entered by hand to the payments that a suit has recovered. Repayments
- * with which the bank's books record the same money are marked as assigned. If another suit's
- * transfer has already been matched to such a repayment, both transfers are the same money, which
- * counts only once. */
+/* Adds a transfer that staff entered by hand to the payments that a suit has recovered. If the
+ * bank's books show the same money as repayments, those are marked as assigned. Money that is
+ * already assigned to another suit is not counted again. */
 static void add_manual_transfer_to_recovered_payments(struct recovered_payments_builder *x,
                                                       size_t suit_index, size_t payment_index)
 {
@@ -192,8 +191,8 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
                                      const struct loan_entry           *e)
 {
     size_t  newest = SIZE_MAX;
-    /* `since` tracks the latest day from which a suit claims repayments. It starts at 1 to exclude
-     * suits that were never filed, for which that day is 0. */
+    /* The repayment goes to the suit that began claiming repayments last, and `since` is that day
+     * so far. Starting at 1 skips suits that were never filed, whose day is 0. */
     int32_t since = 1;
     for (size_t i = 0; i < x->history->suits.n; i++) {
         const struct suit_repayment_filter *scope = &x->suits[i].scope;

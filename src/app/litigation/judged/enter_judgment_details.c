@@ -15,14 +15,14 @@
 
 /* --- storing a case.judgment record with its audit entry -------------------------------------- */
 
-struct judgment_entry_names_for_storage {
+struct judgment_record_and_audit_labels {
     const char                          *event, *title, *audit_action;
     const struct judgment_entry_request *request;
 };
 
 static enum gz_err audit_judgment_record(void *labels, const char *record)
 {
-    const struct judgment_entry_names_for_storage *s = labels;
+    const struct judgment_record_and_audit_labels *s = labels;
     const struct judgment_entry_request           *x = s->request;
     char                                           detail[SUIT_REFERENCE_MAX + ENTRY_ID_SIZE + 2];
     (void)snprintf(detail, sizeof detail, "%s %s", x->suit.reference, record);
@@ -34,7 +34,7 @@ static enum gz_err audit_judgment_record(void *labels, const char *record)
 }
 
 static enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
-                                         struct judgment_entry_names_for_storage labels)
+                                         struct judgment_record_and_audit_labels labels)
 {
     DEFER(json_unref) json_t *fields = judgment_entry_to_record_fields(entry);
     if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", labels.event, "title",
@@ -50,7 +50,7 @@ static enum gz_err store_judgment_record(struct judgment_entry_request *x, const
                                          .files = {x->scan},
                                          .on_record = audit_judgment_record,
                                          .ctx = &labels};
-    return enter_loan_record(&x->by, &a, x->record, x->why);
+    return enter_loan_record_by_hand(&x->by, &a, x->record, x->why);
 }
 
 /* --- entering a decision's operative part ----------------------------------------------------- */
@@ -71,8 +71,8 @@ static enum gz_err store_operative_part_record(struct judgment_entry_request *x,
     return store_judgment_record(
         x, entry,
         old == NULL
-            ? (struct judgment_entry_names_for_storage){"part", "登记判项", "judgment_entered", x}
-            : (struct judgment_entry_names_for_storage){"part", "更正判项", "judgment_corrected",
+            ? (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x}
+            : (struct judgment_record_and_audit_labels){"part", "更正判项", "judgment_corrected",
                                                         x});
 }
 
@@ -130,7 +130,7 @@ bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
 enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x)
 {
     DEFER(json_unref)
-    json_t *form = judgment_form_fields_json(judgment_form_define_judgment, &x->suit);
+    json_t *form = judgment_form_fields_json(define_judgment_orders_form, &x->suit);
     DEFER(json_unref) json_t *answers = json_object();
     if (!may_enter_judgment_granting_full_claim(&x->suit))
         return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
@@ -182,7 +182,7 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
     DEFER(json_unref) json_t *entry = NULL;
     const struct loan_event  *filed =
         suit_last_event_of_kinds(x->suit.history, x->suit.reference, ON(FILED));
-    TRY(read_judgment_entry_form(x, judgment_form_define_money_received, &entry));
+    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
     const struct judgment_entry e = judgment_entry_decode(entry, NULL);
     if (days_since_1970_or_zero(e.on) < loan_event_days_since_1970(filed))
         return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
@@ -197,7 +197,7 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
                       "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
     return store_judgment_record(
         x, entry,
-        (struct judgment_entry_names_for_storage){"transfer", "登记执行款", "transfer_entered", x});
+        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
 }
 
 enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
@@ -208,7 +208,7 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
             DEFER(json_unref)
             json_t *entry = json_pack("{s:s}", "about", booked->record);
             return store_judgment_record(x, entry,
-                                         (struct judgment_entry_names_for_storage){
+                                         (struct judgment_record_and_audit_labels){
                                              "apart", "还款不是执行款", "repayment_set_apart", x});
         }
     return refuse(x->why, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
@@ -219,25 +219,25 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
 enum gz_err enter_tip_on_debtor_assets(struct judgment_entry_request *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
-    TRY(read_judgment_entry_form(x, judgment_form_define_tip_on_debtor_assets, &entry));
+    TRY(read_judgment_entry_form(x, define_tip_on_debtor_assets_form, &entry));
     const struct judgment_entry e = judgment_entry_decode(entry, NULL);
     if (is_duplicate_judgment_entry(&x->suit, ENTRY_IS_ASSET_LEAD, &e))
         return refuse(x->why, GZ_CONFLICT, "该线索已登记");
     return store_judgment_record(
         x, entry,
-        (struct judgment_entry_names_for_storage){"lead", "登记财产线索", "lead_entered", x});
+        (struct judgment_record_and_audit_labels){"lead", "登记财产线索", "lead_entered", x});
 }
 
 enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
-    TRY(read_judgment_entry_form(x, judgment_form_define_reason_field, &entry));
+    TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
     POOL_EACH(old, x->suit.debt->suit->entries) {
         if (!json_member_is(x->form, "record", old->record)) continue;
         if (!old->is_in_force) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
         json_object_set_new(entry, "about", json_string(old->record));
         return store_judgment_record(x, entry,
-                                     (struct judgment_entry_names_for_storage){
+                                     (struct judgment_record_and_audit_labels){
                                          "taken_back", "撤销登记", "judged_entry_taken_back", x});
     }
     return refuse(x->why, GZ_MALFORMED, "本案未登记过该条记录：请刷新页面");

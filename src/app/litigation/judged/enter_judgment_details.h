@@ -1,6 +1,6 @@
 /* Lets staff enter details of a decided suit that the court's docket lacks (docs/dev/claims.md).
  * Each function atomically stores a case.judgment record and an audit log entry. The caller must
- * then trigger the record's publication on the chain.
+ * then have the record put on the evidence chain.
  *
  * On refusal, *why has a message. GZ_MALFORMED: a field is invalid. GZ_CONFLICT: the action is not
  * possible in the suit's current state. For other errors see enter_record_by_hand.h. */
@@ -12,20 +12,19 @@ struct judgment_entry_request {
     struct manual_record_context by;
     struct decided_suit_context  suit;
     int64_t                      loan_id;
-    const json_t                *form; /* the submitted form (judgment_forms.h) */
+    const json_t                *form; /* the form fields that staff have submitted */
     struct bytes                 scan; /* the scanned proof; empty if there is none */
     struct buf                  *why;
     char record[ENTRY_ID_SIZE + 1]; /* output: the new record's evidence number */
 };
 
-/* Records the operative part of a judgment. To replace an earlier entry, the form's field
- * "replaces" names its record and "reason" says why. The optional field "operative" holds the
- * digest that the court's machine-readable version had when the form was opened, to detect a change
- * since. */
+/* Records what a judgment orders. To correct an earlier entry, the form's field "replaces" names
+ * that entry's record and "reason" says why. The optional field "operative" is the digest of the
+ * court's data that staff saw; it detects whether the court has sent newer data since. */
 enum gz_err enter_judgment(struct judgment_entry_request *x);
 enum gz_err enter_court_settlement(struct judgment_entry_request *x);
-/* These two functions enter a judgment without a form. The first is for a court that granted the
- * whole claim, the second for an appeal court that upheld the first judgment. */
+/* These two functions record a judgment without staff filling in a form. Use the first if the court
+ * granted the whole claim, and the second if an appeal court upheld the first judgment. */
 enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x);
 enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x);
 bool        may_enter_judgment_granting_full_claim(const struct decided_suit_context *s);

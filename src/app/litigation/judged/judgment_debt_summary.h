@@ -68,7 +68,8 @@ struct judgment_debt_summary {
     json_t            *orders;
     struct memory_pool pool;
 };
-void judgment_debt_summary_fini(struct judgment_debt_summary *d); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void judgment_debt_summary_fini(struct judgment_debt_summary *d);
 
 /* Reads what a decided suit has awarded, and what is still owed on `day`. Call this outside a
  * transaction, with *out zeroed. The result borrows from the history. GZ_MISSING: the suit has not

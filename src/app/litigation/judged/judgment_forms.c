@@ -217,12 +217,12 @@ static void add_operative_part_fields(struct form *form, const struct decided_su
     (void)judgment_form_read_operative_part(form, s, document_kind, &pool);
 }
 
-void judgment_form_define_judgment(struct form *form, const struct decided_suit_context *s)
+void define_judgment_orders_form(struct form *form, const struct decided_suit_context *s)
 {
     add_operative_part_fields(form, s, DECIDED_BY_JUDGMENT);
 }
 
-void judgment_form_define_settlement(struct form *form, const struct decided_suit_context *s)
+void define_court_settlement_form(struct form *form, const struct decided_suit_context *s)
 {
     add_operative_part_fields(form, s, DECIDED_BY_SETTLEMENT);
 }
@@ -241,7 +241,7 @@ static json_t *debtor_names(const struct decided_suit_context *s)
     return names;
 }
 
-void judgment_form_define_money_received(struct form *form, const struct decided_suit_context *s)
+void define_money_received_form(struct form *form, const struct decided_suit_context *s)
 {
     add_prefilled_field(form, FIELD("on", "到账日", .type = TYPED_DAY), "");
     add_prefilled_field(form, FIELD("amount", "金额", SUM), "");
@@ -260,8 +260,7 @@ void judgment_form_define_money_received(struct form *form, const struct decided
     form_declare_and_read_field(form, &proof_field, NULL);
 }
 
-void judgment_form_define_tip_on_debtor_assets(struct form                       *form,
-                                               const struct decided_suit_context *s)
+void define_tip_on_debtor_assets_form(struct form *form, const struct decided_suit_context *s)
 {
     json_t     *names = debtor_names(s);
     const char *only =
@@ -274,7 +273,7 @@ void judgment_form_define_tip_on_debtor_assets(struct form                      
         "");
 }
 
-void judgment_form_define_reason_field(struct form *form, const struct decided_suit_context *s)
+void define_reason_only_form(struct form *form, const struct decided_suit_context *s)
 {
     (void)s;
     add_prefilled_field(form, FIELD("reason", "理由", TEXT), "");

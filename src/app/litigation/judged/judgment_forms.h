@@ -21,12 +21,11 @@ struct decided_suit_context {
  * operative part is prefilled from the first available source: the court's data, the operative part
  * in force, the agreed repayment plan, an earlier instance's operative part, or the bank's claim.
  * The fields for its parties are `liable.1`, `max.1` and so on. */
-void judgment_form_define_judgment(struct form *form, const struct decided_suit_context *s);
-void judgment_form_define_settlement(struct form *form, const struct decided_suit_context *s);
-void judgment_form_define_money_received(struct form *form, const struct decided_suit_context *s);
-void judgment_form_define_tip_on_debtor_assets(struct form                       *form,
-                                               const struct decided_suit_context *s);
-void judgment_form_define_reason_field(struct form *form, const struct decided_suit_context *s);
+void define_judgment_orders_form(struct form *form, const struct decided_suit_context *s);
+void define_court_settlement_form(struct form *form, const struct decided_suit_context *s);
+void define_money_received_form(struct form *form, const struct decided_suit_context *s);
+void define_tip_on_debtor_assets_form(struct form *form, const struct decided_suit_context *s);
+void define_reason_only_form(struct form *form, const struct decided_suit_context *s);
 typedef void judgment_form_builder(struct form *form, const struct decided_suit_context *s);
 
 /* Returns the fields that the form function `define_fields` defines, as a new JSON array for the
@@ -39,8 +38,8 @@ enum gz_err judgment_form_read(judgment_form_builder             *define_fields,
                                const struct decided_suit_context *s, const json_t *submitted,
                                json_t *entry, struct buf *why);
 
-/* Adds the fields for an operative part to the form, and returns the operative part that the form's
- * answers describe. */
+/* Defines the form's fields for what a judgment or settlement orders, and returns those orders as
+ * filled in by staff. */
 struct judgment_orders judgment_form_read_operative_part(struct form                       *form,
                                                          const struct decided_suit_context *s,
                                                          enum decision_document_kind document_kind,

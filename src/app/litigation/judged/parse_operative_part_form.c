@@ -27,9 +27,9 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
                    : refuse(why, GZ_MALFORMED, "“计息截止日”早于放款日：请对照文书核对日期");
 }
 
-/* The principal that a court awards is what remains after the repayments that its decision has
- * already deducted. Returns a new array of the higher balances that bore interest before each of
- * those repayments. No balance exceeds the claimed principal. */
+/* Returns a new array of the principal balances that bore interest before each repayment that the
+ * court has already deducted. They are found by adding those repayments back to the awarded
+ * principal, up to the principal claimed. */
 static json_t *principal_balances_before_repayments(const struct judgment_debt_summary *d,
                                                     const struct judgment_orders       *p)
 {
@@ -52,9 +52,9 @@ static json_t *principal_balances_before_repayments(const struct judgment_debt_s
     return bases;
 }
 
-static enum gz_err add_derived_interest_bases(const struct judgment_debt_summary *d,
-                                              const struct judgment_orders *p, json_t *entry,
-                                              struct buf *why)
+static enum gz_err add_principal_balances_bearing_interest(const struct judgment_debt_summary *d,
+                                                           const struct judgment_orders       *p,
+                                                           json_t *entry, struct buf *why)
 {
     DEFER(json_unref) json_t *bases = principal_balances_before_repayments(d, p);
     if (json_array_size(bases) > OWED_BASES_MAX)
@@ -85,5 +85,5 @@ enum gz_err parse_operative_part_form(const struct decided_suit_context *s,
         json_member_set(entry, "rate", bytes_str(asked->penalty_rate));
     return runs == CONTINUING_NONE || p.bases.n > 0
                ? GZ_OK
-               : add_derived_interest_bases(s->debt, &p, entry, why);
+               : add_principal_balances_bearing_interest(s->debt, &p, entry, why);
 }

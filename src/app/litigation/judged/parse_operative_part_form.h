@@ -1,5 +1,5 @@
-/* Converts the submitted form for an operative part (judgment_forms.h) to the JSON that is recorded
- * (staff_judgment_entries.h). */
+/* Converts the form in which staff enter a judgment's orders to the JSON that is stored in the
+ * loan's records. */
 #pragma once
 #include "app/litigation/judged/judgment_forms.h"
 

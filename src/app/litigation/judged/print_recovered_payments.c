@@ -22,9 +22,9 @@ static enum gz_err write_received_payment(struct writing *w, const struct receiv
     const int64_t in_books = m->is_staff_entered_transfer ? fen_of_payment_in_bank_books(m) : 0;
     TRY(money_add_grouped(money_of_fen(m->amount), &text));
     TRY(buf_add_str(&text, " 元　"));
-    TRY(append_user_text_made_printable(w->fonts, bytes_str(m->channel), &text));
+    TRY(append_user_text_for_pdf_table_cell(w->fonts, bytes_str(m->channel), &text));
     if (payer.n > 0) TRY(buf_add_str(&text, "，付款人"));
-    TRY(append_user_text_made_printable(w->fonts, payer, &text));
+    TRY(append_user_text_for_pdf_table_cell(w->fonts, payer, &text));
     if (in_books > 0) TRY(append_prefixed_yuan("，账面已记", in_books, &text));
     else TRY(buf_add_str(&text, m->is_staff_entered_transfer ? "，账面未记" : "，账面已记"));
     TRY(buf_add_all(&text, "\n证据编号 ", m->record));
@@ -42,7 +42,7 @@ static enum gz_err print_recovered_payments_of_suit(struct writing              
         w, PAGE_BODY,
         "本笔贷款已经裁判。以上是账面记录，其余额不是当前欠款。以下按本行的全部登记计算，"
         "含账面未记的法院执行款；同一笔款项只计一次。"));
-    TRY(append_user_text_made_printable(w->fonts, bytes_str(suit->case_number), &number));
+    TRY(append_user_text_for_pdf_table_cell(w->fonts, bytes_str(suit->case_number), &number));
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
     POOL_EACH(m, suit->received_payments) {
         if (days_since_1970_or_zero(m->on) > days_since_1970_or_zero(today)) continue;
@@ -72,9 +72,9 @@ static enum gz_err write_current_debt(struct writing *w, const struct loan_histo
 
 static enum gz_err print_recovered_payments_section(const void *ctx, struct writing *w)
 {
-    const struct recovered_payments_print_input  *loan = ctx;
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    bool                                          is_decided = false;
+    const struct loan_to_print_recovered_payments_for *loan = ctx;
+    DEFER(loan_history_free) struct loan_history      *history = NULL;
+    bool                                               is_decided = false;
     TRY(loan_history_read(loan->l, loan->loan_id, loan->today, &history));
     POOL_EACH(suit, history->suits) {
         is_decided |= suit_has_known_decision(history, suit->reference);
@@ -85,7 +85,7 @@ static enum gz_err print_recovered_payments_section(const void *ctx, struct writ
 }
 
 struct voucher_closing make_recovered_payments_section(
-    const struct recovered_payments_print_input *loan)
+    const struct loan_to_print_recovered_payments_for *loan)
 {
     return (struct voucher_closing){print_recovered_payments_section, loan};
 }

@@ -12,8 +12,8 @@ struct attendee_choice {
     struct hearing_goer attendee;
     char label[ATTENDEE_LABEL_SIZE]; /* unique display text: the name and role, such as agent */
 };
-/* Appends a struct attendee_choice for each possible attendee, the agents first. `suit` is the
- * suit's JSON, or NULL if there is none. Call this outside a transaction. */
+/* Appends a struct attendee_choice for each person who could attend the hearing, starting with the
+ * bank's litigation agents. `suit` is the suit's JSON, or NULL. Call this outside a transaction. */
 enum gz_err hearing_attendee_choices_read(const struct litigation_context *l,
                                           const struct permission_request *who,
                                           const struct hearing *h, const json_t *suit,

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-/* Bit masks of the staff tasks that delay a suit's filing: OF_PAPERS while the documents are still
- * at the bank, OF_SENDING while they are being sent. */
+/* Two sets of staff tasks that can delay a suit's filing, as bit masks. OF_PAPERS has the tasks for
+ * preparing and submitting the documents, and OF_SENDING those for problems in sending them. */
 #define OF_PAPERS                                                                                  \
     (DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) | DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_REVISE) |    \
      DAY_BIT(DAY_COMPLETE))
@@ -14,8 +14,9 @@ static bool is_date_earlier(struct date a, struct date b)
     return b.year == 0 || date_to_days(a) < date_to_days(b);
 }
 
-/* Merges the suit's open tasks of the given kinds into the deadline's row, so that they are not
- * listed twice. Returns the next step of the most important such task, or NULL if there is none. */
+/* Lets the deadline's to-do item stand for the suit's open tasks of the given kinds, so that staff
+ * do not see the same work twice. Returns the next step of the most important of these tasks, or
+ * NULL if there is none. */
 static const struct todo_next_step *merge_suit_tasks_into_deadline_todo(
     struct deadline_todo_context *r, uint64_t kinds)
 {
@@ -186,8 +187,8 @@ static const struct todo_next_step *next_step_for_motion(struct deadline_todo_co
 
 /* Returns the to-do item's next step for an unexpired deadline that the bank meets other than by
  * suing. */
-static const struct todo_next_step *next_step_for_deadline(const struct todo_list       *l,
-                                                           struct deadline_todo_context *r)
+static const struct todo_next_step *next_step_for_deadline_other_than_suing(
+    const struct todo_list *l, struct deadline_todo_context *r)
 {
     if (r->row->code == LAST_DAY_CALL) return todo_next_step_by_id(NEXT_CALL);
     if (r->row->code == LAST_DAY_SUPPLEMENT) return next_step_for_supplement(r);
@@ -225,5 +226,5 @@ const struct todo_next_step *choose_next_step_for_deadline_todo(struct todo_list
         (is_debt || is_surety || r->row->code == LAST_DAY_MORTGAGE || r->row->code == LAST_DAY_SUE))
         return next_step_for_deadline_to_sue(l, r);
     if (r->todo.urgency == TODO_OVERDUE) return todo_next_step_by_id(NEXT_DECIDE);
-    return next_step_for_deadline(l, r);
+    return next_step_for_deadline_other_than_suing(l, r);
 }

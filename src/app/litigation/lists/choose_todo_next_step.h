@@ -13,7 +13,8 @@ struct deadline_todo_context {
     /* True if the loan has a suit that the deadline can link to: the suit that the deadline names,
      * or the newest suit if it names none. */
     bool                              has_suit_page;
-    /* If the deadline is a hearing: that hearing, and the attendee's clashing hearing or NULL. */
+    /* For a hearing: `hearing` is that hearing, and `clash` another that its attendee has at the
+     * same time, or NULL. */
     const struct hearing             *hearing, *clash;
     struct todo_item                  todo;
 };
@@ -24,9 +25,9 @@ struct deadline_todo_context {
  * - an item about a court fee gets the fee's amount. */
 const struct todo_next_step *choose_next_step_for_deadline_todo(struct todo_list             *l,
                                                                 struct deadline_todo_context *r);
-/* Returns the next step for a suit whose loan's records have changed. If a motion to amend or
- * withdraw is under way, the step is to finish it, and that motion gets no to-do item of its own.
- * next_step_for_todo_arising_from_docket does the same for tasks that follow from the court's
+/* Returns the to-do item's next step for a suit whose loan's records have changed. If a motion to
+ * amend or withdraw is under way, the step is to finish it, and that motion is not listed
+ * separately. The second function returns the next step for a task that arises from the court's
  * docket. */
 const struct todo_next_step *next_step_for_suit_whose_loan_changed(struct suit_todo_state *w);
 const struct todo_next_step *next_step_for_todo_arising_from_docket(

@@ -1,6 +1,6 @@
-/* Adds to the to-do list the next deadline of each open compliance procedure: a customer's
- * grievance, a compensation, a personal-data request, an incident, or the shutdown of the service.
- * In such an item, `code` names the procedure's worklist and `text.party` is its number. */
+/* Adds compliance deadlines to the to-do list: the next deadline of each open customer grievance,
+ * compensation, personal-data request, incident or service shutdown. In such a to-do item, `code`
+ * says which list the case is on, and `text.party` holds the case's number. */
 #pragma once
 #include "app/litigation/lists/todo_list.h"
 

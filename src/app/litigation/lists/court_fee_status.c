@@ -31,9 +31,10 @@ static enum court_fee_refund_cause find_refund_cause(const struct loan_history  
 
 /* LAW 最高人民法院关于适用民事诉讼法的解释#199
  * LAW 最高人民法院关于适用民事诉讼法的解释#213
- * A suit that is deemed withdrawn for an unpaid fee costs nothing, or half of any partial payment
- * that the court has received. If the fee arrived in time, or a hearing date had come, the suit
- * ended for another reason and costs as much as a withdrawal. */
+ * Sets the fee that the court keeps for a suit that is deemed withdrawn. If the cause was an unpaid
+ * fee, the court keeps half of what it has received, which may be nothing. If the fee arrived in
+ * time or a hearing date had come, the cause was another, and the fee is that of an ordinary
+ * withdrawal. */
 static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history    *h,
                                                     const struct suit_in_history *suit,
                                                     struct date                   paid_on,
@@ -53,8 +54,9 @@ static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history   
     fee->unrefunded = is_credited ? 0 : money_fen(suit->fee_credited.sum) / 2;
 }
 
-/* Sets how much of the court fee is not refunded after a judgment or settlement. If the operative
- * part names the bank's own share, the amount is exact and needs no estimate by halving. */
+/* Sets how much of the court fee the court will not refund after a judgment or settlement. If the
+ * decision states the bank's share of the fee, that exact share is used instead of assuming half
+ * the fee. */
 static void set_unrefunded_fee_from_judgment(const struct operative_part *part,
                                              struct court_fee_status     *fee)
 {

@@ -2,7 +2,8 @@
 #pragma once
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
-/* The causes of a refund: constant, name in the API, and the first sentence of the refund task. */
+/* Lists the reasons why a court refunds its fee. Each row has an enum constant, its name in the
+ * API, and the first sentence of the staff's task to claim the refund. */
 #define REFUND_CAUSES(X)                                                                           \
     X(JUDGMENT, "judgment", "判决已生效，被告不直接付给本行的诉讼费由法院退还。")                  \
     X(SETTLEMENT, "settlement", "调解结案，诉讼费减半收取。")                                      \
@@ -45,7 +46,7 @@ struct court_fee_status {
      * or the defendants must pay it to the bank. -1: unknown until staff enter the judgment's
      * orders. */
     int64_t                     unrefunded;
-    /* The court keeps at least half of the full fee for the amount claimed */
+    /* True if the court keeps at least half of the standard fee for the amount claimed. */
     bool                        is_halved;
     bool is_simplified_procedure; /* the court used the simplified procedure (简易程序) */
 };

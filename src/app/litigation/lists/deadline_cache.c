@@ -32,7 +32,8 @@ enum {
 
 struct cached_deadlines_for_day {
     int64_t              day; /* days since 1970; 0: not calculated */
-    /* The deadlines for the to-do list, and the further ones that only the calendar shows. */
+    /* The deadlines to show on the to-do list, and the additional ones to show only in the
+     * calendar. */
     struct deadline_rows todo_rows, calendar_rows;
 
     /* True if a court owes the bank a refund of a court fee. The task of claiming the refund
@@ -41,7 +42,7 @@ struct cached_deadlines_for_day {
     struct optional_amount owed;
     /* The debts as JSON texts, keyed by suit reference, with the key "" for the whole loan. */
     json_t                *debts;
-    struct buf             stage_inputs; /* array of struct stage_inputs_of_one_suit */
+    struct buf             stage_inputs; /* array of struct facts_determining_suit_stage */
     /* Array of struct suit_figures, in the order of the history's suits. */
     struct buf             figures;
     /* The rows for the list of cases in enforcement, as JSON texts keyed by suit reference. */
@@ -70,8 +71,8 @@ struct deadline_cache {
     int64_t history_log_position, loan_change_position, branch_record_position;
 
     uint64_t changes; /* counts changes to the cached loans */
-    /* Describes the last refresh that brought every loan up to date: the value of `changes` at that
-     * time, and the days for which deadlines were calculated. */
+    /* The state after the last complete refresh: the cache's change counter at that time, and the
+     * range of days for which deadlines were calculated. */
     struct last_full_deadline_cache_refresh {
         uint64_t changes;
         int64_t  first_day;
@@ -210,16 +211,16 @@ struct deadline placeholder_for_incalculable_deadlines(struct date today)
     return row;
 }
 
-/* Calculates the loan's deadlines, and fills to->todo_rows and to->calendar_rows. *all receives
- * every deadline, listed or not, and stays empty if the calculation fails. */
-static enum gz_err calculate_listed_deadlines(const struct cached_loan        *h,
-                                              const struct loan_history       *history,
-                                              struct cached_deadlines_for_day *to,
-                                              struct deadline_rows            *all)
+/* Calculates the loan's deadlines, and stores those for the to-do list and the calendar in `to`.
+ * *all receives every deadline, including those shown in neither, and stays empty if the
+ * calculation fails. */
+static enum gz_err calculate_todo_and_calendar_deadlines(const struct cached_loan        *h,
+                                                         const struct loan_history       *history,
+                                                         struct cached_deadlines_for_day *to,
+                                                         struct deadline_rows            *all)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    /* These two arrays are allocated in the local memory pool. Their deadlines point to texts that
-     * they do not own. */
+    /* The deadlines in these two temporary lists borrow their texts instead of copying them. */
     struct deadline_rows                listed = {0}, ahead = {0};
     const struct date                   day = date_of_days(to->day);
     const struct deadline               uncounted = placeholder_for_incalculable_deadlines(day);
@@ -281,10 +282,10 @@ static enum gz_err cache_suit_stages_and_report_figures(int64_t                 
                                                         struct cached_deadlines_for_day *to)
 {
     POOL_EACH(suit, history->suits) {
-        struct stage_inputs_of_one_suit one = {.loan_id = loan_id};
+        struct facts_determining_suit_stage one = {.loan_id = loan_id};
         (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
-        TRY(suit_stage_inputs_from_history(history, suit->reference, date_of_days(to->day),
-                                           &one.facts));
+        TRY(suit_stage_facts_from_history(history, suit->reference, date_of_days(to->day),
+                                          &one.facts));
         TRY(buf_add(&to->stage_inputs, (struct bytes){(const uint8_t *)&one, sizeof one}));
         struct suit_figures figures = {.fee = court_fee_status_of_suit(history, suit, deadlines)};
         TRY(suit_figures_calculate(history, suit, &one.facts, date_of_days(to->day), &figures));
@@ -303,7 +304,7 @@ static enum gz_err cache_deadlines_and_debts_for_day(struct cached_loan        *
 {
     DEFER(cached_day_fini) struct cached_deadlines_for_day made = {.day = day};
     DEFER(deadline_rows_fini) struct deadline_rows         deadlines = {0};
-    TRY(calculate_listed_deadlines(h, history, &made, &deadlines));
+    TRY(calculate_todo_and_calendar_deadlines(h, history, &made, &deadlines));
     made.has_refund = deadline_rows_find(&deadlines, LAST_DAY_REFUND, NULL) != NULL;
     if (history != NULL) TRY(cache_loan_and_suit_debts(history, &made));
     if (history != NULL)
@@ -330,7 +331,7 @@ static enum gz_err cache_deadlines_and_debts_for_days(struct cached_loan *h, int
 
 /* --- loading changes from the database -------------------------------------------------------- */
 
-struct history_load_context {
+struct changed_history_loader {
     struct deadline_cache *b;
     int64_t                today;
     size_t                 n;
@@ -357,7 +358,7 @@ static enum gz_err read_loan_row_or_empty_if_corrupt(struct db *db, int64_t id, 
 
 /* Gives a loan whose history is unreadable an empty history, which holds only the loan's random
  * identifier. */
-static enum gz_err give_loan_empty_history(struct db *db, struct cached_loan *h)
+static enum gz_err replace_unreadable_history_with_empty(struct db *db, struct cached_loan *h)
 {
     struct matter m;
     TRY(read_loan_row_or_empty_if_corrupt(db, h->id, &m));
@@ -367,8 +368,8 @@ static enum gz_err give_loan_empty_history(struct db *db, struct cached_loan *h)
     return loan_history_check_out_of_memory(h->history);
 }
 
-static enum gz_err decrypt_history(const struct history_load_context *x,
-                                   const struct cached_loan_history  *kept)
+static enum gz_err decrypt_history(const struct changed_history_loader *x,
+                                   const struct cached_loan_history    *kept)
 {
     DEFER(cached_loan_free) struct cached_loan *h = calloc(1, sizeof *h);
     if (h == NULL) return GZ_MEMORY;
@@ -382,7 +383,7 @@ static enum gz_err decrypt_history(const struct history_load_context *x,
     if (e == GZ_OK) TRY(decode_history_of_cached_loan(h, &h->history));
     for (int i = 0; i < DAYS_HELD; i++)
         TRY(cache_deadlines_and_debts_for_day(h, h->history, x->today + i));
-    if (h->history == NULL) TRY(give_loan_empty_history(x->b->db, h));
+    if (h->history == NULL) TRY(replace_unreadable_history_with_empty(x->b->db, h));
     loan_event_list_fini(&h->history->events);
     h->has_undated_task = loan_has_todo_without_deadline(h->history);
     return put_loan_in_cache(x->b, &h);
@@ -390,10 +391,10 @@ static enum gz_err decrypt_history(const struct history_load_context *x,
 
 static enum gz_err load_changed_loan_history(void *ctx, const struct cached_loan_history *stored)
 {
-    struct history_load_context *x = ctx;
-    const enum gz_err            e = stored->encrypted_history.n == 0 && !stored->has_refresh_failed
-                                         ? GZ_ERASED
-                                         : decrypt_history(x, stored);
+    struct changed_history_loader *x = ctx;
+    const enum gz_err e = stored->encrypted_history.n == 0 && !stored->has_refresh_failed
+                              ? GZ_ERASED
+                              : decrypt_history(x, stored);
     if (e == GZ_ERASED) remove_cached_loan(x->b, stored->loan_id);
     else TRY(e);
     x->b->history_log_position = stored->change_number;
@@ -408,7 +409,7 @@ static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t
 {
     do {
         DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-        struct history_load_context            x = {b, today, 0};
+        struct changed_history_loader          x = {b, today, 0};
         TRY(cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
                                         load_changed_loan_history, &x));
         *has_more = x.n == BATCH_HISTORIES;
@@ -443,9 +444,9 @@ static enum gz_err mark_changed_loans_stale(struct deadline_cache *b)
     return GZ_OK;
 }
 
-/* Refreshes the loan's branch. Returns GZ_ERASED if the loan was destroyed. If its contract is
- * unreadable, the loan keeps its last known branch. A loan without a known branch is visible to
- * everyone. */
+/* Reloads which bank branch the loan belongs to, since that decides who may see it; without a
+ * branch, everyone may. If the contract is unreadable, the last known branch is kept. GZ_ERASED:
+ * the loan was destroyed. */
 static enum gz_err refresh_loan_branch(const struct deadline_cache *b, struct cached_loan *h)
 {
     struct matter m;
@@ -502,8 +503,8 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
     return GZ_OK;
 }
 
-enum gz_err deadline_cache_each(struct deadline_cache *b, const struct permission_request *who,
-                                struct date today, listed_deadlines_visitor visit, void *ctx)
+enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct permission_request *who,
+                                     struct date today, listed_deadlines_visitor visit, void *ctx)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
@@ -621,9 +622,9 @@ enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date toda
     return all == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err deadline_cache_copy_suit_stage_inputs(struct deadline_cache *b, struct date today,
-                                                  uint64_t                          version,
-                                                  struct stage_inputs_of_all_suits *out)
+enum gz_err deadline_cache_copy_suit_stage_facts(struct deadline_cache *b, struct date today,
+                                                 uint64_t                         version,
+                                                 struct stage_facts_of_all_suits *out)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);

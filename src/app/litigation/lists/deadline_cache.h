@@ -15,7 +15,8 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 /* Returns the placeholder deadline for a loan whose deadlines cannot be calculated. It has the
- * highest urgency, is due today, and is the only cached deadline with the code LAST_DAY_CODES. */
+ * highest urgency and is due today. Callers recognise it by its code LAST_DAY_CODES, which no real
+ * deadline has. */
 struct deadline placeholder_for_incalculable_deadlines(struct date today);
 
 struct deadline_cache;
@@ -37,13 +38,14 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
 struct loan_deadlines_view {
     int64_t                    loan_id;
     const struct loan_history *history; /* The loan's history, whose list of events may be empty. */
-    /* The deadlines for the to-do list: those that are near enough to be urgent, and deadlines that
-     * the court itself must meet, once they are no longer running. */
+    /* The deadlines for the to-do list. These are the urgent ones, and the court's own deadlines
+     * that have stopped running. */
     struct deadline_rows       todo_rows;
     const struct loan_branch  *lent_by;
-    struct deadline_rows       calendar_rows; /* further deadlines, shown only in the calendar */
-    struct optional_amount     owed;          /* today's debt on the whole loan (debt_json.h) */
-    const struct suit_figures *figures;       /* one per suit in `history`; NULL: not calculated */
+    /* Additional deadlines that only the calendar shows */
+    struct deadline_rows       calendar_rows;
+    struct optional_amount     owed;    /* today's debt on the whole loan (debt_json.h) */
+    const struct suit_figures *figures; /* report figures per suit in `history`, or NULL */
 };
 /* Returns the report figures of the suit with this reference, or all zeros if it has none. */
 const struct suit_figures *find_suit_figures_in_loan(const struct loan_deadlines_view *loan,
@@ -52,11 +54,11 @@ typedef enum gz_err (*listed_deadlines_visitor)(void *ctx, const struct loan_dea
 /* Visits each loan that has a deadline for the to-do list or the calendar, or a task without a
  * date. Only loans that `who` may access are visited (NULL: all loans). Thread-safe; the cache
  * stays locked while `visit` runs. */
-enum gz_err deadline_cache_each(struct deadline_cache *b, const struct permission_request *who,
-                                struct date today, listed_deadlines_visitor visit, void *ctx);
+enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct permission_request *who,
+                                     struct date today, listed_deadlines_visitor visit, void *ctx);
 
-/* One suit's report figures, as passed to a visitor. The pointers are valid only during the
- * callback. */
+/* One suit's figures for reports, as passed to the callback of deadline_cache_each_suit. The
+ * pointers are valid only during that callback. */
 struct suit_report_figures_with_history {
     const struct loan_history    *history; /* The loan's history, without its events. */
     const struct suit_in_history *suit;
@@ -82,7 +84,7 @@ enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
                                            const struct permission_request *who, int64_t since,
                                            listed_settlement_visitor visit, void *ctx);
 
-/* Returns the debt on one loan from the cache, without refreshing it. Call deadline_cache_each
+/* Returns the debt on one loan from the cache, without refreshing it. Call deadline_cache_each_loan
  * first. Thread-safe. */
 struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct date today,
                                                 int64_t loan_id);
@@ -93,22 +95,22 @@ struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct
 enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out);
 
 /* The facts that determine a filed suit's stage, copied from its loan's history. */
-struct stage_inputs_of_one_suit {
+struct facts_determining_suit_stage {
     int64_t                          loan_id;
     char                             reference[SUIT_REFERENCE_MAX + 1];
     /* What the loan's history says about the suit's progress and debt. */
     struct case_status_known_to_bank facts;
 };
-struct stage_inputs_of_all_suits {
-    /* The deadline cache's version when this copy was made. 0: the copy is incomplete, and never
-     * counts as current. */
+struct stage_facts_of_all_suits {
+    /* The deadline cache's change counter at the time of copying, to detect an outdated copy. 0
+     * marks an incomplete copy, which always counts as outdated. */
     uint64_t    version;
     struct date day;
-    struct buf  all; /* array of struct stage_inputs_of_one_suit, sorted by loan */
+    struct buf  all; /* array of struct facts_determining_suit_stage, sorted by loan */
 };
-/* Copies the facts that determine each suit's stage. `version` is that of the caller's existing
- * copy for today, or 0; if that copy is current, *out stays empty. The caller frees out->all. Just
- * after start-up some loans may be missing. Thread-safe. */
-enum gz_err deadline_cache_copy_suit_stage_inputs(struct deadline_cache *b, struct date today,
-                                                  uint64_t                          version,
-                                                  struct stage_inputs_of_all_suits *out);
+/* Copies the facts that determine each suit's stage. `version` is the change counter of the
+ * caller's copy for today, or 0; if nothing has changed since, *out stays empty. The caller frees
+ * out->all. Just after start-up some loans may be missing. Thread-safe. */
+enum gz_err deadline_cache_copy_suit_stage_facts(struct deadline_cache *b, struct date today,
+                                                 uint64_t                         version,
+                                                 struct stage_facts_of_all_suits *out);

@@ -42,7 +42,7 @@ enum gz_err deadline_metrics_update(struct deadline_cache *b, struct time now,
     const char    *uncounted = placeholder_for_incalculable_deadlines(today).wording->api_name;
     const uint64_t before = *reported_codes;
     struct nearest_deadlines_by_kind n = {0};
-    TRY(deadline_cache_each(b, NULL, today, update_nearest_deadlines_from_loan, &n));
+    TRY(deadline_cache_each_loan(b, NULL, today, update_nearest_deadlines_from_loan, &n));
     metric_set(METRIC_FILINGS_UNANSWERED, "", n.unanswered);
     *reported_codes = 0;
     for (enum deadline_code code = 0; code <= LAST_DAY_CODES; code++) {

@@ -1,6 +1,6 @@
-/* Publishes monitoring data (docs/reference/alarms.md). For each kind of deadline with an urgent
- * item, the metric deadline_seconds and the alarm right_near report the nearest deadline. The
- * module also sets the metric filings_unanswered. */
+/* Reports urgent deadlines to monitoring (docs/reference/alarms.md). The nearest urgent deadline of
+ * each kind is reported by the metric deadline_seconds and the alarm right_near. The module also
+ * sets the metric filings_unanswered. */
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
 #include "base/time.h"

@@ -109,8 +109,8 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
     return GZ_OK;
 }
 
-enum gz_err suit_stage_inputs_from_history(const struct loan_history *h, const char *reference,
-                                           struct date day, struct case_status_known_to_bank *out)
+enum gz_err suit_stage_facts_from_history(const struct loan_history *h, const char *reference,
+                                          struct date day, struct case_status_known_to_bank *out)
 {
     struct case_status_known_to_bank bank = {
         .milestones = completed_case_steps(h, reference),
@@ -121,18 +121,19 @@ enum gz_err suit_stage_inputs_from_history(const struct loan_history *h, const c
     return GZ_OK;
 }
 
-struct filing_progress_flags filing_progress_flags_from_suit_status(
+struct filing_steps_not_yet_in_docket filing_steps_not_yet_in_docket_of_suit(
     const struct suit_status *status)
 {
-    return (struct filing_progress_flags){
+    return (struct filing_steps_not_yet_in_docket){
         .is_abandoned = status->progress.stage == STAGE_WITHDRAWN,
         .is_supplement_sent = status->progress.stage == STAGE_RECEIVED &&
                               status->status->progress.state == COURT_SUPPLEMENT_DUE};
 }
 
-struct case_status suit_stage_from_facts(struct case_status_known_to_bank facts,
-                                         enum suit_draft_state            draft,
-                                         struct filing_progress_flags filing, struct date day)
+struct case_status suit_stage_from_facts(struct case_status_known_to_bank      facts,
+                                         enum suit_draft_state                 draft,
+                                         struct filing_steps_not_yet_in_docket filing,
+                                         struct date                           day)
 {
     struct case_status status;
     facts.draft_state = filing.is_abandoned ? SUIT_DROPPED : draft;
@@ -150,9 +151,9 @@ enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
 {
     struct suit_status               at = {.status = &no_filing.status};
     struct case_status_known_to_bank facts;
-    TRY(suit_stage_inputs_from_history(h, reference, day, &facts));
+    TRY(suit_stage_facts_from_history(h, reference, day, &facts));
     if (!facts.milestones.is_accepted) TRY(suit_status_read(s, &at));
-    *out = suit_stage_from_facts(facts, s->row->state, filing_progress_flags_from_suit_status(&at),
+    *out = suit_stage_from_facts(facts, s->row->state, filing_steps_not_yet_in_docket_of_suit(&at),
                                  day);
     return GZ_OK;
 }

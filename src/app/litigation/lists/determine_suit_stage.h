@@ -15,22 +15,23 @@ enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
 enum gz_err add_suit_stage_to_page_json(struct loaded_suit *s, const struct loan_history *h,
                                         struct date day, json_t *page);
 
-/* Gathers what the loan's history says about the suit's stage on `day`, as input for
- * suit_stage_from_facts. Leaves out->draft_state unset. Lists cache these facts separately from the
- * suit's filings, because the two change at different times. */
-enum gz_err suit_stage_inputs_from_history(const struct loan_history *h, const char *reference,
-                                           struct date day, struct case_status_known_to_bank *out);
+/* Collects from the loan's history the facts that determine the suit's stage on `day`, for
+ * suit_stage_from_facts. Leaves out->draft_state unset. This is a separate step so that list pages
+ * can cache these facts, which change at other times than the suit's filings. */
+enum gz_err suit_stage_facts_from_history(const struct loan_history *h, const char *reference,
+                                          struct date day, struct case_status_known_to_bank *out);
 /* What the bank knows about a suit's stage before the court's docket shows it: that the bank has
  * given up the filing, or has sent the requested supplement. */
-struct filing_progress_flags {
+struct filing_steps_not_yet_in_docket {
     bool is_abandoned, is_supplement_sent;
 };
-struct filing_progress_flags filing_progress_flags_from_suit_status(
+struct filing_steps_not_yet_in_docket filing_steps_not_yet_in_docket_of_suit(
     const struct suit_status *status);
 
-struct case_status suit_stage_from_facts(struct case_status_known_to_bank facts,
-                                         enum suit_draft_state            draft,
-                                         struct filing_progress_flags filing, struct date day);
+struct case_status suit_stage_from_facts(struct case_status_known_to_bank      facts,
+                                         enum suit_draft_state                 draft,
+                                         struct filing_steps_not_yet_in_docket filing,
+                                         struct date                           day);
 
 /* Returns {party's key: date of service, or "" if unserved} for the current defendants, as a new
  * reference. */

@@ -18,12 +18,12 @@ struct waiting_draft {
     uint64_t     version, batch_number;
     unsigned     review_reasons;
     bool         is_opened;
-    /* Set during a refresh of the queue if the draft is still waiting, or if this reviewer opened
-     * it before it was approved or returned. If a draft that was sampled for close review lacks
-     * this flag, another draft is sampled in its place. */
+    /* True if the draft is still waiting, or if this reviewer opened it before it left the queue. A
+     * draft that was picked for a spot check but left unopened is replaced by another. The flag is
+     * set whenever the queue is refreshed. */
     bool         is_accounted_for;
     struct money total;
-    /* Where the draft's JSON fields are in review_queue_update.text */
+    /* The offset and length of this draft's JSON in the text buffer of the current queue update. */
     size_t       text_at, text_n;
 };
 struct reviewer_drafts {
@@ -38,8 +38,8 @@ struct review_queue {
     /* This lock is always taken before the lock of the suit list cache. */
     pthread_mutex_t         lock;
     struct reviewer_drafts *first_reviewer;
-    /* How many drafts reviewers have opened. The count is part of the queue's version, because
-     * opening a draft can add it to the displayed list. */
+    /* Counts the drafts that reviewers have opened. Opening a draft can add it to the displayed
+     * list, so this count is part of the change counter that review_queue_version returns. */
     uint64_t                opened_n;
 };
 
@@ -91,7 +91,7 @@ void review_queue_free(struct review_queue **queue)
 
 enum gz_err review_queue_version(struct review_queue *q, uint64_t *out)
 {
-    struct list_cache_version cache_version;
+    struct suit_list_change_counters cache_version;
     TRY(suit_list_cache_version(q->suit_cache, &cache_version));
     pthread_mutex_lock(&q->lock);
     *out = cache_version.load_count + q->opened_n;
@@ -159,13 +159,13 @@ static void pick_other_draft_for_spot_check(uint64_t                            
 /* The state of one update of a reviewer's queue. The queue is locked from lock_queue_for_update to
  * review_queue_update_fini. */
 struct reviewer_queue_update_context {
-    const struct review_queue_viewer *by;
-    struct buf                       *text; /* receives the drafts' JSON; NULL: not needed */
-    struct reviewer_drafts           *drafts;
+    const struct reviewer_accessing_queue *by;
+    struct buf                            *text; /* receives the drafts' JSON; NULL: not needed */
+    struct reviewer_drafts                *drafts;
     /* The index that find_draft_in_previous_queue has reached in the reviewer's old list of
      * drafts. */
-    size_t                            search_position;
-    struct buf                        found; /* array of struct waiting_draft */
+    size_t                                 search_position;
+    struct buf                             found; /* array of struct waiting_draft */
 };
 
 static void review_queue_update_fini(struct reviewer_queue_update_context *x)
@@ -175,7 +175,7 @@ static void review_queue_update_fini(struct reviewer_queue_update_context *x)
 }
 
 static struct reviewer_queue_update_context lock_queue_for_update(
-    const struct review_queue_viewer *r, struct buf *text)
+    const struct reviewer_accessing_queue *r, struct buf *text)
 {
     pthread_mutex_lock(&r->queue->lock);
     return (struct reviewer_queue_update_context){.by = r, .text = text};
@@ -243,8 +243,8 @@ static enum gz_err rebuild_review_queue(struct reviewer_queue_update_context *x)
     x->drafts = *at;
     x->drafts->account = x->by->who->id;
     if (account_role_allows(x->by->who, ACT_SUIT_REVIEW))
-        TRY(suit_list_cache_each(q->suit_cache, x->by->permit, &(struct list_cache_cursor){0},
-                                 add_waiting_draft, x));
+        TRY(suit_list_cache_for_each_suit(q->suit_cache, x->by->permit,
+                                          &(struct list_cache_cursor){0}, add_waiting_draft, x));
     const size_t          n = x->found.n / sizeof(struct waiting_draft);
     struct waiting_draft *list = calloc(n + 1, sizeof *list);
     if (list == NULL) return GZ_MEMORY;
@@ -310,8 +310,8 @@ static enum gz_err write_draft_group_json(const struct reviewer_queue_update_con
     return buf_addf(out, "],\"n\":%zu},", n);
 }
 
-enum gz_err review_queue_list(const struct review_queue_viewer *r, struct date today,
-                              size_t group_max, struct buf *out)
+enum gz_err review_queue_write_json(const struct reviewer_accessing_queue *r, struct date today,
+                                    size_t group_max, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     DEFER(review_queue_update_fini)
@@ -347,7 +347,7 @@ static enum gz_err find_waiting_draft(struct reviewer_queue_update_context *x,
     return refuse(why, GZ_CONFLICT, "本案不在您的待复核列表中：已由他人办理，或须先由经办人处理");
 }
 
-enum gz_err review_queue_mark_opened(const struct review_queue_viewer *r, const struct suit *s,
+enum gz_err review_queue_mark_opened(const struct reviewer_accessing_queue *r, const struct suit *s,
                                      struct buf *why)
 {
     DEFER(review_queue_update_fini)
@@ -359,7 +359,7 @@ enum gz_err review_queue_mark_opened(const struct review_queue_viewer *r, const 
     return GZ_OK;
 }
 
-enum gz_err review_queue_check_may_approve_draft(const struct review_queue_viewer *r,
+enum gz_err review_queue_check_may_approve_draft(const struct reviewer_accessing_queue *r,
                                                  struct bytes reference, uint64_t version,
                                                  enum draft_approval_method method, struct buf *why)
 {

@@ -46,30 +46,30 @@ struct review_queue;
 enum gz_err review_queue_new(struct suit_list_cache *suit_cache, struct review_queue **out);
 void        review_queue_free(struct review_queue **q); /* Frees the queue. Use with DEFER. */
 
-/* Returns a counter that changes whenever a reviewer's list may have changed, except by a change of
- * date. Thread-safe. */
+/* Returns a counter that changes whenever any reviewer's list of drafts may have changed. The start
+ * of a new day does not change it. Thread-safe. */
 enum gz_err review_queue_version(struct review_queue *q, uint64_t *out);
 
 /* The reviewer for whom the functions below act. Each function is thread-safe, and first adds newly
  * arrived drafts to this reviewer's queue. */
-struct review_queue_viewer {
+struct reviewer_accessing_queue {
     struct review_queue             *queue;
     const struct account            *who;
     const struct permission_request *permit;
 };
 /* Appends the reviewer's queue as JSON (ReviewQueue in data/api/pages/bank/reviews.json). */
-enum gz_err review_queue_list(const struct review_queue_viewer *r, struct date today,
-                              size_t group_max, struct buf *out);
+enum gz_err review_queue_write_json(const struct reviewer_accessing_queue *r, struct date today,
+                                    size_t group_max, struct buf *out);
 /* Notes that the reviewer has opened the documents of this version of the draft. GZ_CONFLICT: that
  * version is not in the reviewer's queue. */
-enum gz_err review_queue_mark_opened(const struct review_queue_viewer *r, const struct suit *s,
+enum gz_err review_queue_mark_opened(const struct reviewer_accessing_queue *r, const struct suit *s,
                                      struct buf *why);
 
 enum draft_approval_method { REVIEW_SINGLY, REVIEW_TOGETHER };
-/* Checks that the reviewer may approve the draft suit; otherwise returns GZ_CONFLICT with *why. To
- * approve one draft, he must have opened its documents. To approve in bulk, neither this draft nor
- * any waiting draft that arrived in the same or an earlier batch may need close review. */
-enum gz_err review_queue_check_may_approve_draft(const struct review_queue_viewer *r,
+/* Checks that the reviewer may approve the draft suit; otherwise returns GZ_CONFLICT with *why. A
+ * single approval requires that the reviewer has opened the documents. Bulk approval is refused
+ * while a draft of this batch or an earlier one still needs close review. */
+enum gz_err review_queue_check_may_approve_draft(const struct reviewer_accessing_queue *r,
                                                  struct bytes reference, uint64_t version,
                                                  enum draft_approval_method method,
                                                  struct buf                *why);

@@ -109,7 +109,7 @@ void hearing_list_sort(struct hearing_list *l)
 enum gz_err hearing_list_read(struct hearing_list *l, struct deadline_cache *deadlines,
                               struct date today)
 {
-    TRY(deadline_cache_each(deadlines, NULL, today, hearing_list_add_loan, l));
+    TRY(deadline_cache_each_loan(deadlines, NULL, today, hearing_list_add_loan, l));
     hearing_list_sort(l);
     return GZ_OK;
 }

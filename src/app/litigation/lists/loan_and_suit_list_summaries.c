@@ -158,7 +158,7 @@ static enum gz_err has_enough_data_to_calculate_suit(const json_t *suit, bool *i
     DEFER(json_unref) json_t                   *bare = suit_copy_with_placeholder_evidence(suit);
     TRY(json_add_text(bare, &text));
     const enum gz_err e = suit_parse(buf_bytes(&text), &opened);
-    *is_complete = e == GZ_OK && suit_facts_of(opened)->derived != NULL;
+    *is_complete = e == GZ_OK && parsed_suit_get_facts(opened)->derived != NULL;
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
@@ -222,8 +222,8 @@ static bool is_pending_at_court(const struct suit_filings *filings, const json_t
            !spaced_list_contains_word(BYTES_LIT(SUIT_ENDS), json_member_bytes(row, "entered_end"));
 }
 
-static enum gz_err set_suit_rights_expiry_in_row(const struct litigation_context *l,
-                                                 struct loaded_suit *s, json_t *row)
+static enum gz_err set_limitation_expiry_in_suit_row(const struct litigation_context *l,
+                                                     struct loaded_suit *s, json_t *row)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     const struct date                             today = date_in_beijing(clock_now());
@@ -313,7 +313,7 @@ static enum gz_err encrypt_list_summary_of_suit(const struct litigation_context 
     if (filings->n > 0 &&
         json_object_set_new(row, "filed", suit_filing_status_json(filings, &at)) != 0)
         return GZ_MEMORY;
-    if (!is_pending_at_court(filings, row)) TRY(set_suit_rights_expiry_in_row(l, &loaded, row));
+    if (!is_pending_at_court(filings, row)) TRY(set_limitation_expiry_in_suit_row(l, &loaded, row));
     return list_summary_encrypt(l->bank, l->db, row, NULL, o);
 }
 

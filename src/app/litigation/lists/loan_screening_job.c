@@ -55,15 +55,15 @@ static uint64_t hash_of_json(const json_t *value)
  * healthy loans. */
 struct screening_settings_hashes screening_settings_hashes_of(const json_t *settings)
 {
-    DEFER(json_unref) json_t *terms = suit_settings_rows_deciding_interest_rules(settings);
+    DEFER(json_unref) json_t *terms = suit_settings_list_branch_interest_rules(settings);
     return (struct screening_settings_hashes){hash_of_json(terms), hash_of_json(settings)};
 }
 
-static enum gz_err read_range_of_loan_changes_to_screen(struct db                        *db,
-                                                        struct screening_settings_hashes  hashes,
-                                                        struct screening_queue_progress  *from,
-                                                        struct screening_queue_progress  *to,
-                                                        struct loan_screening_run_result *out)
+static enum gz_err find_changes_since_last_screening(struct db                        *db,
+                                                     struct screening_settings_hashes  hashes,
+                                                     struct screening_queue_progress  *from,
+                                                     struct screening_queue_progress  *to,
+                                                     struct loan_screening_run_result *out)
 {
     *to = (struct screening_queue_progress){.default_rules_hash = hashes.loan_terms,
                                             .settings_hash = hashes.all_settings,
@@ -85,14 +85,14 @@ static enum gz_err queue_changed_loans_for_screening(struct db                  
 {
     DEFER(db_rollback) struct db   *open = NULL;
     struct screening_queue_progress from, to;
-    TRY(read_range_of_loan_changes_to_screen(db, hashes, &from, &to, out));
+    TRY(find_changes_since_last_screening(db, hashes, &from, &to, out));
     if (out->new_records_n == 0 && to.last_change_number == from.last_change_number &&
         to.day == from.day && to.default_rules_hash == from.default_rules_hash &&
         to.settings_hash == from.settings_hash)
         return GZ_OK;
     TRY(db_begin_early(db));
     open = db;
-    TRY(read_range_of_loan_changes_to_screen(db, hashes, &from, &to, out));
+    TRY(find_changes_since_last_screening(db, hashes, &from, &to, out));
     TRY(screening_queue_enqueue_changed_loans(db, &from, &to));
     TRY(set_time_when_completeness_markers_began(db, time_to_ms(clock_now())));
     open = NULL;
@@ -128,14 +128,14 @@ static bool is_loan_data_error(enum gz_err e)
     return e != GZ_OK && e != GZ_MEMORY && e != GZ_IO && e != GZ_BUSY;
 }
 
-static int64_t midnight_ms(int64_t day)
+static int64_t start_of_beijing_day_ms(int64_t day)
 {
     return time_to_ms(beijing_midnight(date_of_days(day)));
 }
 
 static int64_t next_midnight_ms(void)
 {
-    return midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1);
+    return start_of_beijing_day_ms(date_to_days(date_in_beijing(clock_now())) + 1);
 }
 
 /* Returns the time of the loan's next screening: on `requested_date`, but at most UNSEEN_DAYS_MAX
@@ -147,7 +147,7 @@ static int64_t next_screening_time_ms(const struct litigation_context *l, struct
     if (requested_date.year == 0) return SCREENING_NEVER;
     const int64_t today = date_to_days(current_date), day = date_to_days(requested_date);
     const int64_t days = day <= today ? 1 : day - today;
-    return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) +
+    return start_of_beijing_day_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) +
            l->bank->files_in_minute * INT64_C(60000);
 }
 
@@ -344,7 +344,7 @@ static void schedule_screening_at_next_instalment(const struct litigation_contex
     const struct date day = agreed_plan_next_breach_day(x->history);
     if (day.year == 0) return;
     const int64_t at_ms =
-        midnight_ms(date_to_days(day)) + l->bank->files_in_minute * INT64_C(60000);
+        start_of_beijing_day_ms(date_to_days(day)) + l->bank->files_in_minute * INT64_C(60000);
     if (x->next_screening_ms == SCREENING_GONE || at_ms < x->next_screening_ms)
         x->next_screening_ms = at_ms;
 }
@@ -477,8 +477,8 @@ enum gz_err screen_next_batch_of_loans(const struct litigation_context  *l,
     return screening_queue_count_due(l->db, now_ms, &out->loans_due_n);
 }
 
-enum gz_err loans_in_default_each(const struct litigation_context *l,
-                                  cached_list_entry_visitor visit, void *ctx)
+enum gz_err for_each_unsued_loan_in_default(const struct litigation_context *l,
+                                            cached_list_entry_visitor visit, void *ctx)
 {
     const struct screening_settings_hashes marks = screening_settings_hashes_of(l->settings);
     const int64_t                          until_ms = time_to_ms(clock_now()) + WAIT_MOST_MS;

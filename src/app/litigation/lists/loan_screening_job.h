@@ -35,5 +35,5 @@ enum gz_err screen_next_batch_of_loans(const struct litigation_context  *l,
 
 /* Screens all loans that are due, even if another thread is screening too, so that the result is
  * complete. Then visits the list summary of each loan in default that has no suit, in id order. */
-enum gz_err loans_in_default_each(const struct litigation_context *l,
-                                  cached_list_entry_visitor visit, void *ctx);
+enum gz_err for_each_unsued_loan_in_default(const struct litigation_context *l,
+                                            cached_list_entry_visitor visit, void *ctx);

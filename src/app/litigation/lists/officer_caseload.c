@@ -5,7 +5,7 @@
 
 #include "app/litigation/lists/todo_assignee.h"
 
-static enum gz_err copy_assigned_suit(void *suits, const struct cached_suit *kept)
+static enum gz_err add_suit_to_officer_caseloads(void *suits, const struct cached_suit *kept)
 {
     if (kept->metadata.state == SUIT_DRAFTING) return GZ_OK;
     struct assigned_suit s = {.id = kept->metadata.id,
@@ -50,8 +50,8 @@ enum gz_err officer_caseloads_read(struct suit_list_cache          *suit_cache,
                                    struct officer_caseloads *out)
 {
     TRY(suit_list_cache_update_suit_stages(suit_cache, deadlines, today));
-    TRY(suit_list_cache_each(suit_cache, who, &(struct list_cache_cursor){0}, copy_assigned_suit,
-                             &out->suits));
+    TRY(suit_list_cache_for_each_suit(suit_cache, who, &(struct list_cache_cursor){0},
+                                      add_suit_to_officer_caseloads, &out->suits));
     struct assigned_suit *all = (void *)out->suits.p;
     const size_t          n = out->suits.n / sizeof *all;
     int64_t               sued_loan = 0;

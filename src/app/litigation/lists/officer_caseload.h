@@ -29,7 +29,8 @@ enum gz_err officer_caseloads_read(struct suit_list_cache          *suit_cache,
                                    struct deadline_cache           *deadlines,
                                    const struct permission_request *who, struct date today,
                                    struct officer_caseloads *out);
-void        officer_caseloads_fini(struct officer_caseloads *l); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void        officer_caseloads_fini(struct officer_caseloads *l);
 
 /* Returns a view of a buffer that holds an array of struct assigned_suit, without copying. */
 struct assigned_suits assigned_suits_from_buffer(const struct buf *array);

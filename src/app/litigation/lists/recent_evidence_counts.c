@@ -21,7 +21,7 @@ static enum gz_err count_recent_records(struct db *db, int64_t since_s, struct t
 {
     int64_t oldest_ms = 0;
     TRY(lag_received(db, since_s * 1000, &out->received));
-    return lag_overdue(db, now.s * 1000, &out->unpublished, &oldest_ms);
+    return lag_overdue(db, now.s * 1000, &out->not_yet_cosigned, &oldest_ms);
 }
 
 enum gz_err record_counts_cache_get(struct record_counts_cache *f, struct db *db, int64_t since_s,

@@ -8,7 +8,7 @@
 #include "store/db/db.h"
 
 struct recent_record_counts {
-    uint64_t received, unpublished;
+    uint64_t received, not_yet_cosigned;
 };
 struct record_counts_cache {
     pthread_mutex_t             lock; /* guards all fields below */

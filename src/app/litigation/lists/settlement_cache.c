@@ -16,7 +16,7 @@ void settlement_cache_fini(struct settlement_cache *c)
 }
 
 /* Appends a settlement's encrypted database row to the cache, to be decrypted later. */
-static enum gz_err add_encrypted_row(void *cache, const struct settlement_row *row)
+static enum gz_err add_encrypted_settlement_to_cache(void *cache, const struct settlement_row *row)
 {
     struct settlement_cache *c = cache;
     if ((c->n & (c->n - 1)) == 0) {
@@ -70,8 +70,8 @@ enum gz_err settlement_cache_refresh(struct settlement_cache *c, const struct ba
     if (now.day == c->day && now.changes == c->changes) return GZ_OK;
     old = *c;
     *c = (struct settlement_cache){0};
-    TRY(settlement_rows_visit_active_since(db, now.day - SETTLEMENT_LISTED_DAYS, add_encrypted_row,
-                                           &now));
+    TRY(settlement_rows_visit_not_ended_before(db, now.day - SETTLEMENT_LISTED_DAYS,
+                                               add_encrypted_settlement_to_cache, &now));
     if (now.n > 0) qsort(now.all, now.n, sizeof *now.all, compare_by_loan_id);
     for (size_t i = 0; i < now.n; i++)
         TRY(decrypt_or_reuse_settlement(&old, bank, db, &now.all[i]));

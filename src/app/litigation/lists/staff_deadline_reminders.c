@@ -14,8 +14,8 @@
 
 enum {
     RETRY_MS_MAX = 15 * 60 * 1000,
-    /* The program stores since when nobody has looked at a deadline, and deletes that time after
-     * this many seconds. No deadline stays at one urgency level for this long. */
+    /* The database notes since when each deadline has gone unseen by staff. Such a note is deleted
+     * after this many seconds, which is longer than any deadline stays at one urgency level. */
     UNSEEN_KEPT_S = 60 * 24 * 3600,
 };
 
@@ -73,9 +73,9 @@ static struct reminder_deadline deadline_to_reminder_input(const struct deadline
     return d;
 }
 
-/* Copies the loan's deadlines that may need a reminder, without any personal data. A reminder links
- * to the suit's page. It links to the loan's page instead if a pending suit protects the right in
- * question, or if the suit is known only from manual entries, such as one filed at the counter. */
+/* Copies the loan's deadlines that may need a reminder, without any personal data. A reminder
+ * normally links to the suit's page. It links to the loan's page if a pending suit has suspended
+ * the deadline, or if the suit has no page because it was only entered by hand. */
 static enum gz_err collect_deadlines_to_remind(void *ctx, const struct loan_deadlines_view *loan)
 {
     struct staff_reminder_run *x = ctx;
@@ -172,30 +172,31 @@ static enum gz_err read_reminder_times(struct db *db, const char *recipient,
     return sent_reminders_list(db, recipient, collect_reminder_time, out);
 }
 
-static int64_t stored_reminder_time(const struct recipient_reminder_times  *m,
-                                    const struct deadline_needing_reminder *d)
+static int64_t time_last_reminded_or_first_unseen(const struct recipient_reminder_times  *m,
+                                                  const struct deadline_needing_reminder *d)
 {
     return json_member_int(m->by_todo, d->name);
 }
 
-static enum gz_err store_since_when_deadlines_are_unread(struct staff_reminder_run *x)
+static enum gz_err store_when_deadlines_became_unseen(struct staff_reminder_run *x)
 {
     DEFER(recipient_reminder_times_fini) struct recipient_reminder_times marks = {0};
     bool                                                                 has_changed = false;
     TRY(read_reminder_times(x->db, REMINDER_UNSEEN_MARK, &marks));
     POOL_EACH(d, x->due_todos) {
-        d->reminder_input.unseen_since_s = stored_reminder_time(&marks, d);
+        d->reminder_input.unseen_since_s = time_last_reminded_or_first_unseen(&marks, d);
         d->reminder_input.unseen_since_s =
-            unix_time_deadline_is_unseen_since(&d->reminder_input, x->clock);
-        has_changed =
-            has_changed || d->reminder_input.unseen_since_s != stored_reminder_time(&marks, d);
+            reminder_get_unseen_since_time(&d->reminder_input, x->clock);
+        has_changed = has_changed || d->reminder_input.unseen_since_s !=
+                                         time_last_reminded_or_first_unseen(&marks, d);
     }
     if (!has_changed) return GZ_OK;
     DB_BEGIN(x->db);
     POOL_EACH(d, x->due_todos) {
         const struct sent_reminder m = {REMINDER_UNSEEN_MARK, d->name,
                                         d->reminder_input.unseen_since_s};
-        if (m.at_s != stored_reminder_time(&marks, d)) TRY(sent_reminder_put(x->db, &m));
+        if (m.at_s != time_last_reminded_or_first_unseen(&marks, d))
+            TRY(sent_reminder_put(x->db, &m));
     }
     TRY(sent_reminders_delete_before(x->db, REMINDER_UNSEEN_MARK, x->clock.now_s - UNSEEN_KEPT_S));
     return db_commit(x->db);
@@ -235,7 +236,7 @@ static size_t collect_reminders_for_recipient(struct staff_reminder_run         
         reader.can_review = account_role_allows(who, ACT_SUIT_REVIEW);
     }
     POOL_EACH(d, x->due_todos) {
-        reader.reminded_at_s = stored_reminder_time(reminded_at, d);
+        reader.reminded_at_s = time_last_reminded_or_first_unseen(reminded_at, d);
         const enum reminder_send_decision timing =
             who == NULL || loan_branch_is_in_user_scope(&permit, &d->lent_by)
                 ? reminder_decide_when_to_send(&d->reminder_input, &reader, x->clock)
@@ -319,8 +320,8 @@ enum gz_err staff_reminders_send_due(struct staff_reminder_context *r, struct ti
     DB_SESSION(db, r->bank->pool);
     DEFER(staff_reminder_run_fini)
     struct staff_reminder_run x = {r, db, .clock = {now.s, w->first_minute, w->last_call_minute}};
-    TRY(deadline_cache_each(r->deadline_cache, NULL, date_in_beijing(now),
-                            collect_deadlines_to_remind, &x));
+    TRY(deadline_cache_each_loan(r->deadline_cache, NULL, date_in_beijing(now),
+                                 collect_deadlines_to_remind, &x));
     if (x.due_todos.n == 0) return GZ_OK;
     x.lines = calloc(x.due_todos.n, sizeof *x.lines);
     if (x.lines == NULL) return GZ_MEMORY;
@@ -328,7 +329,7 @@ enum gz_err staff_reminders_send_due(struct staff_reminder_context *r, struct ti
     TRY(read_todo_assignees(&x));
     /* Send the reminders even if the database fails to store which deadlines nobody has looked at,
      * and return that error afterwards. */
-    const enum gz_err marked = store_since_when_deadlines_are_unread(&x);
+    const enum gz_err marked = store_when_deadlines_became_unseen(&x);
     if (w->chat.connection.url[0] != 0) TRY(send_reminder_if_due(&x, w->mailboxes_n));
     for (size_t i = 0; i < w->mailboxes_n && !x.is_mail_server_down; i++)
         if (x.staff[i].id != 0) TRY(send_reminder_if_due(&x, i));

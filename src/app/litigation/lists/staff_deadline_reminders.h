@@ -10,8 +10,8 @@ struct staff_reminder_context {
     struct deadline_cache          *deadline_cache;
     const struct reminder_channels *channels;
     void                           *ctx;
-    /* Returns the name under which the bank appears to users of this organisational unit. Access
-     * checks treat that name as the lender of any loan whose contract names none. */
+    /* Returns the bank's display name for users of this organisational unit. Access checks use it
+     * as the lender of a loan whose contract names no lender. */
     struct bytes (*bank_name_of_unit)(void *ctx, struct bytes unit);
     /* The retry state for each mailbox, and then for the bank's group chat. Initially zero. */
     struct reminder_retry_backoff retries[MAILBOXES_MAX + 1];

@@ -41,7 +41,7 @@ static bool is_filing_of_motion(const struct suit_status_reader *r, const struct
     return false;
 }
 
-static void set_since_when_motions_await_action(const struct suit_status_reader *r)
+static void set_waiting_start_times_of_motions(const struct suit_status_reader *r)
 {
     const struct motion_head *heads;
     for (size_t i = motion_summaries_as_array(&r->motions, &heads); i-- > 0;) {
@@ -105,7 +105,7 @@ enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
     DEFER(suit_status_reader_fini) struct suit_status_reader r = {.db = db, .out = &s};
     (void)snprintf(s.batch, sizeof s.batch, "%s", first->row.batch);
     if (filings->suit_id != 0) TRY(motion_heads_of_suit(db, filings->suit_id, &r.motions));
-    set_since_when_motions_await_action(&r);
+    set_waiting_start_times_of_motions(&r);
     s.motions = newest_motion_state_per_kind(&r.motions);
     POOL_EACH(f, *filings) TRY(add_filing_to_suit_status(&r, f));
     s.is_filed = r.filed.filing != 0;

@@ -38,8 +38,8 @@ struct suit_status {
     int64_t     motion_review_ms, motion_work_ms;
     struct latest_motion_states motions;
 };
-/* A bit mask of the kinds of filing whose court statuses must be decoded before calling
- * suit_status_of. That function's result borrows from the filings. */
+/* suit_status_of derives a suit's status from its filings, and its result borrows from them. The
+ * court statuses of these kinds of filing must be decoded first. */
 enum { SUIT_STATUS_KINDS = 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL };
 enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
                            struct suit_status *out);

@@ -25,7 +25,7 @@ enum loan_screening_verdict {
 static const char *const result_names[VERDICTS_N] = {"", "ready", "attention", "stop"};
 
 /* The branch that a row belongs to, for access checks. */
-struct branch_owning_list_row {
+struct owner_branch_of_list_row {
     bool               is_known; /* false: the loan was destroyed, or cannot be read */
     struct loan_branch lent_by;
 };
@@ -40,13 +40,13 @@ struct loan_list_row {
     struct money total;
     char        *row_json; /* the row's JSON fields; NULL: nothing to list */
     char         id[ENTRY_MATTER_SIZE + 1];
-    struct branch_owning_list_row owner;
+    struct owner_branch_of_list_row owner;
 };
 struct suit_list_row {
     /* True if the cached suit has to be rebuilt, and its branch looked up again. */
-    bool                          is_stale;
-    struct cached_suit            cached;
-    struct branch_owning_list_row owner;
+    bool                            is_stale;
+    struct cached_suit              cached;
+    struct owner_branch_of_list_row owner;
 };
 
 struct suit_list_cache {
@@ -64,7 +64,7 @@ struct suit_list_cache {
     struct buf rules_text; /* the courts' filing rules, unparsed */
     json_t    *rules;
 
-    struct stage_inputs_of_all_suits stage_inputs;
+    struct stage_facts_of_all_suits stage_inputs;
 
     bool                   has_stale, is_unsorted;
     size_t                 loans_n, loans_cap;
@@ -333,19 +333,19 @@ static enum gz_err reload_court_rules(struct suit_list_cache *b)
     return buf_add(&b->rules_text, buf_bytes(&feed.court_rules));
 }
 
-static enum gz_err find_branch_owning_list_row(const struct suit_list_cache *b, int64_t loan_id,
-                                               struct branch_owning_list_row *out)
+static enum gz_err find_owner_branch_of_list_row(const struct suit_list_cache *b, int64_t loan_id,
+                                                 struct owner_branch_of_list_row *out)
 {
-    struct branch_owning_list_row owner = {0};
-    const enum gz_err             e = loan_branch_of(b->bank, b->db, loan_id, &owner.lent_by);
+    struct owner_branch_of_list_row owner = {0};
+    const enum gz_err               e = loan_branch_of(b->bank, b->db, loan_id, &owner.lent_by);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     owner.is_known = e == GZ_OK;
     *out = owner;
     return GZ_OK;
 }
 
-static bool is_same_owner_branch(const struct branch_owning_list_row *a,
-                                 const struct branch_owning_list_row *b)
+static bool is_same_owner_branch(const struct owner_branch_of_list_row *a,
+                                 const struct owner_branch_of_list_row *b)
 {
     return a->is_known == b->is_known && strcmp(a->lent_by.lender, b->lent_by.lender) == 0 &&
            strcmp(a->lent_by.sub_branch, b->lent_by.sub_branch) == 0;
@@ -355,9 +355,9 @@ static bool is_same_owner_branch(const struct branch_owning_list_row *a,
  * the stage has changed. */
 static bool refresh_suit_stage(const struct suit_list_cache *b, struct cached_suit *s)
 {
-    const struct stage_inputs_of_one_suit *all = (const void *)b->stage_inputs.all.p;
-    const size_t                           n = b->stage_inputs.all.n / sizeof *all;
-    size_t                                 at = 0;
+    const struct facts_determining_suit_stage *all = (const void *)b->stage_inputs.all.p;
+    const size_t                               n = b->stage_inputs.all.n / sizeof *all;
+    size_t                                     at = 0;
     for (size_t end = n; at < end;) {
         const size_t middle = at + (end - at) / 2;
         if (all[middle].loan_id < s->loan_id) at = middle + 1;
@@ -374,10 +374,10 @@ static bool refresh_suit_stage(const struct suit_list_cache *b, struct cached_su
  * never had access to it. */
 static enum gz_err rebuild_listed_suit(struct suit_list_cache *b, struct suit_list_row *s)
 {
-    struct branch_owning_list_row owner;
-    const bool                    was_listed = s->cached.last_change_count != 0;
-    bool                          differs = false;
-    TRY(find_branch_owning_list_row(b, s->cached.metadata.matter_id, &owner));
+    struct owner_branch_of_list_row owner;
+    const bool                      was_listed = s->cached.last_change_count != 0;
+    bool                            differs = false;
+    TRY(find_owner_branch_of_list_row(b, s->cached.metadata.matter_id, &owner));
     TRY(cached_suit_rebuild(&s->cached, b->db, b->rules, &differs));
     differs |= refresh_suit_stage(b, &s->cached) && s->cached.filings_row_json != NULL;
     if (differs) s->cached.last_change_count = ++b->suit_change_count;
@@ -398,7 +398,7 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 {
     for (size_t i = 0; i < b->loans_n; i++) {
         struct loan_list_row *l = &b->loans[i];
-        if (l->is_stale) TRY(find_branch_owning_list_row(b, l->matter_id, &l->owner));
+        if (l->is_stale) TRY(find_owner_branch_of_list_row(b, l->matter_id, &l->owner));
         l->is_stale = l->is_sued = false;
     }
     for (size_t i = 0; i < b->suits_n; i++) {
@@ -434,7 +434,7 @@ enum gz_err suit_list_cache_refresh(struct suit_list_cache *b)
     return load_changes_into_cache(b);
 }
 
-static uint64_t version_of_cached_stage_inputs(struct suit_list_cache *b, struct date today)
+static uint64_t change_counter_of_cached_stage_facts(struct suit_list_cache *b, struct date today)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
@@ -447,9 +447,9 @@ static uint64_t version_of_cached_stage_inputs(struct suit_list_cache *b, struct
 enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
                                                struct deadline_cache *deadlines, struct date today)
 {
-    struct stage_inputs_of_all_suits made = {0};
-    const enum gz_err                e = deadline_cache_copy_suit_stage_inputs(
-                       deadlines, today, version_of_cached_stage_inputs(b, today), &made);
+    struct stage_facts_of_all_suits made = {0};
+    const enum gz_err               e = deadline_cache_copy_suit_stage_facts(
+                      deadlines, today, change_counter_of_cached_stage_facts(b, today), &made);
     if (e != GZ_OK) buf_fini(&made.all);
     if (e != GZ_OK || made.day.year == 0) return e;
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
@@ -465,19 +465,20 @@ enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
     return GZ_OK;
 }
 
-enum gz_err suit_list_cache_version(struct suit_list_cache *b, struct list_cache_version *out)
+enum gz_err suit_list_cache_version(struct suit_list_cache           *b,
+                                    struct suit_list_change_counters *out)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
     TRY(load_changes_into_cache(b));
-    *out = (struct list_cache_version){b->load_count, b->suit_change_count};
+    *out = (struct suit_list_change_counters){b->load_count, b->suit_change_count};
     return GZ_OK;
 }
 
 /* --- reading lists of loans and suits from the cache ------------------------------------------ */
 
-static bool is_row_in_access_scope(const struct permission_request     *who,
-                                   const struct branch_owning_list_row *owner)
+static bool is_row_in_access_scope(const struct permission_request       *who,
+                                   const struct owner_branch_of_list_row *owner)
 {
     return owner->is_known && loan_branch_is_in_user_scope(who, &owner->lent_by);
 }
@@ -493,9 +494,10 @@ static enum gz_err visit_suits_in_scope(const struct suit_list_cache    *b,
     return GZ_OK;
 }
 
-enum gz_err suit_list_cache_each(struct suit_list_cache *b, const struct permission_request *who,
-                                 struct list_cache_cursor *cursor, cached_suit_visitor visit,
-                                 void *ctx)
+enum gz_err suit_list_cache_for_each_suit(struct suit_list_cache          *b,
+                                          const struct permission_request *who,
+                                          struct list_cache_cursor        *cursor,
+                                          cached_suit_visitor visit, void *ctx)
 {
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
@@ -507,7 +509,7 @@ enum gz_err suit_list_cache_each(struct suit_list_cache *b, const struct permiss
     return visit_suits_in_scope(b, who, visit, ctx);
 }
 
-static const char *next_json_row_prefix(const struct buf *out)
+static const char *comma_and_brace_before_json_row(const struct buf *out)
 {
     return out->p[out->n - 1] == '[' ? "{" : ",{";
 }
@@ -533,8 +535,8 @@ static enum gz_err write_suit_row_json(void *ctx, const struct cached_suit *s)
 {
     const struct suit_list_json_writer *x = ctx;
     if (s->overview_json == NULL || s->metadata.state == SUIT_DRAFTING) return GZ_OK;
-    TRY(buf_add_all(x->out, next_json_row_prefix(x->out), s->state_json, ",", s->overview_json,
-                    s->progress));
+    TRY(buf_add_all(x->out, comma_and_brace_before_json_row(x->out), s->state_json, ",",
+                    s->overview_json, s->progress));
     return append_debt_and_end_json_row(x, s->loan_id, s->reference);
 }
 
@@ -554,7 +556,7 @@ enum gz_err suit_list_cache_write_json(struct suit_list_cache          *b,
         const struct loan_list_row *l = b->by_first_expiry[i];
         if (l->is_sued || !is_row_in_access_scope(who, &l->owner)) continue;
         counts[l->verdict]++;
-        TRY(buf_add_all(out, next_json_row_prefix(out), l->row_json));
+        TRY(buf_add_all(out, comma_and_brace_before_json_row(out), l->row_json));
         TRY(append_debt_and_end_json_row(&x, l->matter_id, ""));
     }
     return buf_addf(out,

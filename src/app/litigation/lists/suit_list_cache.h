@@ -26,14 +26,15 @@ enum gz_err suit_list_cache_refresh(struct suit_list_cache *b);
 enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
                                                struct deadline_cache *deadlines, struct date today);
 
-/* The cache's change counters. suit_list_cache_version loads changes and then returns them.
- * Thread-safe. */
-struct list_cache_version {
+/* Two counters that reveal whether the cache has changed. suit_list_cache_version first loads
+ * changes from the database, and then returns the counters. Thread-safe. */
+struct suit_list_change_counters {
     uint64_t load_count; /* grows whenever the cache loads a change to a loan or a suit */
     /* Grows when a listed suit changes. Clients send it back to fetch only later changes. */
     uint64_t suit_change_count;
 };
-enum gz_err suit_list_cache_version(struct suit_list_cache *b, struct list_cache_version *out);
+enum gz_err suit_list_cache_version(struct suit_list_cache           *b,
+                                    struct suit_list_change_counters *out);
 
 /* The functions below are thread-safe, and return only loans in the access scope of `who`.
  *
@@ -68,9 +69,9 @@ void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t su
 
 /* A cursor for clients that fetch only what has changed since their last request. */
 struct list_cache_cursor {
-    /* The counter value that the client got from its last request; only suits that changed later
-     * are sent. suit_list_cache_each resets it to 0 if the client needs the full list, which is so
-     * after a server restart, or when a suit has left some user's access scope. */
+    /* The change counter from the client's last request; only suits that changed later are sent. It
+     * is reset to 0 if the client needs the full list: after a server restart, or when some user
+     * has lost access to a suit. */
     uint64_t last_seen_change;
     uint64_t
         current_change; /* Output: the current change counter, for the client's next request. */
@@ -78,6 +79,7 @@ struct list_cache_cursor {
 /* Receives the cached suits, newest first. The cache stays locked while the callback runs. Only
  * s->reference remains valid afterwards. */
 typedef enum gz_err (*cached_suit_visitor)(void *ctx, const struct cached_suit *s);
-enum gz_err suit_list_cache_each(struct suit_list_cache *b, const struct permission_request *who,
-                                 struct list_cache_cursor *cursor, cached_suit_visitor visit,
-                                 void *ctx);
+enum gz_err suit_list_cache_for_each_suit(struct suit_list_cache          *b,
+                                          const struct permission_request *who,
+                                          struct list_cache_cursor        *cursor,
+                                          cached_suit_visitor visit, void *ctx);

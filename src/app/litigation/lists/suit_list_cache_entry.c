@@ -24,7 +24,7 @@ void json_text_wipe_and_free(char **text)
 }
 
 /* Replaces *text with the object's serialised fields, or with NULL if object is NULL. */
-static enum gz_err replace_text_with_json_fields(char **text, const json_t *object)
+static enum gz_err replace_cached_json_fragment(char **text, const json_t *object)
 {
     char *made = object == NULL ? NULL : json_dump_without_braces(object);
     if (object != NULL && made == NULL) return GZ_MEMORY;
@@ -56,7 +56,7 @@ enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_me
         PUT("drafted_ms", metadata->drafted_ms), PUT("officer", json_incref(s->officer)),
         PUT("officer_id", metadata->officer_id));
     if (state == NULL) return GZ_MEMORY;
-    TRY(replace_text_with_json_fields(&s->state_json, state));
+    TRY(replace_cached_json_fragment(&s->state_json, state));
     if (s->reference[0] == 0) memcpy(s->reference, metadata->reference, sizeof s->reference);
     s->metadata = *metadata;
     s->metadata.drafter = s->metadata.officer = (struct bytes){0};
@@ -74,7 +74,7 @@ enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview
     s->is_changed = json_member_bool(overview, "is_changed");
     s->lacks_facts = json_member_bool(overview, "lacks_facts");
     const json_t *review = json_object_get(overview, "review");
-    s->review = (struct cached_draft_review){
+    s->review = (struct cached_data_for_reviewing_draft){
         (uint64_t)json_member_int(review, "version"), (unsigned)json_member_int(review, "marks"),
         json_member_date(json_object_get(overview, "expiry"), "on")};
     json_object_del(overview, "lacks_facts");
@@ -85,7 +85,7 @@ enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview
     s->borrower = json_incref(json_object_get(overview, "borrower"));
     s->claimed.is_known =
         money_decode(json_member_bytes(overview, "total"), &s->claimed.sum) == GZ_OK;
-    return replace_text_with_json_fields(&s->overview_json, overview);
+    return replace_cached_json_fragment(&s->overview_json, overview);
 }
 
 json_t *cached_suit_list_summary(const struct cached_suit *s)
@@ -155,8 +155,8 @@ static void set_event_date_in_json(json_t *dates, const char *code, int64_t at_s
         json_object_set_new(dates, code, json_of_date_or_null(beijing_date_or_none(at_s)));
 }
 
-/* Adds the dates of the suit's events to its list row, as the field "news". The to-do page counts
- * recent events, and its links use these dates to show the matching cases. */
+/* Adds the dates of the suit's main events to its list row, as the JSON field "news". When a user
+ * clicks a count of recent events on the to-do page, the list is filtered by these dates. */
 static void add_event_dates_to_list_row(const struct cached_suit       *s,
                                         const struct cached_suit_state *c, json_t *row)
 {
@@ -188,7 +188,8 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
      * deadlines come from the deadline cache. */
     out->is_filed_on_paper = json_member_bool(brief, "is_at_counter");
     if (out->is_filed_on_paper) return GZ_OK;
-    const struct filing_progress_flags filing = filing_progress_flags_from_suit_status(&at);
+    const struct filing_steps_not_yet_in_docket filing =
+        filing_steps_not_yet_in_docket_of_suit(&at);
     override_suit_status_with_staff_entries(&at, brief);
     const bool is_in_hand =
         suit_has_unsent_documents(&(struct suit){.state = s->metadata.state}, &at);
@@ -204,7 +205,7 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
     add_event_dates_to_list_row(s, out, made);
     TRY(json_put(made, "officer", json_incref(s->officer)));
     TRY(json_put(made, "officer_id", json_integer(s->metadata.officer_id)));
-    return replace_text_with_json_fields(row_json, made);
+    return replace_cached_json_fragment(row_json, made);
 }
 
 enum gz_err cached_suit_rebuild(struct cached_suit *s, struct db *db, const json_t *rules,

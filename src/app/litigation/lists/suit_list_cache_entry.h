@@ -38,9 +38,8 @@ struct cached_suit_state {
     /* The facts from which the suit's to-do items are derived. The viewer-specific flags and the
      * deadlines are not set. */
     struct suit_todo_input     task_facts;
-    /* The account that has asked to continue the suit although the loan's records have changed,
-     * while a reviewer has yet to confirm that; else 0. This and the following fields apply to a
-     * filed suit. */
+    /* The user who has asked to continue the suit despite changed loan records, until a reviewer
+     * confirms that; otherwise 0. This and the following fields apply only to a filed suit. */
     int64_t                    continue_requested_by;
     struct filed_suit_progress progress;
     int64_t                    submitted_s;
@@ -49,24 +48,24 @@ struct cached_suit_state {
     bool                       is_at_court; /* a court has reported a status for the suit */
     bool is_filed_on_paper;                 /* the suit was filed on paper; no other field is set */
     bool waits_for_bank;                    /* the suit is listed, and the bank has to act next */
-    struct filing_progress_flags filing;
-    struct latest_motion_states  motions;
-    char                         batch[FILING_BATCH_MAX + 1];
+    struct filing_steps_not_yet_in_docket filing;
+    struct latest_motion_states           motions;
+    char                                  batch[FILING_BATCH_MAX + 1];
 };
 
 /* The data for reviewing a draft suit, taken from the suit's list summary. */
-struct cached_draft_review {
+struct cached_data_for_reviewing_draft {
     uint64_t    version; /* The version of the draft to review; 0 if the suit is not a draft. */
-    unsigned    review_reasons;  /* bits of enum reason_to_review_draft_closely */
+    unsigned    review_reasons;  /* why close review is needed, as a bit mask */
     struct date first_expiry_on; /* first limitation or guarantee deadline; year 0: unknown */
 };
 
-/* A cached suit; {0} is an empty one. Its strings are JSON fragments, which callers may read and
- * cached_suit_fini wipes. */
+/* One suit in the list cache; {0} is an empty one. Its strings hold ready-made pieces of JSON for
+ * list pages. Callers may read them until cached_suit_fini wipes them. */
 struct cached_suit {
     /* The suit's basic database fields, without the drafter's and the officer's names. */
     struct suit_metadata   metadata;
-    /* The suit's reference is written only once, because to-do items point to this buffer. */
+    /* Set once and never changed, because to-do items keep pointers to this buffer. */
     char                   reference[SUIT_REFERENCE_MAX + 1];
     /* The JSON fields for the suit list that come from the database row, such as state and
      * officer. */
@@ -78,24 +77,24 @@ struct cached_suit {
     json_t                *court, *borrower, *officer; /* the names as JSON strings; NULL: none */
     struct optional_amount claimed;
     int64_t                loan_id;
-    const struct loan_branch  *lent_by;
-    struct cached_draft_review review;
-    struct cached_suit_state   derived;
+    const struct loan_branch              *lent_by;
+    struct cached_data_for_reviewing_draft review;
+    struct cached_suit_state               derived;
     /* The JSON fields of the suit's row on the page of filings. NULL: the suit is neither filed nor
      * approved. */
-    char                      *filings_row_json;
-    /* The JSON field "progress", which shows the suit's stage, as static text with a leading comma.
-     * "": the stage is not known yet. */
-    const char                *progress;
-    enum suit_stage            stage;
+    char                                  *filings_row_json;
+    /* The suit's stage as a ready-made piece of JSON: a comma and the field "progress". The text is
+     * static, and "" while the stage is unknown. */
+    const char                            *progress;
+    enum suit_stage                        stage;
     /* The suit list cache counts all changes. This is the count when this suit last changed (its
      * row, stage or batch). */
-    uint64_t                   last_change_count;
+    uint64_t                               last_change_count;
 };
 void        cached_suit_fini(struct cached_suit *s);
 enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_metadata *metadata);
-/* Caches `overview`, the suit's summary for list pages, or NULL if it has none. Removes the fields
- * "lacks_facts" and "review" from that argument. */
+/* Caches `overview`, the suit's summary for list pages, which may be NULL. Its fields "lacks_facts"
+ * and "review" are moved out of the JSON into the struct. */
 enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview);
 /* Rebuilds the cached suit's derived state and its row for the page of filings. Call this after
  * cached_suit_set_metadata or cached_suit_set_list_summary, and when the suit's filings or the

@@ -4,13 +4,13 @@
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
 
-const struct figure_definition figure_shapes[SUIT_FIGURES_N] = {
+const struct report_figure_name_and_unit figure_shapes[SUIT_FIGURES_N] = {
 #define SUIT_FIGURE_SHAPE(constant, name, unit) {name, FIGURE_IN_##unit},
     SUIT_FIGURES(SUIT_FIGURE_SHAPE)
 #undef SUIT_FIGURE_SHAPE
 };
 
-static int64_t positive_figure_or_absent(int64_t value)
+static int64_t figure_or_absent_if_not_positive(int64_t value)
 {
     return value > 0 ? value : FIGURE_ABSENT;
 }
@@ -37,7 +37,8 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     values[SUIT_FIGURE_DECIDED] = 1;
     values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
     if (debt == NULL) return;
-    if (!debt->is_all_sold) values[SUIT_FIGURE_OWED] = positive_figure_or_absent(debt->sums.total);
+    if (!debt->is_all_sold)
+        values[SUIT_FIGURE_OWED] = figure_or_absent_if_not_positive(debt->sums.total);
     if (debt->is_in_force) {
         values[SUIT_FIGURE_FORCE_DAYS] = stage_duration_days(decided_on, debt->effective_on);
         if (!debt->is_enforced_with_shortfall)
@@ -74,18 +75,19 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
         loan_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
     int64_t *values = out->values;
     out->filed_on = loan_event_date(suit_last_event_of_kinds(h, reference, ON(FILED)));
-    const struct case_status at =
-        suit_stage_from_facts(*facts, SUIT_APPROVED, (struct filing_progress_flags){0}, day);
+    const struct case_status at = suit_stage_from_facts(
+        *facts, SUIT_APPROVED, (struct filing_steps_not_yet_in_docket){0}, day);
     out->stage = at.stage;
     out->detail = at.detail;
     for (size_t i = 0; i < SUIT_FIGURES_N; i++) values[i] = FIGURE_ABSENT;
     values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
     if (suit_last_event_of_kinds(h, reference, ON(SUPPLEMENT_DUE)) != NULL)
         values[SUIT_FIGURE_SUPPLEMENTED] = 1;
-    values[SUIT_FIGURE_RECOVERED] = positive_figure_or_absent(suit_recovered_fen(suit));
-    values[SUIT_FIGURE_FEES] = positive_figure_or_absent(out->fee.paid);
-    values[SUIT_FIGURE_REFUNDS] = positive_figure_or_absent(suit_figures_expected_refund(out, -1));
-    values[SUIT_FIGURE_COSTS] = positive_figure_or_absent(suit->costs);
+    values[SUIT_FIGURE_RECOVERED] = figure_or_absent_if_not_positive(suit_recovered_fen(suit));
+    values[SUIT_FIGURE_FEES] = figure_or_absent_if_not_positive(out->fee.paid);
+    values[SUIT_FIGURE_REFUNDS] =
+        figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));
+    values[SUIT_FIGURE_COSTS] = figure_or_absent_if_not_positive(suit->costs);
     values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
     out->fee_paid_on = suit->fee_entered.payments.n == 0
                            ? paid_court_fee_of_suit(h, suit).first_paid_on
@@ -127,9 +129,9 @@ static bool is_debt_sued_again(const struct loan_history *h, const struct suit_f
            days_since_1970_or_zero(suit->paid_on) > days_since_1970_or_zero(all[later].filed_on);
 }
 
-static void adjust_figures_of_two_suits_on_same_debt(bool                 is_later_manually_entered,
-                                                     struct suit_figures *earlier,
-                                                     struct suit_figures *later)
+static void avoid_counting_debt_of_two_suits_twice(bool                 is_later_manually_entered,
+                                                   struct suit_figures *earlier,
+                                                   struct suit_figures *later)
 {
     const int32_t filed = days_since_1970_or_zero(later->filed_on),
                   again = days_since_1970_or_zero(earlier->sued_again_on);
@@ -143,9 +145,10 @@ static void adjust_figures_of_two_suits_on_same_debt(bool                 is_lat
         smaller->open_debt = smaller->open_principal = 0;
 }
 
-/* Returns the index of the newest earlier suit that already claims the debt of the suit at
- * `suit_index`, or `suit_index` if there is none. A withdrawn, rejected or lost suit counts only if
- * the later suit is known only from manual entries, and so has no known amount. */
+/* Returns the index of the newest earlier suit that claims the same debt as the suit at
+ * `suit_index`, or `suit_index` if there is none. Withdrawn, rejected and lost suits are normally
+ * skipped. They do count if the later suit was only entered by hand, because its amount is then
+ * unknown. */
 static size_t find_earlier_suit_covering_debt(const struct loan_history *h,
                                               const struct suit_figures *all, size_t suit_index)
 {
@@ -166,7 +169,7 @@ void mark_suits_about_same_debt(const struct loan_history *h, struct suit_figure
     for (size_t k = 0; k < h->suits.n; k++) {
         for (size_t i = 0; i < h->suits.n; i++)
             if (is_debt_sued_again(h, all, i, k))
-                adjust_figures_of_two_suits_on_same_debt(suits[k].is_entered, &all[i], &all[k]);
+                avoid_counting_debt_of_two_suits_twice(suits[k].is_entered, &all[i], &all[k]);
         size_t covering = k;
         for (size_t next; (next = find_earlier_suit_covering_debt(h, all, covering)) != covering;)
             covering = next;
@@ -180,14 +183,15 @@ void suit_figures_set_claimed_amount(struct suit_figures *f, struct money claime
     f->values[SUIT_FIGURE_UNPRICED] = FIGURE_ABSENT;
     f->values[SUIT_FIGURE_CLAIMED] = money_fen(claimed);
     f->values[SUIT_FIGURE_REFUNDS] =
-        positive_figure_or_absent(suit_figures_expected_refund(f, money_fen(claimed)));
-    f->values[SUIT_FIGURE_PRICED_RECOVERED] = positive_figure_or_absent(f->recovered_for_rate);
+        figure_or_absent_if_not_positive(suit_figures_expected_refund(f, money_fen(claimed)));
+    f->values[SUIT_FIGURE_PRICED_RECOVERED] =
+        figure_or_absent_if_not_positive(f->recovered_for_rate);
     /* If this suit failed and the bank sued again, the later suit claims the unpaid rest. To count
      * that rest once, this suit adds only the amount it recovered to the denominator of the
      * recovery rate. */
-    f->values[SUIT_FIGURE_RATE_BASE] = f->sued_again_on.year == 0
-                                           ? money_fen(claimed)
-                                           : positive_figure_or_absent(f->recovered_for_rate);
+    f->values[SUIT_FIGURE_RATE_BASE] =
+        f->sued_again_on.year == 0 ? money_fen(claimed)
+                                   : figure_or_absent_if_not_positive(f->recovered_for_rate);
     if (f->is_covered_by_earlier_suit) f->values[SUIT_FIGURE_RATE_BASE] = FIGURE_ABSENT;
     if (f->values[SUIT_FIGURE_AWARDED] != FIGURE_ABSENT)
         f->values[SUIT_FIGURE_TRIED] = money_fen(claimed);

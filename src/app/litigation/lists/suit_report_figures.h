@@ -35,7 +35,7 @@ enum suit_figure {
 #undef SUIT_FIGURE_ENUM
         SUIT_FIGURES_N
 };
-extern const struct figure_definition {
+extern const struct report_figure_name_and_unit {
     const char      *name;
     enum figure_unit unit;
 } figure_shapes[SUIT_FIGURES_N];
@@ -57,16 +57,16 @@ struct suit_figures {
     struct date             sued_again_on;
     /* True if an earlier suit's claim already covers this suit's debt. */
     bool                    is_covered_by_earlier_suit;
-    /* The numerator of the recovery rate, in fen: what this suit recovered, plus what later suits
-     * about the same debt recovered. 0 if an earlier suit's claim covers this suit's debt. */
+    /* The fen recovered on this suit's debt, including by later suits, for calculating the recovery
+     * rate. It is 0 if an earlier suit already claims this debt, and so counts that money. */
     int64_t                 recovered_for_rate;
     bool                    is_open; /* the bank still pursues the suit or its debt */
-    /* The outstanding debt and principal, in fen, if the bank still pursues the suit; FIGURE_ABSENT
-     * if unknown. If two such suits claim the same debt, the smaller one has 0, so that totals
-     * count the debt once. */
+    /* The outstanding debt and principal, in fen, while the bank pursues the suit; FIGURE_ABSENT if
+     * unknown. If two open suits claim the same debt, only the one with the larger amount reports
+     * it, and the other has 0. */
     int64_t                 open_debt, open_principal;
 };
-/* Calculates the suit's figures as of `day`. `facts` comes from suit_stage_inputs_from_history for
+/* Calculates the suit's figures as of `day`. `facts` comes from suit_stage_facts_from_history for
  * that day. The caller must already have set out->fee. */
 enum gz_err suit_figures_calculate(const struct loan_history *h, const struct suit_in_history *suit,
                                    const struct case_status_known_to_bank *facts, struct date day,

@@ -4,8 +4,8 @@
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "store/litigation/todo_assignment.h"
 
-/* The groups of the to-do list, in display order. The page shows the group PROCEDURE in a separate
- * panel. */
+/* The groups of the to-do list, in display order. The last group, PROCEDURE (compliance cases), is
+ * shown in a separate panel. */
 #define TODO_GROUPS(X)                                                                             \
     X(DUE, "due", "今日到期")                                                                      \
     X(CHANGE, "change", "案件变动，暂缓办理")                                                      \
@@ -25,9 +25,10 @@ enum todo_group {
 /* A to-do item's texts, as offsets into todo_list.texts. Offset 0 is the empty string. */
 struct todo_item_text_offsets {
     size_t kind, party, contract_no, loan; /* loan: the loan's random identifier */
-    size_t suit;                           /* the suit's reference, if the suit has a page */
-    /* The action to take, the consequence of missing the deadline, the time of day, and details
-     * such as court, courtroom and attendee, or a payment. */
+    /* The suit's reference, if the web UI has a page for it */
+    size_t suit;
+    /* Offsets of four texts: what staff must do, what happens if they miss the deadline, the time
+     * of day, and further details, such as a hearing's courtroom. */
     size_t action, consequence, time_of_day, details;
 };
 

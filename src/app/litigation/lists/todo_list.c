@@ -96,9 +96,9 @@ static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_s
     return todo_list_add(l, &d);
 }
 
-/* Returns a bit mask of a suit's open tasks, both its officer's and the reviewers'. If the loan's
- * records have changed and staff have already asked to continue the suit, only the reviewers have a
- * task for that. */
+/* Returns a bit mask of a suit's open tasks, both its officer's and the reviewers'. Once staff have
+ * asked to continue a suit despite changed loan records, that task passes from the officer to the
+ * reviewers. */
 static uint64_t open_suit_tasks_for_officer_and_reviewer(const struct cached_suit_state *c,
                                                          struct date                     today)
 {
@@ -239,9 +239,9 @@ static const char *guarantor_or_asset_name_of_deadline(const struct deadline *ro
     return is_guarantor_deadline(row) ? row->party_label : row->asset_name;
 }
 
-/* Stores the Chinese text that names the party of a to-do item, such as "A, guarantor of B". If the
- * item already names other parties, `existing_text` is that text, and this deadline's party is put
- * before it; otherwise it is NULL. */
+/* Stores the Chinese text that names the party of a to-do item, such as "A, guarantor of B". An
+ * item may cover several parties: `existing_text` is then the text so far, and this deadline's
+ * party is put before it. Otherwise `existing_text` is NULL. */
 static enum gz_err store_party_text(struct todo_list *l, const struct deadline_todo_context *r,
                                     const char *existing_text, size_t *offset)
 {
@@ -303,7 +303,8 @@ static enum gz_err store_todo_texts(struct todo_list *l, struct deadline_todo_co
     return buf_add_byte(&l->texts, 0);
 }
 
-static enum gz_err store_deadline_todo(struct todo_list *l, struct deadline_todo_context *r)
+static enum gz_err assign_and_append_deadline_todo(struct todo_list             *l,
+                                                   struct deadline_todo_context *r)
 {
     struct todo_item           *d = &r->todo;
     const struct assignee_query claim = {
@@ -340,7 +341,7 @@ static enum gz_err add_deadline_todo(struct todo_list *l, struct deadline_todo_c
             return GZ_OK;
     }
     return same == NULL
-               ? store_deadline_todo(l, r)
+               ? assign_and_append_deadline_todo(l, r)
                : store_party_text(l, r, todo_list_text_at(l, same->text.party), &same->text.party);
 }
 
@@ -357,7 +358,7 @@ static enum gz_err add_todo_for_hearing_attendance(struct todo_list             
     d->task = DAY_TASK_KINDS;
     d->due_on = (struct date){0};
     d->since = r->row->from;
-    return store_deadline_todo(l, r);
+    return assign_and_append_deadline_todo(l, r);
 }
 
 /* Adds to the calendar a deadline that is too far away for the to-do list. If the suit has a task
@@ -389,7 +390,7 @@ static enum gz_err add_todo_arising_from_docket(struct todo_list                
     if (money_fen(t.amount) == 0) todo_set_amount(&r.todo, loan->owed.sum, TODO_DEBT_LABEL);
     find_suit_of_deadline(l, &r);
     r.todo.next_step = next_step_for_todo_arising_from_docket(&r);
-    return store_deadline_todo(l, &r);
+    return assign_and_append_deadline_todo(l, &r);
 }
 
 /* Adds the task of reviewing a request to record the loan's sale or write-off. Any reviewer with
@@ -475,9 +476,9 @@ static enum gz_err add_todos_about_judgment(struct todo_list                 *l,
                                    is_unpaid && part.waiting_since.year == 0 ? unpaid : part);
 }
 
-/* Adds the to-do item for requesting a refund of the court fee; a court refunds only on request,
- * and needs an account number. No item is added after the refund's deadline, which has its own
- * item. A judgment alone adds none either, because it does not show that a refund is due. */
+/* Adds the to-do item for requesting a refund of the court fee, since a court refunds only on
+ * request. After the refund's deadline, that deadline's own item takes over. A judgment alone adds
+ * no item, because it does not show that a refund is due. */
 static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                        const char *reference)
 {
@@ -494,7 +495,7 @@ static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_de
         (refund < 0 && fee->cause == REFUND_JUDGMENT && fee->unrefunded_overpayment == 0))
         return GZ_OK;
     TRY(todo_list_store_text(l, refund_wording[fee->cause].description, &r.todo.text.details));
-    return store_deadline_todo(l, &r);
+    return assign_and_append_deadline_todo(l, &r);
 }
 
 static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
@@ -517,7 +518,7 @@ static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_de
     todo_set_amount(&r.todo, money_of_fen(unpaid.amount), "本期应还");
     r.todo.next_step = todo_next_step_by_id(NEXT_INSTALMENT);
     find_suit_of_deadline(l, &r);
-    TRY(store_deadline_todo(l, &r));
+    TRY(assign_and_append_deadline_todo(l, &r));
     return todo_list_store_text(l, suit->reference,
                                 &todo_list_at(l, todo_list_size(l) - 1)->text.suit);
 }
@@ -631,9 +632,8 @@ static bool has_next_step(const void *ctx, const struct todo_item *d)
     return d->next_step != NULL;
 }
 
-/* Removes each task that the to-do item of a deadline already shows. If a task of paying the court
- * fee or of correcting the filing remains, it gets its due date, because no other item shows that
- * date. */
+/* Removes the tasks that would appear twice, because a deadline's to-do item already shows them. A
+ * remaining task to pay the court fee or to correct the filing is given its due date. */
 static void drop_tasks_duplicating_deadline_todos(struct todo_list *l)
 {
     struct suit_todo_state *works;
@@ -715,9 +715,9 @@ enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
     TRY(hearing_list_read(&l->hearings, deadlines, l->today));
     TRY(suit_list_cache_unsued_loans(suits, who, &l->unsued_loans));
     TRY(sum_loans_ready_to_sue(l, &l->suable_summary));
-    TRY(suit_list_cache_each(suits, who, &(struct list_cache_cursor){0}, todo_list_add_suit_tasks,
-                             l));
-    TRY(deadline_cache_each(deadlines, who, l->today, todo_list_add_deadlines, l));
+    TRY(suit_list_cache_for_each_suit(suits, who, &(struct list_cache_cursor){0},
+                                      todo_list_add_suit_tasks, l));
+    TRY(deadline_cache_each_loan(deadlines, who, l->today, todo_list_add_deadlines, l));
     set_todo_amounts_to_current_debt(l, deadlines);
     TRY(todo_list_add_settlements(l, deadlines, who));
     TRY(todo_list_sort_and_finish(l));

@@ -1,5 +1,6 @@
-/* The to-do list for the loans in one person's access scope. It contains every listed deadline. A
- * suit's task gets its own item only if no deadline row already shows it. */
+/* Builds the to-do list for the loans that one person may access. It has the approaching deadlines
+ * and the suits' open tasks. A task is not listed separately if a deadline's item already covers
+ * it. */
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
 #include "app/litigation/lists/todo_item.h"
@@ -24,15 +25,16 @@ struct suit_todo_state {
 
 struct todo_list {
     const struct account      *viewer;
-    /* Collects the accounts that the list's content depends on, to decide which viewers can share
-     * the list. May be NULL. */
+    /* Collects the accounts whose owners would see a different list than other users, who can share
+     * one. May be NULL. */
     struct account_id_filter  *dependent_accounts;
     struct date                today;
     struct todo_assignee_cache assignees;
     struct hearing_list        hearings; /* the hearings of the whole bank */
 
     struct buf items, suit_states, texts;
-    /* Array of struct suit_todo_state, without tasks: the suits that were filed at the counter. */
+    /* The suits that were filed on paper at a court, as an array of struct suit_todo_state with no
+     * tasks. */
     struct buf suits_filed_in_person;
     struct buf
         calendar_items; /* Array of struct todo_item: deadlines that only the calendar shows. */
@@ -53,8 +55,8 @@ enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
                                            const struct permission_request *who);
 void        todo_list_fini(struct todo_list *l); /* Wipes and frees the list. Use with DEFER. */
 
-/* todo_list_begin starts an empty to-do list; the caller then fills l->hearings. This function and
- * the next three are the steps of todo_list_read, in the order of calling. */
+/* Starts an empty to-do list; the caller then fills l->hearings. To build a list step by step
+ * instead of with todo_list_read, call this function and the next three in order. */
 enum gz_err todo_list_begin(struct todo_list *l);
 enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s);
 enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan);
@@ -69,8 +71,8 @@ int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char 
 enum gz_err todo_list_store_text(struct todo_list *l, const char *text, size_t *offset);
 enum gz_err todo_list_store_bytes(struct todo_list *l, struct bytes text, size_t *offset);
 enum gz_err todo_list_add(struct todo_list *l, const struct todo_item *d);
-/* Inserts one to-do item, at its sorted position, that summarises t->tasks_n tasks of one kind that
- * belong to no suit. */
+/* Adds one to-do item that stands for several tasks of one kind, none of which belongs to a suit.
+ * The item shows their number, and is inserted at its sorted position. */
 enum gz_err todo_list_add_summary_of_tasks(struct todo_list *l, const struct daily_todo_group *t);
 
 void todo_list_filter(struct todo_list *l,
@@ -82,9 +84,9 @@ size_t todo_list_count_due(const struct todo_list *l, bool of_everybody);
  * list. */
 bool   todos_share_display_row(const struct todo_item *a, const struct todo_item *b);
 
-/* Returns true if the account is that of the user who views the list. Always compare through this
- * function, which adds the account to l->dependent_accounts. Users with equal permissions can share
- * one list if none of them is in that set. */
+/* Returns true if the account is the viewer's. Always use this function, because it also notes the
+ * account in l->dependent_accounts as one for which the list would look different. Other users with
+ * equal permissions can share one list. */
 static inline bool todo_list_is_viewer_account(const struct todo_list *l, int64_t account)
 {
     if (l->dependent_accounts != NULL) account_id_filter_add(l->dependent_accounts, account);

@@ -5,18 +5,18 @@
 #include "litigation/daily_todo_list.h"
 
 enum todo_link_target {
-    PLACE_LOAN,  /* the loan's page, at this deadline */
+    PLACE_LOAN,  /* the loan's web page, scrolled to this deadline */
     PLACE_DRAFT, /* the preview of the suit drafted for the loan */
     PLACE_SUIT,  /* the suit's page, or the loan's if there is no suit */
     /* The suit's page, or the loan's if there is no suit, scrolled to this deadline. */
     PLACE_DAYS,
     PLACE_PROGRESS, /* the suit's page, at the case's progress */
     PLACE_MOTION,   /* the suit's page, at the form for the motion that is due */
-    PLACE_CASE,     /* the case on the page of filings */
+    PLACE_CASE,     /* the case's row on the web page that lists filings */
     PLACE_REVIEW,   /* the draft suit in the reviewer's queue */
     /* Links to the page for writing letters. todo_next_step.page names the kind of letter. */
     PLACE_LETTER,
-    /* Links to the loan's item in a worklist. The worklist's URL is in todo_next_step.page. */
+    /* Links to the loan's row on another list page, whose URL is in todo_next_step.page. */
     PLACE_WORKLIST,
     PLACE_PAGE /* links to the fixed URL in todo_next_step.page */
 };

@@ -1,5 +1,5 @@
 #include "app/litigation/deadline/enter_deadline_event.h"
-#include "app/litigation/filing/respond_to_defendant_task.h"
+#include "app/litigation/filing/task_to_answer_defendant_documents.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/beijing.h"
@@ -26,9 +26,9 @@ static enum gz_err check_court_receipt_date(const struct motion_action_context *
     return GZ_OK;
 }
 
-static enum gz_err enter_filing_of_motion_as_loan_event(const struct motion_action_context      *w,
-                                                        struct staff_action_on_deadline_request *x,
-                                                        struct bytes day)
+static enum gz_err enter_filing_of_motion_as_loan_event(const struct motion_action_context *w,
+                                                        struct deadline_action_request     *x,
+                                                        struct bytes                        day)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref)
@@ -49,9 +49,9 @@ static enum gz_err enter_filing_of_motion_as_loan_event(const struct motion_acti
 /* Stores the court's receipt for a motion as an evidence record of the kind case.exhibit, which
  * appears in no evidence list. This is used for a motion that has no filing deadline to mark as
  * met. */
-static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_context      *w,
-                                                   struct staff_action_on_deadline_request *x,
-                                                   struct bytes                             day)
+static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_context *w,
+                                                   struct deadline_action_request     *x,
+                                                   struct bytes                        day)
 {
     DEFER(json_unref)
     json_t *fields =
@@ -62,15 +62,16 @@ static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_co
                                          .kind = "case.exhibit",
                                          .fields = fields,
                                          .files = {x->scan}};
-    return fields == NULL ? GZ_MEMORY : enter_loan_record(&x->context, &a, x->record, w->why);
+    return fields == NULL ? GZ_MEMORY
+                          : enter_loan_record_by_hand(&x->context, &a, x->record, w->why);
 }
 
 /* Records the court's receipt for a motion that was filed in person. For an appeal or an
  * application for enforcement, also records the event that marks its deadline as met, unless that
  * event was already entered. */
-static enum gz_err record_receipt_of_in_person_filing(const struct motion_action_context      *w,
-                                                      struct staff_action_on_deadline_request *x,
-                                                      struct bytes                             day)
+static enum gz_err record_receipt_of_in_person_filing(const struct motion_action_context *w,
+                                                      struct deadline_action_request     *x,
+                                                      struct bytes                        day)
 {
     if (ending_events[w->motion.kind] == NULL) return record_court_receipt_as_exhibit(w, x, day);
     const enum gz_err e = enter_filing_of_motion_as_loan_event(w, x, day);
@@ -113,8 +114,8 @@ enum gz_err motion_mark_filed_in_person(struct motion_action_context    *w,
                                         struct bytes receipt_scan)
 {
     struct changes_covered_by_amendment covered = {0};
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request x = {
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
         .context = {w->l->bank, w->l->db, w->by, permit, clock_now()},
         .scan = receipt_scan,
         .why = w->why};

@@ -158,8 +158,9 @@ static enum gz_err make_website_motion_package(const struct motion_action_contex
     return buf_add(&out->contract_no, bytes_str(snapshot->history->contract_no));
 }
 
-static enum gz_err order_robot_to_file_motion(void *ctx, const struct website_filing_order *order,
-                                              int64_t *task)
+static enum gz_err order_robot_to_file_motion(void                                        *ctx,
+                                              const struct robot_order_to_file_on_website *order,
+                                              int64_t                                     *task)
 {
     const struct motion_action_context *w = ctx;
     return w->robots->create_task(w->robots->ctx, w->l->db, order, task);
@@ -196,7 +197,7 @@ enum gz_err motion_hold_filing_if_outdated(const struct litigation_context *l,
         kind == MOTION_REPLY)
         return GZ_OK;
     const enum gz_err e = motion_check_before_sending(l, f->id, &why);
-    return e == GZ_CONFLICT ? outdated_filing_block_sending(l->db, f->id) : e;
+    return e == GZ_CONFLICT ? block_sending_of_outdated_filing(l->db, f->id) : e;
 }
 
 /* --- queuing a motion's filing for sending ---------------------------------------------------- */
@@ -210,9 +211,9 @@ static enum gz_err store_motion_filing(struct motion_action_context   *w,
     TRY(motion_transition_store(w, transition));
     TRY(follow_up_filing_enqueue(w->l, w->by, follow_up, w->why));
     if (w->motion.kind == MOTION_AMENDMENT)
-        TRY(amendment_link_to_loan_changed_task(w->l->db, follow_up->main_filing_id,
-                                                follow_up->f->id,
-                                                loan_changes_reported_by_amendment(&w->motion)));
+        TRY(attach_amendment_to_loan_change_task(w->l->db, follow_up->main_filing_id,
+                                                 follow_up->f->id,
+                                                 loan_changes_reported_by_amendment(&w->motion)));
     return db_commit(w->l->db);
 }
 

@@ -142,7 +142,7 @@ static const char *find_fact_changed_since_draft(const struct motion_builder *d,
 
 /* A draft motion becomes outdated when a fact that it depends on changes. Returns the display text
  * for such a fact's key. Most keys are shown as they are. */
-static const char *label_of_fact_that_draft_depends_on(const char *key)
+static const char *display_label_of_changed_fact(const char *key)
 {
     if (strcmp(key, "判项或者收回的钱") == 0) return "判项或回款";
     return strcmp(key, "法院还没有的证据") == 0 ? "尚未提交法院的证据" : key;
@@ -156,7 +156,7 @@ enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum mo
     TRY(build_form_for_motion_kind(&d, kind));
     const char *key = find_fact_changed_since_draft(&d, motion_json);
     if (key == NULL) return GZ_OK;
-    return refuse_all(why, GZ_CONFLICT, "起草后，", label_of_fact_that_draft_depends_on(key),
+    return refuse_all(why, GZ_CONFLICT, "起草后，", display_label_of_changed_fact(key),
                       "发生变化：请重新起草，再由另一人复核");
 }
 

@@ -13,7 +13,7 @@ enum motion_kind {
     MOTION_AMENDMENT,
     MOTION_EVIDENCE,
     MOTION_WITHDRAWAL,
-    MOTION_PRESERVATION, /* includes renewing a preservation */
+    MOTION_PRESERVATION, /* the motion to freeze assets, or to renew a freeze */
     MOTION_APPEAL,
     MOTION_ENFORCEMENT,
     MOTION_SETTLEMENT, /* The request to confirm a repayment plan in a court settlement (调解书). */
@@ -31,16 +31,17 @@ bool        motion_kind_from_code(struct bytes code, enum motion_kind *out);
 struct motion_suit_context {
     const struct litigation_context *l;
     const struct suit               *suit;
-    struct loaded_suit              *loaded; /* the same suit, with its filings and its text */
-    const struct loan_facts         *facts;  /* the records from which the history was built */
+    /* The same suit, with its filings and decrypted content */
+    struct loaded_suit              *loaded;
+    const struct loan_facts         *facts; /* the records from which the history was built */
     const struct loan_history       *history;
     struct date                      today;
     const json_t *previous_answers; /* a previous draft's answers, to prefill the form; or NULL */
 };
 
-/* Builds the form for a motion of this kind as a new reference: {"name", "says", "fields"}, as for
- * a page action (api/ui_action_button.h). GZ_CONFLICT: the suit's stage allows no such motion; *why
- * has the reason. */
+/* Builds the web form for a motion of this kind, as a new JSON object {"name", "says" (a
+ * description), "fields"}. GZ_CONFLICT: the suit's stage allows no such motion; *why has the
+ * reason. */
 enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_kind kind,
                               json_t **out, struct buf *why);
 /* Builds a motion's form like motion_build_form, but faster when several forms are needed. The

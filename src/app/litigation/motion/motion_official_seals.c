@@ -18,14 +18,14 @@ enum gz_err motion_read_seal_checklist(const struct motion_action_context *w,
     return GZ_OK;
 }
 
-struct seal_checklist_render_context {
+struct rendered_pdf_collector_for_sealing {
     struct suit_seal_checklist *seals;
     size_t                      n;
 };
 
 static enum gz_err add_pdf_to_seal_checklist(void *ctx, const struct motion_document_pdf *document)
 {
-    struct seal_checklist_render_context *p = ctx;
+    struct rendered_pdf_collector_for_sealing *p = ctx;
     if (p->n == p->seals->n) return GZ_CORRUPT;
     struct document_seal_status *to = &p->seals->documents[p->n++];
     to->category = document->court_category;
@@ -35,7 +35,7 @@ static enum gz_err add_pdf_to_seal_checklist(void *ctx, const struct motion_docu
 enum gz_err motion_render_documents_for_sealing(const struct motion_action_context *w,
                                                 struct suit_seal_checklist         *out)
 {
-    struct seal_checklist_render_context p = {.seals = out};
+    struct rendered_pdf_collector_for_sealing p = {.seals = out};
     TRY(motion_read_seal_checklist(w, out));
     TRY(motion_render_each_document(w->l, w->motion.text, add_pdf_to_seal_checklist, &p));
     return p.n == out->n ? GZ_OK : GZ_CORRUPT;
@@ -81,5 +81,5 @@ enum gz_err motion_confirm_hand_stamped_scans(
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     TRY(render_motion_for_sealing_if_current(w, &seals));
-    return accept_scan_as_stamped_unchecked(w->l, w->by, &seals, confirmation, w->why);
+    return accept_stamped_scan_without_suit_check(w->l, w->by, &seals, confirmation, w->why);
 }

@@ -83,7 +83,7 @@ enum gz_err motion_approve(struct motion_action_context *w)
         w, &(struct motion_transition){"approved", MOTION_APPROVED,
                                        .checked_record_seq = basis.newest_record_seq}));
     (void)(auto_file_approved_motion(w) ==
-           GZ_OK); /* on failure the motion stays approved and waits for its officer */
+           GZ_OK); /* if this fails, the officer files the motion later */
     return GZ_OK;
 }
 

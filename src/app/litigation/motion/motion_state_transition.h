@@ -17,7 +17,8 @@ struct motion_loan_snapshot {
     struct loan_history       *history;
     uint64_t newest_record_seq; /* the loan's newest record number, read before the other fields */
 };
-void        motion_loan_snapshot_fini(struct motion_loan_snapshot *b); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void        motion_loan_snapshot_fini(struct motion_loan_snapshot *b);
 enum gz_err motion_read_loan_snapshot(const struct motion_action_context *w,
                                       struct motion_loan_snapshot        *out);
 /* Reads the suit and its loan's history into *out, and checks that the drafted motion is still
@@ -42,9 +43,9 @@ struct motion_transition {
  * transaction. */
 enum gz_err motion_transition_prepare(struct motion_action_context   *w,
                                       const struct motion_transition *t);
-/* Gives up the motion's online filing, if any. Call this inside a transaction. If the filing may
- * still reach the court, it is only kept from being resent; *is_abandoned is then false and w->why
- * explains. GZ_CONFLICT: the court has already received the filing. */
+/* Cancels the motion's online filing, if any. Call this inside a transaction. A filing in transit
+ * can only be kept from being resent; *is_abandoned is then false and w->why explains. GZ_CONFLICT:
+ * the court has already received the filing. */
 enum gz_err motion_abandon_filing(const struct motion_action_context *w, bool *is_abandoned);
 /* Stores the motion and an audit entry. Call this inside the transaction. */
 enum gz_err motion_transition_store(struct motion_action_context   *w,

@@ -26,12 +26,12 @@ struct motion_robot_callbacks {
                                   const char *kind, struct buf *why);
     /* Creates the robot's task of filing the motion. The callback runs inside the transaction that
      * stores the filing, and *task receives the task's ID. */
-    enum gz_err (*create_task)(void *ctx, struct db *db, const struct website_filing_order *order,
-                               int64_t *task);
+    enum gz_err (*create_task)(void *ctx, struct db *db,
+                               const struct robot_order_to_file_on_website *order, int64_t *task);
 };
 
-/* The context of one action on a motion, such as drafting or approving. It owns only `motion`,
- * which must be zeroed for a first draft, and must be read again after each action. */
+/* The context of one action on a motion, such as drafting or approving. The struct owns `motion`
+ * and borrows the rest. Zero `motion` for a first draft, and reload it after each action. */
 struct motion_action_context {
     const struct litigation_context     *l;
     const struct account                *by;
@@ -40,7 +40,8 @@ struct motion_action_context {
     struct buf                          *why;
     struct motion                        motion;
 };
-void motion_action_context_fini(struct motion_action_context *w); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void motion_action_context_fini(struct motion_action_context *w);
 
 /* --- drafting a motion (motion_draft.c) ------------------------------------------------------- */
 
@@ -63,16 +64,15 @@ bool        motion_is_drafted_by(const struct motion *m, const struct account *w
 
 /* --- putting the bank's seal on a motion (motion_official_seals.c) ---------------------------- */
 
-/* motion_read_seal_checklist loads the state of the bank's seals on a motion's documents, which are
- * stored and checked like a suit's. motion_render_documents_for_sealing also renders the PDFs. */
+/* motion_read_seal_checklist lists a motion's documents, and whether each needs or has the bank's
+ * seal. motion_render_documents_for_sealing does the same and also renders the PDFs. */
 enum gz_err motion_read_seal_checklist(const struct motion_action_context *w,
                                        struct suit_seal_checklist         *out);
 enum gz_err motion_render_documents_for_sealing(const struct motion_action_context *w,
                                                 struct suit_seal_checklist         *out);
-/* stamp_motion_via_signing_service puts the bank's seal on a motion's documents through the signing
- * service. For documents stamped by hand, motion_upload_stamped_scans takes scans that are read in
- * the background, and motion_confirm_hand_stamped_scans takes a person's confirmation of the
- * scanned sheets. */
+/* Three ways to get the bank's seal on a motion's documents. The first function calls the signing
+ * service. The second queues scans of hand-stamped pages for automatic checking. The third accepts
+ * such scans because a person confirms the seal. */
 enum gz_err stamp_motion_via_signing_service(const struct motion_action_context *w,
                                              struct documents_to_seal_selection  documents);
 enum gz_err motion_upload_stamped_scans(const struct motion_action_context *w,
@@ -91,7 +91,7 @@ enum gz_err motion_choose_filing_channel(const struct motion_action_context *w,
 /* Queues the motion's filing. The caller wakes the job that sends filings. */
 enum gz_err motion_queue_filing(struct motion_action_context *w);
 /* Stores that staff filed the motion in person at the court on `day`. `receipt_scan`, the court's
- * receipt, becomes an evidence record, which the caller then has published to the log. */
+ * receipt, becomes an evidence record, which the caller then has put on the chain. */
 enum gz_err motion_mark_filed_in_person(struct motion_action_context    *w,
                                         const struct permission_request *permit, struct bytes day,
                                         struct bytes receipt_scan);

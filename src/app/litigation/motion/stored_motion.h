@@ -9,15 +9,16 @@
 struct motion {
     struct motion_row   row;
     enum motion_kind    kind;
-    /* The stored state, brought up to date with the progress of the motion's filing and the court's
-     * answer */
+    /* The motion's current state: the stored one, updated if its filing has since been sent or
+     * answered. */
     enum motion_state   state;
     /* The draft that a reviewer approves: {"text", "answers", "seen_seq", "borrower", "papers":
      * [{"name", "needs_seal", "sm3"}]}. "answers" holds the form answers that differ from the
      * defaults. "seen_seq" is the sequence number of the loan's newest record when the draft was
      * made. */
     json_t             *drafted;
-    /* The motion's composed text (motion_compose), borrowed from the field `drafted`. */
+    /* All that the motion's documents and filing say, as JSON. It points into the field
+     * `drafted`. */
     const json_t       *text;
     /* The actions taken, oldest first: [{"act", "at_ms", "by": the person, "version", "says"?,
      * "on"?}]. */
@@ -28,7 +29,7 @@ struct motion {
     /* The day on which the court received the motion, or year 0. */
     struct date         submitted_on;
 };
-void motion_fini(struct motion *m); /* Use with DEFER. */
+void motion_fini(struct motion *m); /* Frees its contents. Use with DEFER. */
 
 /* Reads and decrypts one motion of the suit. GZ_MISSING: the suit has no motion with this
  * reference; GZ_ERASED: the loan's data was destroyed. */

@@ -18,8 +18,8 @@
 #include "host/json_ref.h"
 #include "litigation/lenient_text_compare.h"
 
-/* A letter stores a number that identifies the state of the loan's repayment plan when it was
- * written. This special value means that the debtor was paying instalments under a court settlement
+/* Each letter stores the state of the loan's repayment plan as a number, to detect later changes.
+ * This special value means that the debtor was paying instalments under a court settlement
  * (调解书). */
 enum { LETTER_UNDER_MEDIATION = -1 };
 
@@ -288,7 +288,7 @@ static struct money amount_paid_under_judgment(const struct loan_history *h)
     int64_t paid = 0;
     if (part == NULL) return money_of_fen(0);
     POOL_EACH(one, part->recoveries)
-        if (loan_debt_deducts_payment(part, *one, h->day)) paid += one->amount;
+        if (loan_debt_is_reduced_by_payment(part, *one, h->day)) paid += one->amount;
     return money_of_fen(paid);
 }
 
@@ -369,8 +369,8 @@ static struct bytes first_nonempty_text(struct bytes one, struct bytes other)
 
 /* Returns one term of the loan contract, chosen as for a suit: the value that staff have entered,
  * else the `recorded` value, else the value in the settings for the contract template. */
-static struct bytes entered_recorded_or_default_contract_term(
-    const struct loan_data_for_letters *loan, const char *path, struct bytes recorded)
+static struct bytes resolve_contract_term_for_letter(const struct loan_data_for_letters *loan,
+                                                     const char *path, struct bytes recorded)
 {
     const struct bytes entered =
         text_at_path(json_object_get(loan->parties_and_collateral, "contract"), path);
@@ -400,9 +400,8 @@ static struct debtor_letter_values letter_values_without_amounts(
         .phone = text_at_path(branch, "plaintiff/service/phone"),
         .borrower = contract_record_field(loan, "borrower.name"),
         .contract_no = loan_field_value(f, contract, "contract_no"),
-        .contract_title =
-            entered_recorded_or_default_contract_term(loan, "title", (struct bytes){0}),
-        .clause = entered_recorded_or_default_contract_term(
+        .contract_title = resolve_contract_term_for_letter(loan, "title", (struct bytes){0}),
+        .clause = resolve_contract_term_for_letter(
             loan, "clauses/acceleration", loan_field_value(f, contract, "clause.acceleration")),
         .amount = money_or_zero(loan_field_value(f, contract, "amount"))};
     (void)loan_parse_beijing_date(loan_field_value(f, contract, "occurred_at"), &facts.signed_on);
@@ -417,7 +416,7 @@ static void set_repayment_account(const struct loan_data_for_letters *loan, cons
                                   struct debtor_letter_values *out)
 {
     enum { TAIL = 4 };
-    const struct branch_account bank =
+    const struct branch_repayment_account bank =
         suit_settings_repayment_account(loan->settings, &loan->facts);
     const struct bytes own = contract_record_field(loan, "repay.account");
     if (own.n >= TAIL && is_borrower_named_in_contract(loan, party) &&

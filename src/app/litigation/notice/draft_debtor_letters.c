@@ -158,8 +158,7 @@ static enum gz_err add_skipped_loan_to_response(const struct loan_with_letters *
     const struct loan_facts *f = &x->loan.facts;
     const struct bytes       name =
         loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "borrower.name");
-    /* The audit log shows the skipped loan as a refused request, but only if the loan itself could
-     * be read. */
+    /* Mark the skipped loan as refused in the audit log, unless the loan could not even be read. */
     if (x->letters != NULL) audit_note_mark_last_object_refused(err_name(GZ_CONFLICT));
     const bool needs_reason = x->letters != NULL && letter_needs_justification_from_staff(&x->loan);
     json_t    *row = JSON_OBJECT_OF(PUT("loan", handle), PUT("borrower", name), PUT("why", why),

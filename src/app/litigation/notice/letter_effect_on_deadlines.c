@@ -25,8 +25,9 @@ static bool letter_kind_that_affects_deadline(const struct deadline   *deadline,
 
 /* Whether the deadline `deadline` ends the guarantee period of a guarantor whose guarantee is of
  * the type `mode` (general or joint). */
-static bool has_guarantee_mode(const struct loan_history *history, const struct deadline *deadline,
-                               enum loan_event_multiple_choice_value mode)
+static bool is_deadline_for_guarantee_of_type(const struct loan_history            *history,
+                                              const struct deadline                *deadline,
+                                              enum loan_event_multiple_choice_value mode)
 {
     return deadline->code == LAST_DAY_GUARANTEE &&
            loan_history_party_by_key(history, deadline->party)->mode == mode;
@@ -38,7 +39,7 @@ bool find_letter_kind_to_meet_deadline(const struct loan_history *history,
 {
     return letter_kind_that_affects_deadline(deadline, out) &&
            days_until(deadline->from, today) <= 0 && days_until(deadline->last, today) >= 0 &&
-           !has_guarantee_mode(history, deadline, GUARANTEE_MODE_GENERAL);
+           !is_deadline_for_guarantee_of_type(history, deadline, GUARANTEE_MODE_GENERAL);
 }
 
 bool letter_affects_deadline(const json_t *letter, const struct deadline *deadline)
@@ -107,7 +108,7 @@ static enum gz_err describe_effect_on_guarantee_period(const struct loan_history
                                                        const struct deadline     *now,
                                                        struct date today, struct buf *out)
 {
-    if (has_guarantee_mode(history, now, GUARANTEE_MODE_GENERAL))
+    if (is_deadline_for_guarantee_of_type(history, now, GUARANTEE_MODE_GENERAL))
         return append_date_between_texts("收件人为一般保证人，本通知不能维持其保证责任：须在",
                                          now->last, "前起诉借款人。", out);
     if (days_until(now->from, today) > 0)
@@ -118,7 +119,7 @@ static enum gz_err describe_effect_on_guarantee_period(const struct loan_history
         return append_date_between_texts("保证期间可能已于", now->last,
                                          "届满：届满后送达的通知，即使保证人签收也不恢复保证责任。",
                                          out);
-    if (has_guarantee_mode(history, now, GUARANTEE_MODE_JOINT))
+    if (is_deadline_for_guarantee_of_type(history, now, GUARANTEE_MODE_JOINT))
         return append_date_between_texts("", now->last, "前送达，即属在保证期间内主张保证责任。",
                                          out);
     return append_date_between_texts(

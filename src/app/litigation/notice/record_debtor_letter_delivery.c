@@ -84,7 +84,7 @@ struct letter_audit_log_context {
     const json_t                              *letter, *fields;
 };
 
-static enum gz_err audit_letter_sent_or_reported(void *ctx, const char *record_id)
+static enum gz_err audit_letter_dispatch_or_outcome(void *ctx, const char *record_id)
 {
     const struct letter_audit_log_context *x = ctx;
     const bool is_sending = strcmp(json_member_str(x->fields, "delivery"), "待回执") == 0;
@@ -104,10 +104,10 @@ static enum gz_err store_letter_evidence_record(const struct debtor_letter_actio
            .kind = NOTICE_RECORD_KIND,
            .fields = r->fields,
            .files = {buf_bytes(&r->pdf), receipt},
-           .on_record = audit_letter_sent_or_reported,
+           .on_record = audit_letter_dispatch_or_outcome,
            .ctx = &(struct letter_audit_log_context){d, o->letter, r->fields}};
     char id[ENTRY_ID_SIZE + 1];
-    return enter_loan_record(&x, &a, id, why);
+    return enter_loan_record_by_hand(&x, &a, id, why);
 }
 
 static enum gz_err check_letter_event_date(const struct debtor_letter_action_context *d,

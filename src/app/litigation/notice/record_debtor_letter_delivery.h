@@ -1,8 +1,7 @@
-/* An officer reports that a letter to a debtor was sent, and later whether it was delivered. Each
- * report becomes a loan.notice evidence record with the letter's number: the first holds the letter
- * with the status "pending" (待回执), the second the outcome. Debt calculations and complaints
- * count only deliveries, so no letter counts twice. The caller has each record published to the
- * log.
+/* Records that a letter to a debtor was sent, and later whether it was delivered. Each step adds a
+ * loan.notice evidence record with the letter's number, which the caller has put on the chain. The
+ * first has the status "pending" (待回执). Debt calculations and complaints count only deliveries,
+ * so no letter counts twice.
  *
  * On refusal, *why has a message. GZ_CONFLICT: the report is a repeat, or comes too early. For
  * other errors see stored_debtor_letters.h and enter_record_by_hand.h. */
@@ -27,9 +26,9 @@ enum gz_err debtor_letter_record_dispatch(const struct debtor_letter_action_cont
 struct letter_delivery_outcome {
     enum letter_delivery_status state; /* arrived, refused or returned */
     struct date                 on;
-    /* The delivery receipt as PDF, JPEG or PNG. It is required unless a delivery gateway has
-     * reported the delivery. The record's first file is the letter followed by the receipt, because
-     * courts get only the first file. The second file is the receipt alone. */
+    /* The delivery receipt as PDF, JPEG or PNG. It is required unless a delivery service has
+     * reported the delivery electronically. It is stored twice: alone, and appended to the letter,
+     * because courts get only a record's first file. */
     struct bytes                receipt;
 };
 enum gz_err debtor_letter_record_outcome(const struct debtor_letter_action_context *d,

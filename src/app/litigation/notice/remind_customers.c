@@ -20,20 +20,20 @@
 
 enum { REMIND_DAYS = 3, SERVICE_NOTIFY_DAYS = 15, SETTLEMENT_NOTIFY_DAYS = 7 };
 
-struct search_for_one_due_reminder {
+struct check_if_queued_reminder_still_due {
     const struct customer_message *wanted;
     bool                           is_found;
 };
 
 struct person_to_remind {
-    const struct litigation_context    *l;
-    /* If set, no reminders are queued. Each due reminder is only compared with the already queued
-     * message search->wanted, to find out whether that message is still due. */
-    struct search_for_one_due_reminder *search;
-    const struct loan_facts            *facts;
-    struct person_role_in_loan          person;
-    struct time                         now;
-    struct date                         today;
+    const struct litigation_context           *l;
+    /* If not NULL, this is a dry run that queues no reminders. It only checks whether
+     * search->wanted, a message queued earlier, is still among the reminders that are due. */
+    struct check_if_queued_reminder_still_due *search;
+    const struct loan_facts                   *facts;
+    struct person_role_in_loan                 person;
+    struct time                                now;
+    struct date                                today;
 
     /* The loan's history, or NULL if calculating it failed with history_error. */
     const struct loan_history *history;
@@ -126,9 +126,9 @@ static enum gz_err notify_offer_refused_or_lapsed(const struct person_to_remind 
                                               p->facts->matter, until, m->offer_number});
 }
 
-/* Notifies the borrower that his repayment plan has been fulfilled or breached, once for each such
- * change. The queued message is not sent if the change is undone. Nothing is queued until the
- * stored settlement `s` shows `current_state`. */
+/* Notifies the borrower once whenever the repayment plan becomes fulfilled or breached. It waits
+ * until the stored settlement `s` agrees with `current_state`. If the state changes back before the
+ * message is sent, the message is dropped. */
 static enum gz_err notify_plan_fulfilled_or_breached(const struct person_to_remind     *p,
                                                      const struct repayment_settlement *s,
                                                      enum instalment_plan_state current_state)
@@ -155,7 +155,7 @@ static bool is_defunct_or_bankrupt(const struct person_to_remind *p)
             !spaced_list_contains_word(BYTES_LIT("死亡 注销 破产受理"),
                                        loan_field_value(f, r, "status")))
             continue;
-        const enum record_person_match naming = record_is_about_which_person(f, r, &p->person);
+        const enum record_person_match naming = record_match_against_person(f, r, &p->person);
         if (naming == RECORD_NAMES_NOBODY
                 ? party_role_and_type_of(f, p->person.party).is_main_borrower
                 : naming != RECORD_NAMES_ANOTHER)
@@ -171,8 +171,7 @@ static enum gz_err remind_of_plan_or_judgment_payment(const struct person_to_rem
 {
     DEFER(payment_instructions_fini) struct payment_instructions pay = {0};
     TRY(payment_instructions_calculate(
-        &(struct borrower_or_guarantor_loan_view){p->l->settings, p->facts, &p->person, p->history,
-                                                  suit},
+        &(struct loan_as_seen_by_debtor){p->l->settings, p->facts, &p->person, p->history, suit},
         &pay));
     const struct payment_due line = pay.due;
     if (line.kind == PAY_SCHEDULED)
@@ -235,8 +234,8 @@ static enum gz_err queue_reminders_for_person(const struct person_to_remind *p)
 /* Queues the reminders for every person of the loan. A payment counts as soon as it is recorded,
  * before the courts have cosigned its record. */
 static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, int64_t loan_id,
-                                            struct time                         now,
-                                            struct search_for_one_due_reminder *search)
+                                            struct time                                now,
+                                            struct check_if_queued_reminder_still_due *search)
 {
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
@@ -274,11 +273,12 @@ static enum gz_err find_loan_of_reminder_url(struct db *db, const char *url, int
     return e == GZ_OK ? joined_matter_loan(db, s.matter_id, out) : e;
 }
 
-enum gz_err customer_message_is_due(const struct litigation_context *l,
-                                    const struct customer_message *m, struct time now, bool *out)
+enum gz_err is_queued_customer_message_still_needed(const struct litigation_context *l,
+                                                    const struct customer_message   *m,
+                                                    struct time now, bool *out)
 {
-    struct search_for_one_due_reminder search = {m, false};
-    int64_t                            loan_id = 0;
+    struct check_if_queued_reminder_still_due search = {m, false};
+    int64_t                                   loan_id = 0;
     *out = m->kind > MESSAGE_SETTLEMENT_OFFER && m->kind != MESSAGE_SETTLEMENT_CHANGED;
     if (*out) return GZ_OK;
     enum gz_err e = find_loan_of_reminder_url(l->db, m->link, &loan_id);

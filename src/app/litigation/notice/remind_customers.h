@@ -11,5 +11,6 @@ enum gz_err remind_customers(const struct litigation_context *l, int64_t loan_id
 /* Sets *out to whether the reason for a queued message still applies. That is always true of
  * messages that remind_customers did not make. After a temporary error, such as GZ_BUSY, the caller
  * asks again later. */
-enum gz_err customer_message_is_due(const struct litigation_context *l,
-                                    const struct customer_message *m, struct time now, bool *out);
+enum gz_err is_queued_customer_message_still_needed(const struct litigation_context *l,
+                                                    const struct customer_message   *m,
+                                                    struct time now, bool *out);

@@ -23,9 +23,9 @@ static struct report_group_key_and_name report_group_for_suit_stage(enum suit_st
     return (struct report_group_key_and_name){w.code, w.label};
 }
 
-/* Returns a bit mask of the date ranges (enum recovery_report_column_date_range) that include the
- * day `on`. An event on that day counts in the report's columns that cover one of these ranges. */
-static unsigned mask_of_report_ranges_containing_day(struct date on, struct report_period period)
+/* Each column of the report covers one date range: the reporting period, all time up to its end, or
+ * today. Returns a bit mask of the ranges that include the day `on`. */
+static unsigned column_date_ranges_containing_day(struct date on, struct report_period period)
 {
     if (on.year == 0) return 1u << SPAN_TODAY;
     if (days_since_1970_or_zero(on) > days_since_1970_or_zero(period.to)) return 0;
@@ -94,7 +94,7 @@ static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_eve
 {
     struct report_accumulator *x = ctx;
     const struct suit_figures *suit = &e->suit->figures;
-    const unsigned             spans = mask_of_report_ranges_containing_day(e->on, x->period);
+    const unsigned             spans = column_date_ranges_containing_day(e->on, x->period);
     const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
     accumulate_recovery_figures(&f, spans, &x->out->total);
     if (e->kind == RECOVERY_OF_OPEN_SUIT)
@@ -164,7 +164,7 @@ enum gz_err recovery_report_build(struct recovery_report_input from, struct repo
 
 /* --- listing the payments and other events behind one cell of the report ---------------------- */
 
-struct report_cell_drilldown_context {
+struct events_behind_report_cell_collector {
     struct recovery_report_cell cell;
     struct memory_pool         *pool;
     struct recovery_event_list *out;
@@ -187,11 +187,11 @@ static bool is_event_in_report_line(const struct debt_recovery_event *e,
 
 static enum gz_err collect_event_if_in_report_cell(void *ctx, const struct debt_recovery_event *e)
 {
-    const struct report_cell_drilldown_context *x = ctx;
+    const struct events_behind_report_cell_collector *x = ctx;
     const unsigned span = 1u << recovery_figure_definitions[x->cell.figure].span;
     const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
     if (f.values[x->cell.figure] == 0 ||
-        (mask_of_report_ranges_containing_day(e->on, x->cell.period) & span) == 0 ||
+        (column_date_ranges_containing_day(e->on, x->cell.period) & span) == 0 ||
         !is_event_in_report_line(e, x->cell.grouping, x->cell.group_key))
         return GZ_OK;
     accumulate_recovery_figures(&f, span, &x->out->total);
@@ -216,7 +216,7 @@ enum gz_err recovery_list_events_in_cell(struct recovery_report_input from,
     *out = (struct recovery_event_list){0};
     TRY(visit_all_debt_recovery_events(
         from, collect_event_if_in_report_cell,
-        &(struct report_cell_drilldown_context){cell, &from.suits->pool, out}));
+        &(struct events_behind_report_cell_collector){cell, &from.suits->pool, out}));
     if (out->n > 0) qsort(out->all, out->n, sizeof *out->all, compare_events_for_listing);
     return GZ_OK;
 }

@@ -1,5 +1,5 @@
-/* Adds up the events of debt recovery (events_for_debt_recovery_report.h) for a period, and lists
- * the events that make up one sum. The results are allocated in the memory pool of the reported
+/* Builds the debt recovery report for a period by adding up payments and other events. It can also
+ * list the events behind any one sum. The results are allocated in the memory pool of the reported
  * suits. */
 #pragma once
 #include "app/litigation/report/events_for_debt_recovery_report.h"
@@ -42,7 +42,7 @@ struct recovery_report_cell {
     struct report_period             period;
     enum debt_recovery_report_column figure;
     enum recovery_report_grouping
-                grouping; /* how rows are grouped; RECOVERY_GROUPINGS_N: the grand total */
+                grouping; /* what rows are grouped by; RECOVERY_GROUPINGS_N selects the total */
     const char *group_key;
 };
 struct recovery_event_list {

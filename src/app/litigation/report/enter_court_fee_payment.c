@@ -55,8 +55,8 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
                               "suit", entry->suit, "on", json_of_date(entry->on), "reason",
                               FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request x = {
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {
         .context = *by, .deadlines = &loan, .input = event, .why = why};
     return enter_manual_loan_event(&x);
 }

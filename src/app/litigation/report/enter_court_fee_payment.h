@@ -10,8 +10,8 @@ struct court_fee_payment_or_refund {
     struct bytes loan;         /* the loan's public ID */
     int64_t displayed_due_fen; /* for a payment: the amount shown to the user as due; 0 if none */
 };
-/* Records that a court fee was paid or refunded; the caller then has the record published to the
- * log. On refusal, *why has a message. GZ_MISSING: the loan does not exist or is outside the user's
+/* Records that a court fee was paid or refunded; the caller then has the record put on the chain.
+ * On refusal, *why has a message. GZ_MISSING: the loan does not exist or is outside the user's
  * access scope. GZ_CONFLICT: nothing is outstanding, or the amount has changed. */
 enum gz_err record_court_fee_payment_or_refund(const struct litigation_context          *l,
                                                const struct manual_record_context       *by,

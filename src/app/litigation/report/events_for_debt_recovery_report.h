@@ -1,6 +1,6 @@
-/* The report on recovered debts counts each event of a suit on the event's own day: money received,
- * the filing, the decision, a payment of the court fee. A suit that is still open counts as an
- * event of today. */
+/* Turns suits into the dated events that the debt recovery report adds up: money received, the
+ * filing, the decision, and payments of the court fee. An open suit also gives an event for today,
+ * for the debt still outstanding. */
 #pragma once
 #include "app/litigation/report/suit_snapshot_for_reports.h"
 
@@ -48,7 +48,7 @@ struct debt_recovery_report_figures {
 enum debt_recovery_event_kind {
     RECOVERY_OF_RECEIPT,
     RECOVERY_OF_FILING,
-    RECOVERY_OF_NEW_SUIT, /* a later suit takes over what is left of the debt */
+    RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
     RECOVERY_OF_DECISION,
     RECOVERY_OF_FEE,
     RECOVERY_OF_OPEN_SUIT

@@ -9,7 +9,7 @@ void suit_report_snapshot_fini(struct suit_report_snapshot *s)
     pool_fini(&s->pool);
 }
 
-struct report_snapshot_copy_context {
+struct suit_snapshot_query_and_result {
     const struct suit_report_query *from;
     struct suit_report_snapshot    *to;
 };
@@ -57,8 +57,8 @@ static void copy_receipts_and_fee_payments(const struct suit_in_history *from,
 static enum gz_err copy_suit_into_report(void                                          *ctx,
                                          const struct suit_report_figures_with_history *m)
 {
-    const struct report_snapshot_copy_context *x = ctx;
-    struct suit_report_snapshot               *to = x->to;
+    const struct suit_snapshot_query_and_result *x = ctx;
+    struct suit_report_snapshot                 *to = x->to;
     if (!x->from->is_wanted(x->from->ctx, m->figures)) return GZ_OK;
     struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
@@ -94,8 +94,7 @@ static int compare_suits_by_reference(const void *a, const void *b)
     return compare_reference_with_suit((*(struct suit_report_entry *const *)a)->reference, b);
 }
 
-static enum gz_err add_officer_court_and_claim_from_cache(void                     *ctx,
-                                                          const struct cached_suit *cached)
+static enum gz_err fill_report_entry_from_cached_suit(void *ctx, const struct cached_suit *cached)
 {
     struct suit_report_snapshot *to = ctx;
     struct suit_report_entry   **found = bsearch(cached->reference, (void *)to->all, to->n,
@@ -119,9 +118,10 @@ enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
                                       struct suit_report_snapshot    *out)
 {
     TRY(deadline_cache_each_suit(from->deadlines, from->who, from->today, copy_suit_into_report,
-                                 &(struct report_snapshot_copy_context){from, out}));
+                                 &(struct suit_snapshot_query_and_result){from, out}));
     if (out->n == 0) return GZ_OK;
     qsort((void *)out->all, out->n, sizeof(void *), compare_suits_by_reference);
-    return suit_list_cache_each(from->suit_cache, from->who, &(struct list_cache_cursor){0},
-                                add_officer_court_and_claim_from_cache, out);
+    return suit_list_cache_for_each_suit(from->suit_cache, from->who,
+                                         &(struct list_cache_cursor){0},
+                                         fill_report_entry_from_cached_suit, out);
 }

@@ -14,7 +14,7 @@
 
 /* --- listing the sub-branches and contract templates that can have settings ------------------- */
 
-static const struct branch_or_template_list_schema {
+static const struct json_keys_of_branch_or_template_list {
     const char *json_key, *id_fields[2];
 } place_lists[] = {{"branches", {"lender", "sub_branch"}},
                    {"texts", {"template_id", "template_version"}}};
@@ -30,9 +30,9 @@ static json_t *branch_or_template_title(const char *list_key, const json_t *name
     return json_sprintf("%s%s%s", text, version[0] == 0 ? "" : " ", version);
 }
 
-static bool branch_or_template_has_names(const json_t                                *entry,
-                                         const struct branch_or_template_list_schema *list,
-                                         const struct bytes wanted_names[2])
+static bool is_branch_or_template_identified_by(
+    const json_t *entry, const struct json_keys_of_branch_or_template_list *list,
+    const struct bytes wanted_names[2])
 {
     for (size_t i = 0; i < 2; i++) {
         const struct bytes own =
@@ -46,13 +46,13 @@ static bool branch_or_template_has_names(const json_t                           
 /* Finds a sub-branch or contract template in the array `entries` by its two identifying names, and
  * appends it if it is new. Returns NULL if out of memory. */
 static json_t *find_or_add_branch_or_contract_template(
-    json_t *entries, const struct branch_or_template_list_schema *list,
+    json_t *entries, const struct json_keys_of_branch_or_template_list *list,
     const struct bytes wanted_names[2])
 {
     json_t *place;
     size_t  i;
     json_array_foreach(entries, i, place) {
-        if (branch_or_template_has_names(place, list, wanted_names)) return place;
+        if (is_branch_or_template_identified_by(place, list, wanted_names)) return place;
     }
     json_t *names = json_pack("{s:o, s:o}", list->id_fields[0], json_of_bytes(wanted_names[0]),
                               list->id_fields[1], json_of_bytes(wanted_names[1]));
@@ -62,8 +62,8 @@ static json_t *find_or_add_branch_or_contract_template(
 }
 
 /* Adds `loans` to the loan counts of the sub-branch and the contract template that `label` names.
- * The caller passes 0 for the loan that the user is viewing. That loan's sub-branch and template
- * are then flagged with the JSON field "is_asked". */
+ * If `loans` is 0, they are instead flagged ("is_asked") as those of the loan that the user is
+ * viewing. */
 static enum gz_err count_loans_per_branch_and_template(void *entries,
                                                        const struct loan_lender_and_template *label,
                                                        uint64_t                               loans)
@@ -84,7 +84,8 @@ static enum gz_err count_loans_per_branch_and_template(void *entries,
 /* Adds to `entries` the sub-branches or contract templates that the settings name but no loan does.
  * Such a name may be misspelt, which staff should see. */
 static enum gz_err add_branches_and_templates_in_settings(
-    const json_t *settings, const struct branch_or_template_list_schema *list, json_t *entries)
+    const json_t *settings, const struct json_keys_of_branch_or_template_list *list,
+    json_t *entries)
 {
     JSON_EACH(row, json_object_get(settings, list->json_key)) {
         const struct bytes wanted[] = {json_member_bytes(row, list->id_fields[0]),
@@ -226,10 +227,10 @@ static json_t *encode_settings_change(const struct litigation_context      *l,
                      time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
 }
 
-static bool names_identify_branch_or_template(const struct settings_form_definition *form,
-                                              const json_t                          *names)
+static bool is_valid_branch_or_template_identifier(const struct settings_form_definition *form,
+                                                   const json_t                          *names)
 {
-    const struct branch_or_template_list_schema *of =
+    const struct json_keys_of_branch_or_template_list *of =
         &place_lists[strcmp(form->list_key, place_lists[0].json_key) != 0];
     return json_object_size(names) == 2 &&
            json_is_string(json_object_get(names, of->id_fields[0])) &&
@@ -240,7 +241,7 @@ static enum gz_err check_change_request(const struct litigation_context      *l,
                                         const struct settings_change_request *c, struct buf *why)
 {
     const struct kind_field reason = {.type = FIELD_TEXT, .max = SETTING_REASON_MAX};
-    if (!names_identify_branch_or_template(c->form, c->scope_names))
+    if (!is_valid_branch_or_template_identifier(c->form, c->scope_names))
         return refuse(why, GZ_MALFORMED, "未指定支行或合同文本：请刷新页面后重试");
     if (form_trim_whitespace(c->reason).n == 0 ||
         field_check_text(&reason, c->reason) == CELL_LENGTH || field_has_hidden(c->reason))

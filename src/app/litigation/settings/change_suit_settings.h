@@ -1,5 +1,5 @@
-/* Changes the settings of a sub-branch or of a contract template with a form of
- * suit_settings_form.h. A change takes effect at once. */
+/* Lets staff change the suit settings of a sub-branch or of a contract template through a web form.
+ * A change takes effect at once. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/settings/suit_settings_form.h"
@@ -8,15 +8,15 @@
 
 enum { SETTING_REASON_MAX = 200 /* in characters */ };
 
-/* Lists the sub-branches and contract templates that can have settings: those named by loans or by
- * the settings. Each is {"list", "for" (its identifying names), "title", "loans" (a count)}. If the
- * loan `extra_loan` is not NULL, its sub-branch and template are included and marked "is_asked". */
+/* Lists the sub-branches and contract templates that loans or the settings name. Each is {"list",
+ * "for" (its identifying names), "title", "loans" (a count)}. `extra_loan`, if not NULL, is the
+ * loan being viewed; its sub-branch and template get the flag "is_asked". */
 enum gz_err settings_list_branches_and_templates(const struct litigation_context *l,
                                                  const struct loan_facts *extra_loan, json_t **out);
-/* Whether the user may change the settings of the sub-branch or contract template `names`, or, if
- * it is NULL, of any one in `branches_and_templates`. Users of a lender's head office may change
- * that lender's sub-branches and all templates. If no lender is known yet, the user's own unit
- * counts as the head office. */
+/* Whether the user may change the settings of the sub-branch or contract template `names`. If
+ * `names` is NULL, any one in `branches_and_templates` suffices. A lender's head office may change
+ * its own sub-branches and all templates. While no lender is known, the user's unit counts as the
+ * head office. */
 bool        settings_user_may_change(const struct permission_request *p,
                                      const json_t *branches_and_templates, const json_t *names);
 

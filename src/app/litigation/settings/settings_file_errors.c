@@ -14,12 +14,12 @@
 
 enum { PLACE_SIZE = 256, OWN_MAX = 4, NAME_SHOWN_MAX = 40 };
 
-/* The fields allowed in one JSON object of the settings file. Some exist only in the settings, and
- * the rest are those of an object in a suit's JSON, whose schema is `group`. */
+/* Lists the fields that one JSON object of the settings file may have. These are the fields in
+ * `settings_only`, plus those of the matching object in a suit's JSON, which `group` describes. */
 struct allowed_settings_fields {
     const char                      *settings_only[OWN_MAX];
     const struct suit_object_schema *group;
-    const char *allowed_suit_fields; /* the names of the suit fields allowed; NULL allows all */
+    const char *allowed_suit_fields; /* which of the suit object's fields are allowed; NULL: all */
 };
 static const struct allowed_settings_fields of_file = {
     .settings_only = {"branches", "texts", "matters", "lpr"}};
@@ -154,7 +154,7 @@ enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t
 }
 
 enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
-                                                  enum signing_place_blank_or_absent which,
+                                                  enum kind_of_missing_signing_place which,
                                                   struct buf                        *out)
 {
     DEFER(buf_fini) struct buf lines = {0};

@@ -15,10 +15,10 @@ enum gz_err settings_report_unknown_fields(const char *path, const json_t *setti
  * value there. */
 enum gz_err settings_report_missing_or_bad_values(const char *path, const json_t *settings,
                                                   struct time now, struct buf *out);
-/* Selects which contract templates are reported for having no place of signing: those whose field
- * is blank, or those that omit the field. Omitting it may be intended, because the record of an
- * online contract gives the place. A blank field was forgotten. */
-enum signing_place_blank_or_absent { PLACE_BLANK, PLACE_ABSENT };
+/* The two ways in which a contract template's settings can lack the place of signing: the field is
+ * blank, or it is absent. A blank field is a mistake. An absent one may be intended, because an
+ * online contract's record gives the place. */
+enum kind_of_missing_signing_place { PLACE_BLANK, PLACE_ABSENT };
 enum gz_err settings_report_missing_signing_place(const char *path, const json_t *settings,
-                                                  enum signing_place_blank_or_absent which,
+                                                  enum kind_of_missing_signing_place which,
                                                   struct buf                        *out);

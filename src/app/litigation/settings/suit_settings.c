@@ -171,8 +171,8 @@ json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_f
     return json_object_get(suit_settings_for_branch(settings, f), "terms");
 }
 
-struct branch_account suit_settings_repayment_account(const json_t            *settings,
-                                                      const struct loan_facts *f)
+struct branch_repayment_account suit_settings_repayment_account(const json_t            *settings,
+                                                                const struct loan_facts *f)
 {
     static const char *const paths[] = {"account/name", "account/number", "account/bank",
                                         "plaintiff/service/phone"};
@@ -182,8 +182,8 @@ struct branch_account suit_settings_repayment_account(const json_t            *s
         const char *text = json_string_value(json_path_get(row, paths[i]));
         values[i] = bytes_str(text == NULL ? "" : text);
     }
-    return (struct branch_account){values[0], values[0].n > 0 ? values[1] : values[0], values[2],
-                                   values[3]};
+    return (struct branch_repayment_account){values[0], values[0].n > 0 ? values[1] : values[0],
+                                             values[2], values[3]};
 }
 
 static json_t *all_branch_interest_rules(const json_t *settings)
@@ -198,10 +198,10 @@ static json_t *all_branch_interest_rules(const json_t *settings)
     return list;
 }
 
-/* Lists the interest rules (JSON field "terms") of each sub-branch. A row without rules matters
- * only if a row with rules follows it, because a loan uses the first matching row. Other rows
- * without rules are left out. */
-json_t *suit_settings_rows_deciding_interest_rules(const json_t *settings)
+/* A loan uses the first settings entry that matches its sub-branch. So an entry without interest
+ * rules ("terms") matters only if it can hide a later entry that has some. All other such entries
+ * are left out. */
+json_t *suit_settings_list_branch_interest_rules(const json_t *settings)
 {
     const json_t *rows = json_object_get(settings, "branches");
     json_t       *list = json_array();
@@ -215,21 +215,21 @@ json_t *suit_settings_rows_deciding_interest_rules(const json_t *settings)
     return list;
 }
 
-enum gz_err claim_snapshot_add_interest_rules(const json_t *settings, json_t *claim_snapshot)
+enum gz_err save_interest_rules_with_draft_claim(const json_t *settings, json_t *claim_snapshot)
 {
     json_t *notes = json_pack("{s:o, s:I}", "terms", all_branch_interest_rules(settings),
                               "settings", (json_int_t)settings_version_number(settings));
     return json_object_update_new(claim_snapshot, notes) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-size_t claim_snapshot_pop_settings_version(json_t *claim_snapshot)
+size_t take_settings_version_from_saved_claim(json_t *claim_snapshot)
 {
     const json_int_t number = json_member_int(claim_snapshot, "settings");
     (void)json_object_del(claim_snapshot, "settings");
     return (size_t)number;
 }
 
-bool claim_snapshot_pop_and_match_interest_rules(const json_t *settings, json_t *claim_snapshot)
+bool take_saved_interest_rules_and_compare(const json_t *settings, json_t *claim_snapshot)
 {
     DEFER(json_unref) json_t *now = all_branch_interest_rules(settings);
     const bool                is_same = json_equal(json_object_get(claim_snapshot, "terms"), now);

@@ -24,26 +24,26 @@ json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts
 json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f);
 /* Returns the repayment account and the telephone number of the loan's sub-branch. If the account
  * has no name, its number is empty too. */
-struct branch_account {
+struct branch_repayment_account {
     struct bytes name, number, bank, phone;
 } suit_settings_repayment_account(const json_t *settings, const struct loan_facts *f);
-/* Returns a new array of [lender, sub-branch, interest rules] for the settings rows that decide
- * which interest rules a loan gets. */
-json_t     *suit_settings_rows_deciding_interest_rules(const json_t *settings);
-/* claim_snapshot_add_interest_rules adds all sub-branches' interest rules and the settings'
- * version to `claim_snapshot`, the calculation stored with a draft suit.
- * claim_snapshot_pop_and_match_interest_rules removes the rules again and returns true if they
- * equal the current ones. */
-enum gz_err claim_snapshot_add_interest_rules(const json_t *settings, json_t *claim_snapshot);
-bool    claim_snapshot_pop_and_match_interest_rules(const json_t *settings, json_t *claim_snapshot);
-/* Removes the settings' version number from `claim_snapshot`, the calculation stored with a draft
- * suit, and returns that number. It is 0 for a draft made before any change of the settings. */
-size_t  claim_snapshot_pop_settings_version(json_t *claim_snapshot);
+/* Returns a new array of [lender, sub-branch, interest rules], one for each sub-branch entry in the
+ * settings that can affect a loan's interest rules. */
+json_t     *suit_settings_list_branch_interest_rules(const json_t *settings);
+/* `claim_snapshot` is the calculation stored with a draft suit. The first function saves the
+ * current interest rules and settings revision in it. The second removes those rules again, and
+ * returns true if they have not changed since. */
+enum gz_err save_interest_rules_with_draft_claim(const json_t *settings, json_t *claim_snapshot);
+bool        take_saved_interest_rules_and_compare(const json_t *settings, json_t *claim_snapshot);
+/* `claim_snapshot` is the calculation stored with a draft suit, and notes which revision of the
+ * settings was used. This function removes that number and returns it. 0 means that the settings
+ * had never been changed. */
+size_t      take_settings_version_from_saved_claim(json_t *claim_snapshot);
 /* Returns the title and clauses of the contract template that was signed, or NULL. */
-json_t *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f);
+json_t     *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f);
 /* Returns the settings that staff have entered for this one loan (an entry of the list "matters"),
  * or NULL. */
-json_t *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f);
+json_t     *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f);
 /* Logs a warning for each per-loan entry of the settings (the list "matters") whose contract number
  * matches no loan. Such an entry would otherwise be ignored silently. */
 enum gz_err suit_settings_warn_of_unknown_contract_nos(const json_t      *settings,

@@ -16,7 +16,7 @@ enum setting_type {
     SETTING_CHOICE,
     SETTING_TRUTH, /* a boolean shown as two choices, of which the first means true */
     SETTING_COURT,
-    SETTING_FORM, /* the version of the template for the statement of claim */
+    SETTING_FORM, /* chooses which version of the complaint template to use */
     SETTING_PHONE,
     SETTING_EMAIL,
     SETTING_ID_NUMBER,
@@ -67,8 +67,8 @@ json_t     *setting_masked_display_value(const struct settings_form_field_defini
 json_t     *setting_field_json(const struct settings_form_field_definition *f,
                                const char                                  *initial_value);
 
-/* Converts the values entered in the form, keyed by JSON path, into a patch for a settings row
- * (settings_shelf.h). GZ_MALFORMED: *why names every wrong field. */
+/* Converts the values entered in the form, keyed by JSON path, into a patch for the settings of one
+ * sub-branch or contract template. GZ_MALFORMED: *why names every wrong field. */
 enum gz_err setting_form_values_to_json_patch(const struct settings_form_definition *form,
                                               const json_t *values, struct time now, json_t **patch,
                                               struct buf *why);

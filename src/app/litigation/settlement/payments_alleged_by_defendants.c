@@ -13,8 +13,8 @@
 /* BOOKING_DAYS: the bank's books may date a payment this many days later than its payer does. */
 enum { BOOKING_DAYS = 3, PLACES_MAX = 64 };
 
-static int64_t find_matching_repayment_or_day_total(const struct loan_calc_result *calculation,
-                                                    int64_t day, int64_t exact_amount)
+static int64_t matching_repayment_or_sum_paid_on_day(const struct loan_calc_result *calculation,
+                                                     int64_t day, int64_t exact_amount)
 {
     const struct suit_repayment_filter loan = {.calculation = calculation};
     int64_t                            sum = 0;
@@ -34,7 +34,7 @@ static bool is_alleged_payment_in_bank_records(const struct loan_calc_result    
 {
     const int64_t day = date_to_days(claim.on), amount = money_fen(claim.amount);
     for (int64_t booked = day; booked <= day + BOOKING_DAYS; booked++)
-        if (find_matching_repayment_or_day_total(calculation, booked, amount) == amount)
+        if (matching_repayment_or_sum_paid_on_day(calculation, booked, amount) == amount)
             return true;
     return false;
 }

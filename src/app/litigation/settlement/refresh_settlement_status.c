@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/settlement/documents_sent_on_wrong_plan_status.h"
+#include "app/litigation/settlement/documents_sent_on_misjudged_plan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -13,7 +13,7 @@
 
 pthread_mutex_t settlement_lock = PTHREAD_MUTEX_INITIALIZER;
 
-void refreshed_settlement_fini(struct refreshed_settlement *c)
+void settlement_being_updated_fini(struct settlement_being_updated *c)
 {
     repayment_settlement_fini(&c->settlement);
 }
@@ -25,8 +25,8 @@ static int64_t earliest_due_day_not_yet_overdue(const struct litigation_context 
 
 /* --- finding how far the loan's suit has got -------------------------------------------------- */
 
-static enum gz_err flag_if_settlement_motion_needed(struct refreshed_settlement *c,
-                                                    const struct suit           *suit)
+static enum gz_err flag_if_settlement_motion_needed(struct settlement_being_updated *c,
+                                                    const struct suit               *suit)
 {
     DEFER(buf_fini) struct buf list = {0};
     const struct motion_head  *heads;
@@ -46,7 +46,7 @@ static enum gz_err flag_if_settlement_motion_needed(struct refreshed_settlement 
 
 /* Loads the loan's newest suit into *suit, which stays empty if there is none, and sets
  * c->suit_stage: draft, being sent or filed. */
-static enum gz_err load_suit_and_its_stage(struct refreshed_settlement *c,
+static enum gz_err load_suit_and_its_stage(struct settlement_being_updated *c,
                                            const struct loan_history *h, struct suit *suit)
 {
     DEFER(filing_fini) struct filing filing = {0};
@@ -73,7 +73,7 @@ static enum gz_err load_suit_and_its_stage(struct refreshed_settlement *c,
 
 /* --- deriving the settlement's state ---------------------------------------------------------- */
 
-bool settlement_allows_no_more_offers(const struct refreshed_settlement *c)
+bool settlement_allows_no_more_offers(const struct settlement_being_updated *c)
 {
     return c->settlement.progress.state == INSTALMENT_PLAN_FULFILLED &&
            (c->settlement.remainder_to_waive > 0 || c->debt.basis != DEBT_CONTRACT ||
@@ -92,7 +92,7 @@ static bool is_offer_unanswered(const struct repayment_settlement *s)
 
 /* Derives the settlement's state from its events and the payments made. Only the payments show
  * whether a repayment plan is fulfilled or breached. */
-static void derive_settlement_state(struct refreshed_settlement *c)
+static void derive_settlement_state(struct settlement_being_updated *c)
 {
     struct repayment_settlement *s = &c->settlement;
     const bool                   holds = settlement_plan_is_running(s) || s->is_mediated;
@@ -112,17 +112,17 @@ static void note_change_of_repayment_plan_status(struct repayment_settlement *s,
 {
     const enum instalment_plan_state before = s->progress.state;
     if (new_state == INSTALMENT_PLAN_NONE || new_state == s->misjudged.assumed_state)
-        s->misjudged = (struct period_of_misjudged_repayment_plan){0};
+        s->misjudged = (struct period_with_wrong_repayment_plan_state){0};
     else if (before == INSTALMENT_PLAN_FULFILLED || before == INSTALMENT_PLAN_BREACHED)
-        s->misjudged =
-            (struct period_of_misjudged_repayment_plan){before, s->state_changed_day, today, false};
+        s->misjudged = (struct period_with_wrong_repayment_plan_state){before, s->state_changed_day,
+                                                                       today, false};
     if (before == INSTALMENT_PLAN_BREACHED || new_state == INSTALMENT_PLAN_BREACHED)
         s->has_unacknowledged_outcome = new_state == INSTALMENT_PLAN_BREACHED;
     s->state_change_count++;
     s->state_changed_day = today;
 }
 
-static void copy_repayment_plan_status_to_settlement(struct refreshed_settlement        *c,
+static void copy_repayment_plan_status_to_settlement(struct settlement_being_updated    *c,
                                                      const struct agreed_repayment_plan *plan)
 {
     struct repayment_settlement     *s = &c->settlement;
@@ -145,7 +145,7 @@ static void copy_repayment_plan_status_to_settlement(struct refreshed_settlement
 
 /* --- applying events to a settlement ---------------------------------------------------------- */
 
-static void start_agreed_repayment_plan(struct refreshed_settlement *c)
+static void start_agreed_repayment_plan(struct settlement_being_updated *c)
 {
     struct repayment_settlement *s = &c->settlement;
     s->previous = (struct replaced_repayment_plan){0};
@@ -159,14 +159,14 @@ static void start_agreed_repayment_plan(struct refreshed_settlement *c)
     s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
     s->is_mediated = s->has_unacknowledged_outcome = false;
     s->state_change_count = s->state_changed_day = 0;
-    s->misjudged = (struct period_of_misjudged_repayment_plan){0};
+    s->misjudged = (struct period_with_wrong_repayment_plan_state){0};
     c->must_record_agreement = true;
 }
 
 /* Carries out one action that the settlement's state machine asks for. Some actions set a flag that
  * gives the officer a to-do item until he acknowledges it or makes a new offer. */
-static void carry_out_state_machine_effect(struct refreshed_settlement *c,
-                                           enum settlement_side_effect  effect)
+static void perform_settlement_side_effect(struct settlement_being_updated *c,
+                                           enum settlement_side_effect      effect)
 {
     switch (effect) {
     case DO_RECORD_SETTLEMENT: start_agreed_repayment_plan(c); break;
@@ -182,20 +182,20 @@ static void carry_out_state_machine_effect(struct refreshed_settlement *c,
      * this function, because settlement_todos.c lists both as to-do items. */
     case DO_TELL_REVIEWER_OFFER:
     case DO_ASK_COURT:
-    /* Blocking suits on the loan needs no action here, because screen_loan_for_suit.c and
-     * suit_changes_since_draft.c allow no suit while a repayment plan runs. */
+    /* This effect means "do not sue on the loan". Nothing needs doing here, because drafting and
+     * filing already refuse a suit while a repayment plan runs. */
     case DO_CLOSE_LOAN:
-    /* These last effects never occur in the server. They come only from events that the
-     * command-line tool `guzheng calc people` feeds into the state machine. */
+    /* The server never produces the remaining effects. Only the command-line tool `guzheng calc
+     * people` does, when it runs the same state machine. */
     case DO_TELL_CUSTOMER_KEPT:
     case DO_TELL_OFFICER_BROKEN:
     case DO_OPEN_LOAN: break;
     }
 }
 
-enum event_refusal settlement_apply_event(struct refreshed_settlement    *c,
-                                          const struct settlement_event  *e,
-                                          struct settlement_history_event history_entry)
+enum event_refusal settlement_apply_event(struct settlement_being_updated *c,
+                                          const struct settlement_event   *e,
+                                          struct settlement_history_event  history_entry)
 {
     struct repayment_settlement   *s = &c->settlement;
     struct settlement_side_effects effects = {0};
@@ -205,17 +205,17 @@ enum event_refusal settlement_apply_event(struct refreshed_settlement    *c,
     history_entry.at = e->by.at;
     history_entry.offer_number = s->state_machine.newest_offer.number;
     POOL_APPEND(&s->pool, s->events, &history_entry);
-    for (size_t i = 0; i < effects.n; i++) carry_out_state_machine_effect(c, effects.of[i]);
+    for (size_t i = 0; i < effects.n; i++) perform_settlement_side_effect(c, effects.of[i]);
     derive_settlement_state(c);
     return STEP_ACCEPTED;
 }
 
 /* Marks the newest settlement offer as lapsed if it has expired. The "lapse" event is always sent,
  * because the state machine ignores it for an offer that is still valid. */
-static void expire_offer_if_overdue(struct refreshed_settlement *c)
+static void expire_offer_if_overdue(struct settlement_being_updated *c)
 {
     const struct settlement_offer *o = &c->settlement.state_machine.newest_offer;
-    struct settlement_event e = {SETTLEMENT_LAPSE, .by = settlement_event_actor(NULL, c->now)};
+    struct settlement_event e = {SETTLEMENT_LAPSE, .by = make_settlement_event_actor(NULL, c->now)};
     e.is_first_instalment_past =
         o->plan_n > 0 && date_to_days(o->plan[0].on) < date_to_days(c->today);
     (void)settlement_apply_event(c, &e, (struct settlement_history_event){.by = "", .text = ""});
@@ -224,7 +224,7 @@ static void expire_offer_if_overdue(struct refreshed_settlement *c)
 /* --- bringing a settlement up to date --------------------------------------------------------- */
 
 static enum gz_err load_stored_settlement(const struct litigation_context *l, int64_t loan_id,
-                                          struct refreshed_settlement *out)
+                                          struct settlement_being_updated *out)
 {
     out->l = l;
     out->now = clock_now();
@@ -234,9 +234,9 @@ static enum gz_err load_stored_settlement(const struct litigation_context *l, in
     return GZ_OK;
 }
 
-static enum gz_err update_settlement_from_loan_history(struct refreshed_settlement *c,
-                                                       const struct loan_history   *history,
-                                                       struct suit                 *suit)
+static enum gz_err update_settlement_from_loan_history(struct settlement_being_updated *c,
+                                                       const struct loan_history       *history,
+                                                       struct suit                     *suit)
 {
     struct repayment_settlement *s = &c->settlement;
     TRY(loan_debt_on_day(history, (struct debt_suit_and_party_filter){0}, c->today, &c->debt));
@@ -248,8 +248,8 @@ static enum gz_err update_settlement_from_loan_history(struct refreshed_settleme
     TRY(load_suit_and_its_stage(c, history, suit));
     if (s->misjudged.assumed_state == INSTALMENT_PLAN_NONE || s->misjudged.was_acted_on)
         return GZ_OK;
-    TRY(any_document_sent_on_wrong_plan_status(c->l->db, s, history, suit->id,
-                                               &s->misjudged.was_acted_on));
+    TRY(was_document_sent_while_plan_state_wrong(c->l->db, s, history, suit->id,
+                                                 &s->misjudged.was_acted_on));
     s->misjudged.was_acted_on |= s->misjudged.assumed_state == INSTALMENT_PLAN_BREACHED &&
                                  c->suit_stage == SETTLED_BEING_SENT;
     return GZ_OK;
@@ -257,17 +257,18 @@ static enum gz_err update_settlement_from_loan_history(struct refreshed_settleme
 
 /* Calculates the data that only a new or open settlement offer needs: the loan notes and payments
  * on which its amount is based, and the payments that defendants claim to have made. */
-static enum gz_err calculate_debt_details_for_offer(struct refreshed_settlement *c,
-                                                    const struct loan_facts     *f,
-                                                    const struct loan_history   *history,
-                                                    const struct suit           *suit)
+static enum gz_err calculate_debt_details_for_offer(struct settlement_being_updated *c,
+                                                    const struct loan_facts         *f,
+                                                    const struct loan_history       *history,
+                                                    const struct suit               *suit)
 {
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(wiped_buf_fini) struct buf         claims_text = {0};
     c->settlement.claimed_payments_text = "";
     if (c->debt.sums.total == 0) return GZ_OK;
     TRY(loan_claim_classify_records_by_loan_note(f, &claim));
-    c->basis = debt_basis_for_offer_made_today(f, &claim.calculation, history, &c->settlement.pool);
+    c->basis =
+        notes_and_payments_for_new_offer(f, &claim.calculation, history, &c->settlement.pool);
     if (c->suit_stage != SETTLED_FILED) return GZ_OK;
     TRY(alleged_payments_read(c->l, suit, &claim.calculation, &c->settlement.pool,
                               &c->alleged_payments));
@@ -278,7 +279,7 @@ static enum gz_err calculate_debt_details_for_offer(struct refreshed_settlement 
 }
 
 enum gz_err settlement_load_and_update(const struct litigation_context *l, int64_t loan_id,
-                                       struct refreshed_settlement *out)
+                                       struct settlement_being_updated *out)
 {
     DEFER(loan_facts_fini) struct loan_facts      facts = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
@@ -296,7 +297,7 @@ enum gz_err settlement_load_and_update(const struct litigation_context *l, int64
 
 /* --- storing and auditing a settlement -------------------------------------------------------- */
 
-static enum gz_err audit_settlement_event(const struct refreshed_settlement     *c,
+static enum gz_err audit_settlement_event(const struct settlement_being_updated *c,
                                           const struct settlement_history_event *m,
                                           const char                            *account)
 {
@@ -311,8 +312,8 @@ static enum gz_err audit_settlement_event(const struct refreshed_settlement     
     return audit_add(c->l->db, &a);
 }
 
-enum gz_err settlement_store_in_transaction(const struct refreshed_settlement *c,
-                                            const char                        *account)
+enum gz_err settlement_store_in_transaction(const struct settlement_being_updated *c,
+                                            const char                            *account)
 {
     const struct litigation_context *l = c->l;
     for (size_t i = c->stored_events_n; i < c->settlement.events.n; i++)
@@ -321,7 +322,7 @@ enum gz_err settlement_store_in_transaction(const struct refreshed_settlement *c
                                       earliest_due_day_not_yet_overdue(l, c->now), c->loan_version);
 }
 
-enum gz_err settlement_store(const struct refreshed_settlement *c, const char *account)
+enum gz_err settlement_store(const struct settlement_being_updated *c, const char *account)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(c->l->bank->gate);
     DB_BEGIN(c->l->db);
@@ -333,7 +334,7 @@ enum gz_err settlement_store(const struct refreshed_settlement *c, const char *a
  * up the other settlements. */
 enum gz_err settlement_refresh(const struct litigation_context *l, int64_t loan_id)
 {
-    DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
+    DEFER(settlement_being_updated_fini) struct settlement_being_updated c = {0};
     const enum gz_err e = settlement_load_and_update(l, loan_id, &c);
     if (e == GZ_OK) return settlement_store(&c, "");
     if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
@@ -365,8 +366,8 @@ static bool settlements_have_same_status_and_progress(const struct repayment_set
 static bool is_stored_settlement_current(const struct litigation_context *l, int64_t loan_id,
                                          const struct loan_history *history)
 {
-    DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
-    DEFER(suit_fini) struct suit                                 suit = {0};
+    DEFER(settlement_being_updated_fini) struct settlement_being_updated c = {0};
+    DEFER(suit_fini) struct suit                                         suit = {0};
     if (load_stored_settlement(l, loan_id, &c) != GZ_OK) return false;
     const struct repayment_settlement stored = c.settlement;
     return update_settlement_from_loan_history(&c, history, &suit) == GZ_OK &&

@@ -8,44 +8,46 @@
 /* Hold this lock from reading a settlement until storing it, so that no event is lost. */
 extern pthread_mutex_t settlement_lock;
 
-struct refreshed_settlement {
-    const struct litigation_context      *l;
-    struct time                           now;
-    struct date                           today;
-    struct repayment_settlement           settlement;
-    struct loan_debt                      debt;
+struct settlement_being_updated {
+    const struct litigation_context       *l;
+    struct time                            now;
+    struct date                            today;
+    struct repayment_settlement            settlement;
+    struct loan_debt                       debt;
     /* The loan notes and payments from which a new offer's debt is computed */
-    struct debt_basis_of_settlement_offer basis;
-    struct alleged_payments               alleged_payments;
-    enum suit_stage_at_settlement         suit_stage;
+    struct notes_and_payments_behind_offer basis;
+    struct alleged_payments                alleged_payments;
+    enum suit_stage_at_settlement          suit_stage;
     int64_t loan_version; /* the loan's change counter, as it was before the records were read */
     /* The number of the settlement's history events that are already stored and audited. */
     size_t  stored_events_n;
     bool    must_record_agreement,
-        /* Work left to do: record the agreement as evidence, and discard the suit that is not filed
-         * yet. */
+        /* These two flags mark work still to do: recording the agreement as evidence, and
+         * discarding the unfiled suit. */
         must_drop_suit;
 };
-void refreshed_settlement_fini(struct refreshed_settlement *c); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void settlement_being_updated_fini(struct settlement_being_updated *c);
 
-/* Whether the loan can get no further settlement because its repayment plan was fulfilled. Other
- * overdue loan notes may get a new plan once the old plan's remaining debt is waived. */
-bool settlement_allows_no_more_offers(const struct refreshed_settlement *c);
+/* Whether no new settlement may be offered, because a repayment plan was already fulfilled. A new
+ * offer is possible only if that plan's remaining debt has been waived and other loan notes are
+ * overdue. */
+bool settlement_allows_no_more_offers(const struct settlement_being_updated *c);
 
 /* Reads the settlement and brings it up to date in memory. Stores nothing. */
 enum gz_err        settlement_load_and_update(const struct litigation_context *l, int64_t loan_id,
-                                              struct refreshed_settlement *out);
+                                              struct settlement_being_updated *out);
 /* Runs an event through the settlement's state machine. If the event is accepted, appends
  * `history_entry`, in which the caller has set the actor and text, to the settlement's history. */
-enum event_refusal settlement_apply_event(struct refreshed_settlement    *c,
-                                          const struct settlement_event  *e,
-                                          struct settlement_history_event history_entry);
+enum event_refusal settlement_apply_event(struct settlement_being_updated *c,
+                                          const struct settlement_event   *e,
+                                          struct settlement_history_event  history_entry);
 /* Both functions store the settlement, and write a user's new actions to the audit log under the
  * name `account`. For settlement_store_in_transaction the caller must have begun a transaction and
  * hold the lock against encryption key changes; settlement_store does both itself. */
-enum gz_err        settlement_store_in_transaction(const struct refreshed_settlement *c,
-                                                   const char                        *account);
-enum gz_err        settlement_store(const struct refreshed_settlement *c, const char *account);
+enum gz_err        settlement_store_in_transaction(const struct settlement_being_updated *c,
+                                                   const char                            *account);
+enum gz_err        settlement_store(const struct settlement_being_updated *c, const char *account);
 
 /* Brings the loan's settlement up to date and stores it. The caller holds settlement_lock. */
 enum gz_err settlement_refresh(const struct litigation_context *l, int64_t loan_id);

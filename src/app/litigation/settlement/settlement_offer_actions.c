@@ -20,7 +20,7 @@ const struct form_field settlement_reason_field = {"reason",
 
 struct settlement_action_context {
     const struct settlement_request *request;
-    struct refreshed_settlement     *refreshed;
+    struct settlement_being_updated *refreshed;
     bool                             is_customer;
     struct account                   approver;
     struct buf                      *why;
@@ -41,8 +41,8 @@ static enum gz_err explain_refused_settlement_action(const struct settlement_act
     return refuse(x->why, GZ_CONFLICT, sentence);
 }
 
-const char *settlement_why_no_offer_is_possible(const struct refreshed_settlement *c,
-                                                bool                               is_customer)
+const char *settlement_why_no_offer_is_possible(const struct settlement_being_updated *c,
+                                                bool                                   is_customer)
 {
     const struct loan_debt *d = &c->debt;
     if (settlement_allows_no_more_offers(c)) return "和解方案已履行完毕";
@@ -58,13 +58,13 @@ static enum gz_err apply_settlement_event(struct settlement_action_context *x,
                                           struct settlement_event e, struct bytes description)
 {
     const struct settlement_request      *r = x->request;
-    struct refreshed_settlement          *c = x->refreshed;
+    struct settlement_being_updated      *c = x->refreshed;
     const struct settlement_history_event move = {
         .is_by_customer = x->is_customer,
         .by = pool_copy_string(&c->settlement.pool,
                                x->is_customer ? r->customer : bytes_str(r->who->person)),
         .text = pool_copy_string(&c->settlement.pool, description)};
-    e.by = settlement_event_actor(r->who, c->now);
+    e.by = make_settlement_event_actor(r->who, c->now);
     e.offer_number = c->settlement.state_machine.newest_offer.number;
     e.suit = c->suit_stage;
     if (x->is_customer) c->settlement.consenting_customer = move.by;
@@ -83,8 +83,8 @@ static const char *actor_name_for_audit(const struct settlement_action_context *
 static enum gz_err read_offered_repayment_plan_from_request(
     const struct settlement_action_context *x, struct settlement_offer *out)
 {
-    struct refreshed_settlement *c = x->refreshed;
-    const char                  *obstacle = settlement_why_no_offer_is_possible(c, x->is_customer);
+    struct settlement_being_updated *c = x->refreshed;
+    const char *obstacle = settlement_why_no_offer_is_possible(c, x->is_customer);
     if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
     return settlement_plan_read_form(x->request->body, c->today, money_of_fen(c->debt.sums.total),
                                      &c->settlement.pool, out, x->why);
@@ -111,7 +111,7 @@ static bool is_same_as_pending_offer(const struct settlement_action_context *x,
 static enum gz_err propose_settlement(struct settlement_action_context *x)
 {
     DEFER(wiped_buf_fini) struct buf description = {0};
-    struct refreshed_settlement     *c = x->refreshed;
+    struct settlement_being_updated *c = x->refreshed;
     struct settlement_offer          o;
     TRY(read_offered_repayment_plan_from_request(x, &o));
     if (is_same_as_pending_offer(x, &o)) return GZ_OK;
@@ -144,7 +144,8 @@ static enum gz_err mark_settlement_outcome_as_seen(struct settlement_action_cont
     struct repayment_settlement *s = &x->refreshed->settlement;
     if (!s->has_unacknowledged_outcome && !s->misjudged.was_acted_on) return GZ_OK;
     s->has_unacknowledged_outcome = false;
-    if (s->misjudged.was_acted_on) s->misjudged = (struct period_of_misjudged_repayment_plan){0};
+    if (s->misjudged.was_acted_on)
+        s->misjudged = (struct period_with_wrong_repayment_plan_state){0};
     return settlement_store(x->refreshed, actor_name_for_audit(x));
 }
 
@@ -153,7 +154,7 @@ static enum gz_err mark_settlement_outcome_as_seen(struct settlement_action_cont
 static enum gz_err store_settlement_agreement(void *ctx, const char *record)
 {
     struct settlement_action_context *x = ctx;
-    struct refreshed_settlement      *c = x->refreshed;
+    struct settlement_being_updated  *c = x->refreshed;
     (void)record;
     if (c->must_drop_suit) {
         const enum gz_err e =
@@ -180,10 +181,10 @@ static json_t *settlement_agreement_fields(const struct repayment_settlement *s)
  * is the borrower's promise to pay, which restarts the limitation period. */
 static enum gz_err record_agreement_as_evidence(struct settlement_action_context *x)
 {
-    const struct refreshed_settlement *c = x->refreshed;
-    const struct litigation_context   *l = c->l;
-    char                               id[ENTRY_ID_SIZE + 1];
-    DEFER(json_unref) json_t          *terms = settlement_agreement_fields(&c->settlement);
+    const struct settlement_being_updated *c = x->refreshed;
+    const struct litigation_context       *l = c->l;
+    char                                   id[ENTRY_ID_SIZE + 1];
+    DEFER(json_unref) json_t              *terms = settlement_agreement_fields(&c->settlement);
     DEFER(json_unref)
     json_t *promise =
         json_pack("{s:s, s:s, s:s, s:o}", "event", "promised", "title", "债务人承诺还款", "reason",
@@ -202,7 +203,7 @@ static enum gz_err record_agreement_as_evidence(struct settlement_action_context
                                               .on_record = store_settlement_agreement,
                                               .ctx = x,
                                               .next = &event};
-    TRY(enter_loan_record(&by, &record, id, x->why));
+    TRY(enter_loan_record_by_hand(&by, &record, id, x->why));
     x->why->n = 0;
     l->on_new_records(l->ctx);
     /* The agreement stays valid if refreshing the settlement fails. The background check of
@@ -213,7 +214,7 @@ static enum gz_err record_agreement_as_evidence(struct settlement_action_context
 
 static enum gz_err accept_settlement_offer(struct settlement_action_context *x)
 {
-    struct refreshed_settlement *c = x->refreshed;
+    struct settlement_being_updated *c = x->refreshed;
     TRY(apply_settlement_event(x, (struct settlement_event){.kind = SETTLEMENT_AGREE},
                                BYTES_LIT("")));
     if (c->debt.is_sold)
@@ -250,7 +251,7 @@ enum gz_err settlement_perform_action(const struct litigation_context *l,
                                       const struct settlement_request *r, json_t **answer,
                                       struct buf *why)
 {
-    DEFER(refreshed_settlement_fini) struct refreshed_settlement c = {0};
+    DEFER(settlement_being_updated_fini) struct settlement_being_updated c = {0};
     struct settlement_action_context x = {r, &c, .is_customer = r->customer.n > 0, .why = why};
     if (json_member_is(r->body, "act", "preview")) {
         struct settlement_offer o;

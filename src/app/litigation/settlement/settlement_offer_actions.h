@@ -13,7 +13,7 @@ struct settlement_request {
     const struct permission_request
                  *permit;   /* the user's permissions, which give access to the loan */
     struct bytes  customer; /* the borrower's name; empty for staff */
-    const json_t *body;     /* the request's body: SettlementEvent in settlement_terms.json */
+    const json_t *body;     /* the HTTP request's JSON body (schema SettlementEvent) */
 };
 /* Performs a user's action on a settlement. *answer is a new reference: {"plan"} for the action
  * "preview", and otherwise {}. On refusal, *why has a message. A message for a borrower never
@@ -24,6 +24,6 @@ enum gz_err settlement_perform_action(const struct litigation_context *l,
 
 #define SETTLEMENT_ASK_BRANCH "这笔贷款现在不能在手机上提出还款方案，请联系贷款的支行"
 /* Returns why no plan can be proposed now, or NULL if one can. */
-const char *settlement_why_no_offer_is_possible(const struct refreshed_settlement *c,
-                                                bool                               is_customer);
+const char *settlement_why_no_offer_is_possible(const struct settlement_being_updated *c,
+                                                bool                                   is_customer);
 extern const struct form_field settlement_reason_field;

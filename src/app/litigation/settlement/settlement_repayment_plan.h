@@ -1,4 +1,5 @@
-/* Monthly repayment plans: the form that proposes one, its progress, and how pages show it. */
+/* Defines the form for proposing a monthly repayment plan, and describes such plans and their
+ * progress for the web UI. */
 #pragma once
 #include "app/form/input_form.h"
 #include "app/litigation/history/repayment_settlement_store.h"

@@ -7,8 +7,8 @@
 #include "base/time.h"
 #include "store/people/user_account.h"
 
-/* The key of a special staff answer, which states that this loan will not be sued on through this
- * system. */
+/* Staff's answers to a draft's problems are stored under keys. An answer under this key means that
+ * the loan will not be sued on through this system. */
 #define OPEN_ITEM_END "end"
 
 /* Reads what staff have answered to the problems that hold up the loan's draft suit, such as a

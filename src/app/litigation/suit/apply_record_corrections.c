@@ -47,9 +47,9 @@ static enum gz_err reapply_contract_corrections(const struct loan_facts *f, cons
 {
     const struct voucher_record *r = loan_first_contract(f);
     for (size_t i = 0; i < CONTRACT_ORIGINS; i++) {
-        const struct suit_path_and_record_field *o = &contract_origins[i];
-        json_t                                  *value = json_path_get(recorded, o->suit_path);
-        const struct voucher_record             *by =
+        const struct suit_field_source_in_record *o = &contract_origins[i];
+        json_t                                   *value = json_path_get(recorded, o->suit_path);
+        const struct voucher_record              *by =
             value == NULL ? NULL : loan_field_value_and_its_correction(f, r, o->record_field).by;
         char at[64];
         (void)snprintf(at, sizeof at, "/contract/%s", o->suit_path);
@@ -86,7 +86,7 @@ static enum gz_err reapply_defendant_corrections(const struct loan_facts *f, con
                                                  json_t *defendant)
 {
     for (size_t i = 0; i < PARTY_ORIGINS; i++) {
-        const struct suit_path_and_record_field *o = &party_origins[i];
+        const struct suit_field_source_in_record *o = &party_origins[i];
         if (json_path_get(recorded, o->suit_path) == NULL ||
             strcmp(o->suit_path, "operator/address") == 0)
             continue;
@@ -112,7 +112,7 @@ bool defendant_had_id_before_correction(const struct loan_facts *f, const json_t
         const struct voucher_record *r = &f->rows.records[i];
         if (record_is_current_and_of_kind(f, r, "loan.party") &&
             defendant_has_id_number(defendant, id_field, loan_field_value(f, r, id_field)) &&
-            loan_field_any_version_matches_if_corrected(f, r, id_field, is_same_id_number, &number))
+            loan_corrected_field_ever_passed_test(f, r, id_field, is_same_id_number, &number))
             return true;
     }
     return false;
@@ -166,9 +166,9 @@ static enum gz_err add_provenance_of_corrected_robot_value(const struct loan_fac
     return GZ_OK;
 }
 
-/* Adds to `sources` each correction of a value that RPA robots have collected. Each entry also has
- * two temporary JSON fields: "member" is the value as the suit writes it, and "seq" is the
- * correction's sequence number. */
+/* Adds an entry to `sources` for each correction of a value that RPA robots have collected, to show
+ * where the suit's value came from. Each entry has two temporary fields: "member" holds the value
+ * in the suit's wording, and "seq" the correction's sequence number. */
 static enum gz_err add_provenance_of_corrected_robot_data(const struct loan_facts *f,
                                                           const json_t            *collected,
                                                           const json_t *suit, json_t *sources)

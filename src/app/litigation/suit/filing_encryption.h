@@ -12,8 +12,8 @@ enum gz_err filing_encrypt_data(const struct bank *bank, struct db *db, struct f
 enum gz_err filing_decrypt_data(const struct bank *bank, struct db *db, const struct filing *f,
                                 struct buf *plain);
 
-/* Identifies a file of a filing by its SM3 hash, for encryption. The file is the bank's own, or a
- * document from the court. */
+/* Identifies one file to encrypt or decrypt, by its filing and its SM3 hash. The file may come from
+ * the bank or from the court. */
 struct filing_attachment {
     const struct filing *filing;
     struct hash          content_hash;

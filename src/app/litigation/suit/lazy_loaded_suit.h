@@ -22,7 +22,7 @@ struct suit_filings {
     const struct loaded_filing *first_instance;
     unsigned decoded_kinds; /* bit mask of the filing kinds whose `status` is filled in */
 };
-void suit_filings_fini(struct suit_filings *f); /* Use with DEFER. */
+void suit_filings_fini(struct suit_filings *f); /* Frees its contents. Use with DEFER. */
 
 /* suit_filings_load reads a suit's filings with their court statuses, without decrypting the suit.
  * suit_filings_load_without_statuses leaves every `status` empty, and is cheaper. */
@@ -87,6 +87,7 @@ struct suit_manual_edits_and_court_replies {
     json_t *replies;      /* the staff's answers to a court's requests, or NULL */
     bool    promises_stamped_documents; /* one of the replies promises stamped documents */
 };
-void        suit_edits_fini(struct suit_manual_edits_and_court_replies *m); /* Use with DEFER. */
+void suit_edits_fini(
+    struct suit_manual_edits_and_court_replies *m); /* Frees its contents. Use with DEFER. */
 enum gz_err loaded_suit_read_manual_edits(struct loaded_suit                         *s,
                                           struct suit_manual_edits_and_court_replies *out);

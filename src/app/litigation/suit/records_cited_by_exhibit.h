@@ -5,9 +5,9 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "base/buf.h"
 
-/* Appends a citation (litigation/exhibit_source_citation.h) of these records, and of any
- * corrections to those of their fields that a court may see. *cited_n is the number of records
- * cited. */
+/* Appends the text by which an exhibit cites these records as its sources. Corrections of the
+ * records are cited too, if they concern a field that a court may see. *cited_n is the number of
+ * records cited. */
 enum gz_err write_citation_of_records(const struct loan_facts            *f,
                                       const struct voucher_record *const *records, size_t n,
                                       struct buf *out, size_t *cited_n);
@@ -17,7 +17,7 @@ struct cited_records {
     const struct voucher_record **rows; /* the cited records; this struct owns the array only */
     bool is_complete;                   /* all the records that the exhibit cites were found */
 };
-void        cited_records_fini(struct cited_records *c); /* Use with DEFER. */
+void        cited_records_fini(struct cited_records *c); /* Frees its contents. Use with DEFER. */
 /* Finds the records that an exhibit cites, in order of intake. Finds none unless the exhibit was
  * generated for a suit. */
 enum gz_err cited_records_find(const struct loan_facts *f, const struct voucher_record *exhibit,

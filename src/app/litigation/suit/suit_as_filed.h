@@ -48,7 +48,7 @@ struct suit_as_filed {
     struct buf         judgment_orders;
     struct memory_pool pool; /* owns the texts and lists */
 };
-void suit_as_filed_fini(struct suit_as_filed *h); /* Use with DEFER. */
+void suit_as_filed_fini(struct suit_as_filed *h); /* Frees its contents. Use with DEFER. */
 
 /* Reads the suit as the court has it on file. GZ_MISSING: no court has received the suit. */
 enum gz_err suit_as_filed_read(struct loaded_suit *s, struct suit_as_filed *out);

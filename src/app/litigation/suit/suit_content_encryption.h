@@ -13,7 +13,7 @@ struct suit_stored_content {
     /* The sequence number of the loan's newest record at drafting; 0 if unknown. */
     uint64_t      last_record_seq;
     const json_t *calculation; /* the claim as calculated at drafting, or NULL */
-    /* staff's manual edits (struct suit_manual_edits_and_court_replies), or NULL */
+    /* The edits that staff made by hand, and their replies to a court; or NULL. */
     const json_t *edits;
 };
 /* Encrypts the suit's whole content `t` into s->encrypted_draft and sets its digest

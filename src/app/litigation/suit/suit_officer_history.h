@@ -1,9 +1,8 @@
-/* The officer (经办人) of a suit. It is the drafter until the suit is first handed over, and from
- * then on whoever received it last, even if a colleague drafts a new version.
+/* Finds who was a suit's officer in charge (经办人) on an earlier day. The first officer is the
+ * suit's drafter. The officer changes only when the suit is handed over, not when a colleague
+ * drafts a new version.
  *
- * Today's officer comes with the suit: cached_suit_officer (suit_list_cache_entry.h) returns the
- * officer of a cached suit, and suit_officer_get (store/litigation/suit_handover.h) reads it from
- * the database. This file adds the officer of an earlier day. */
+ * For today's officer, use cached_suit_officer or suit_officer_get. */
 #pragma once
 #include "base/buf.h"
 #include "base/date.h"
@@ -20,10 +19,11 @@ struct suit_officer {
 struct former_officers_of_suits {
     struct buf tenures, names;
 };
-/* Reads the former officers of all suits in one query. Every hand-over of a suit changes
- * suit_list_cache_version, so a response that is cached under that version stays correct. */
+/* Reads the former officers of all suits in one query. Results may be cached until
+ * suit_list_cache_version changes, since every hand-over changes it. */
 enum gz_err former_officers_read(struct db *db, struct former_officers_of_suits *out);
-void        former_officers_fini(struct former_officers_of_suits *f); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void        former_officers_fini(struct former_officers_of_suits *f);
 
 /* Returns the officer in charge of the suit at the end of `day`; `present` is today's officer. The
  * day of a hand-over belongs to the successor. */

@@ -50,7 +50,8 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
     if (strcmp(kind, "firm") == 0)
         json_object_set_new(d, "head", legal_representative_of_firm(f, r));
     if (strcmp(kind, "trader") == 0) {
-        /* If the licence has no trade name (字号), the record has the operator's name instead. */
+        /* If a sole trader's licence has no trade name (字号), the record repeats the owner's name
+         * there. */
         if (bytes_eq(loan_field_value(f, r, "name"), loan_field_value(f, r, "person.name")))
             json_object_del(d, "name");
         json_t *proprietor = json_object();
@@ -60,8 +61,8 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
     json_member_set(d, "phone", loan_field_value(f, r, "phone"));
     json_member_set(d, "service_address", loan_field_value(f, r, "service_address"));
     json_member_set(d, "e_service", loan_field_value(f, r, "e_service"));
-    /* Marks corrected contact details. Court documents say that the contract agreed on the
-     * telephone number and service address, which may be untrue of corrected values. */
+    /* Flag corrected contact details. Court documents normally call the telephone number and
+     * service address "agreed in the contract", which may be untrue after a correction. */
     if (is_record_field_corrected(f, r, "phone") ||
         is_record_field_corrected(f, r, "service_address"))
         json_object_set_new(d, "is_contact_corrected", json_true());

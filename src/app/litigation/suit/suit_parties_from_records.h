@@ -1,4 +1,4 @@
-/* The parties and the contract of a suit, from what was recorded about the loan. */
+/* Builds a suit's defendants and its contract details from the loan's records. */
 #pragma once
 #include <jansson.h>
 

@@ -1,6 +1,6 @@
 #include "app/litigation/suit/suit_to_record_field_map.h"
 
-const struct suit_path_and_record_field contract_origins[] = {
+const struct suit_field_source_in_record contract_origins[] = {
     {"no", "contract_no"},
     {"signed_on", "occurred_at"},
     {"place", "channel"},
@@ -13,16 +13,16 @@ const struct suit_path_and_record_field contract_origins[] = {
     {"clauses/costs", "clause.costs"},
     {"clauses/service", "clause.service"}};
 
-const struct suit_path_and_record_field party_origins[] = {{"name", "name"},
-                                                           {"id_number", "id_number"},
-                                                           {"credit_code", "credit_code"},
-                                                           {"people", "people"},
-                                                           {"address", "address"},
-                                                           {"phone", "phone"},
-                                                           {"service_address", "service_address"},
-                                                           {"head/name", "person.name"},
-                                                           {"head/phone", "phone"},
-                                                           {"operator/name", "person.name"},
-                                                           {"operator/id_number", "id_number"},
-                                                           {"operator/people", "people"},
-                                                           {"operator/address", "address"}};
+const struct suit_field_source_in_record party_origins[] = {{"name", "name"},
+                                                            {"id_number", "id_number"},
+                                                            {"credit_code", "credit_code"},
+                                                            {"people", "people"},
+                                                            {"address", "address"},
+                                                            {"phone", "phone"},
+                                                            {"service_address", "service_address"},
+                                                            {"head/name", "person.name"},
+                                                            {"head/phone", "phone"},
+                                                            {"operator/name", "person.name"},
+                                                            {"operator/id_number", "id_number"},
+                                                            {"operator/people", "people"},
+                                                            {"operator/address", "address"}};

@@ -285,7 +285,7 @@ static void the_progress_of_a_file_causes_no_build(void **state)
     const size_t of_one_poll = reading.rows;
     suit_list_cache_set_unscreened_count(o.page.board, 7);
     ASSERT_NEWS(&o, &page, "尚余 7 笔");
-    o.page.record_counts.cached_counts.unpublished = 5;
+    o.page.record_counts.cached_counts.not_yet_cosigned = 5;
     ASSERT_NEWS(&o, &page, "其余 5 条");
     assert_int_equal(reading.rows, 5 * of_one_poll);
 }

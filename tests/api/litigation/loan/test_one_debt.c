@@ -191,7 +191,7 @@ static void check_lists(struct life *l)
     DEFER(buf_fini) struct buf      text = {0};
     const struct permission_request all = {.act = ACT_SUIT_LIST};
     keep_history(l);
-    assert_ok(deadline_cache_each(l->days, NULL, l->day, check_duties, l));
+    assert_ok(deadline_cache_each_loan(l->days, NULL, l->day, check_duties, l));
     assert_ok(deadline_cache_debts_json(l->days, l->day, &debts));
     assert_ok(suit_list_cache_update_suit_stages(l->suits, l->days, l->day));
     assert_ok(suit_list_cache_write_json(l->suits, &all, debts, &text));
@@ -269,9 +269,9 @@ static void check_phone(struct life *l)
     const struct person_viewing_suit who = {.id_number = BYTES_LIT(LIN), .today = l->day};
     assert_ok(
         find_suit_served_on_defendant(l->x->l.bank, l->x->l.db, l->facts.matter_id, &who, &served));
-    const struct person_role_in_loan             me = {PERSON_BORROWER, .id_number = who.id_number};
-    const struct borrower_or_guarantor_loan_view loan = {l->x->l.settings, &l->facts, &me,
-                                                         l->history, &served};
+    const struct person_role_in_loan    me = {PERSON_BORROWER, .id_number = who.id_number};
+    const struct loan_as_seen_by_debtor loan = {l->x->l.settings, &l->facts, &me, l->history,
+                                                &served};
     assert_ok(defendant_debt_calculate_json(&l->x->l, &loan, &debt));
     const char *told = text_in(debt, "owed/today");
     if (told[0] != 0 || l->given > 0) expect_same(l, BY_PHONE, told);
@@ -285,7 +285,7 @@ static void check_phone_home(struct life *l)
     struct page_call                 call = {.now = beijing_midnight(l->day)};
     uint8_t                          person[PERSON_HASH_SIZE];
     for (bool did = true; did;)
-        assert_ok(person_to_loan_index_update_next_loan(in->bank, in->db, &did));
+        assert_ok(loan_reindex_parties_of_next_changed_loan(in->bank, in->db, &did));
     lookup_hash_person(in->bank, BYTES_LIT(LIN), person);
     text_to_hex((struct bytes){person, sizeof person}, call.who.name);
     assert_ok(customer_app_get_home_page(
@@ -301,17 +301,17 @@ static void check_phone_home(struct life *l)
 /* The text of the printed 还款明细 without blanks and commas. */
 static void read_statement(struct life *l, char text[STATEMENT_SIZE])
 {
-    const struct litigation_context            *in = &l->x->l;
-    const struct recovered_payments_print_input loan = {in, l->facts.matter_id, l->day};
-    const struct record_export_request          p = {in->bank,
-                                                     in->db,
-                                                     in->fonts,
-                                                     &l->facts,
-                                                     BYTES_LIT(PRINT_REPAYMENTS),
-                                                     make_recovered_payments_section(&loan)};
-    DEFER(buf_fini) struct buf                  pdf = {0}, why = {0};
-    char                                        path[] = "/tmp/statement-XXXXXX", command[128];
-    const int                                   fd = mkstemp(path);
+    const struct litigation_context                  *in = &l->x->l;
+    const struct loan_to_print_recovered_payments_for loan = {in, l->facts.matter_id, l->day};
+    const struct record_export_request                p = {in->bank,
+                                                           in->db,
+                                                           in->fonts,
+                                                           &l->facts,
+                                                           BYTES_LIT(PRINT_REPAYMENTS),
+                                                           make_recovered_payments_section(&loan)};
+    DEFER(buf_fini) struct buf                        pdf = {0}, why = {0};
+    char      path[] = "/tmp/statement-XXXXXX", command[128];
+    const int fd = mkstemp(path);
     assert_ok(records_export_pdf(&p, &pdf, &why));
     assert_int_equal(write(fd, pdf.p, pdf.n), (ssize_t)pdf.n);
     (void)close(fd);
@@ -418,7 +418,7 @@ static void recover_money(struct life *l, int64_t amount_fen)
     char typed[128], sum[MONEY_TEXT_SIZE];
     (void)snprintf(typed, sizeof typed, "{'on':'%s','amount':'%s','way':'法院执行款'}", l->today,
                    money_encode(money_of_fen(amount_fen), sum));
-    enter_step(l, judgment_form_define_money_received, enter_received_enforcement_money, typed);
+    enter_step(l, define_money_received_form, enter_received_enforcement_money, typed);
     l->paid_since += amount_fen;
     l->recovered += amount_fen;
 }
@@ -449,12 +449,12 @@ static void decide_suit(struct life *l, enum outcome outcome)
     expect_letter_overtaken(l);
     check_all_readers(l);
     if (outcome == SETTLED)
-        enter_step(l, judgment_form_define_settlement, enter_court_settlement,
+        enter_step(l, define_court_settlement_form, enter_court_settlement,
                    "{" LESS ",'fee':'0','runs':'不再计息','delay':'照计',"
                    "'on_default':'只能执行到期的各期',"
                    "'instalments':'2025-04-30 30000\\n2025-05-30 50000'}");
     else
-        enter_step(l, judgment_form_define_judgment, enter_judgment,
+        enter_step(l, define_judgment_orders_form, enter_judgment,
                    outcome == JUDGED_IN_PART ? "{" LESS ",'fee':'0','runs':'不再计息'}"
                                              : "{'fee':'0'}");
     /* The judgment in full is for the claim's sums, which do not allow for later payments. */

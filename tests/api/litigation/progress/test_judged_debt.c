@@ -87,7 +87,7 @@ static void store_entry(struct judged_desk *d, const char *kind, const char *quo
     const struct manual_record_context by = {l.bank, l.db, &d->officer, &permit, clock_now()};
     const struct manual_loan_record    a = {
            .loan_id = d->sued.suit.matter_id, .kind = kind, .fields = fields};
-    if (enter_loan_record(&by, &a, d->record, &why) != GZ_OK)
+    if (enter_loan_record_by_hand(&by, &a, d->record, &why) != GZ_OK)
         fail_msg("%s: %.*s", quoted, (int)why.n, (const char *)why.p);
 }
 

@@ -14,9 +14,8 @@
 static const struct account reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
 
 /* A step among the last days, with a scan. `record` may stand for the record of the last step. */
-static enum gz_err try_act(struct judged_desk *d, const struct account *who,
-                           enum gz_err (*act)(struct staff_action_on_deadline_request *),
-                           const char *typed)
+static enum gz_err try_act(struct judged_desk *d, const struct account                      *who,
+                           enum gz_err (*act)(struct deadline_action_request *), const char *typed)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(buf_fini) struct buf                       why = {0};
@@ -27,13 +26,13 @@ static enum gz_err try_act(struct judged_desk *d, const struct account *who,
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
     if (json_is_true(json_object_get(said, "record")))
         json_object_set_new(said, "record", json_string(d->record));
-    DEFER(staff_action_on_deadline_request_fini)
-    struct staff_action_on_deadline_request x = {{l.bank, l.db, who, &permit, clock_now()},
-                                                 &loan,
-                                                 said,
-                                                 BYTES_LIT("%PDF-1.7 a"),
-                                                 .why = &why};
-    const enum gz_err                       e = act(&x);
+    DEFER(deadline_action_request_fini)
+    struct deadline_action_request x = {{l.bank, l.db, who, &permit, clock_now()},
+                                        &loan,
+                                        said,
+                                        BYTES_LIT("%PDF-1.7 a"),
+                                        .why = &why};
+    const enum gz_err              e = act(&x);
     if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
     return e;
 }
@@ -266,7 +265,8 @@ static void a_repayment_by_hand_is_checked_once_nothing_is_overdue(void **state)
     const struct litigation_context    l = litigation_of(&d);
     const struct manual_record_context by = {l.bank, l.db, &d.officer, NULL, clock_now()};
     const struct manual_loan_record a = {d.sued.suit.matter_id, "loan.repayment", .fields = fields};
-    if (enter_loan_record(&by, &a, d.record, &why) != GZ_OK) fail_msg("%.*s", (int)why.n, why.p);
+    if (enter_loan_record_by_hand(&by, &a, d.record, &why) != GZ_OK)
+        fail_msg("%.*s", (int)why.n, why.p);
     assert_checks(&d, "手工登记的2025年9月1日还款 118,000.00 元使欠款结清。");
     assert_int_equal(try_act(&d, &d.officer, confirm_manual_entry, ABOUT_LAST), GZ_DENIED);
     assert_ok(try_act(&d, &reviewer, confirm_manual_entry, ABOUT_LAST));

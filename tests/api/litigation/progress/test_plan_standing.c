@@ -73,7 +73,7 @@ static void a_reversed_payment_that_the_offer_allowed_for_is_not_waived(void **s
     store_plan(&d, SETTLEMENT_AGREED, 5500000);
     DEFER(repayment_settlement_fini) struct repayment_settlement s = judged_anew(&d);
     s.agreed_basis =
-        (struct debt_basis_of_settlement_offer){.paid_fen = 5000000, .is_total_paid_known = true};
+        (struct notes_and_payments_behind_offer){.paid_fen = 5000000, .is_total_paid_known = true};
     store_changed(&d, &s);
     record_repayment(d.sued.loan, "2025-04-10", "50000.00", "5000.00", "");
     read_debt(&d);
@@ -135,8 +135,9 @@ static void an_instalment_of_a_mediation_waits_for_the_nights_files(void **state
     assert_string_equal(iso_date_text_of(debt.pay_by).text, "2025-06-30");
     assert_string_equal(iso_date_text_of(loan_debt_first_enforceable_day(&debt)).text,
                         "2025-07-02");
-    assert_ok(suit_stage_inputs_from_history(d.history, "S", d.history->day, &facts));
-    assert_int_equal(suit_stage_from_facts(facts, SUIT_APPROVED, (struct filing_progress_flags){0},
+    assert_ok(suit_stage_facts_from_history(d.history, "S", d.history->day, &facts));
+    assert_int_equal(suit_stage_from_facts(facts, SUIT_APPROVED,
+                                           (struct filing_steps_not_yet_in_docket){0},
                                            d.history->day)
                          .stage,
                      STAGE_SETTLEMENT);
@@ -153,8 +154,8 @@ static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void 
     (void)state;
     h->notes.all[1].overdue.principal = 100;
     const struct identifier_list notes =
-        debt_basis_for_offer_made_today(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,
-                                        &pool)
+        notes_and_payments_for_new_offer(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,
+                                         &pool)
             .notes;
     assert_true(notes.n == 2 && identifier_list_contains(notes, BYTES_LIT("A")) &&
                 identifier_list_contains(notes, BYTES_LIT("B")));

@@ -139,21 +139,21 @@ static void assert_offered_fee(struct judged_desk *d, judgment_form_builder *ask
 static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
-    assert_offered_fee(&d, judgment_form_define_judgment, "2460.00");
-    assert_offered_fee(&d, judgment_form_define_settlement, "1230.00");
+    assert_offered_fee(&d, define_judgment_orders_form, "2460.00");
+    assert_offered_fee(&d, define_court_settlement_form, "1230.00");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SIMPLY_JUDGED));
-    assert_offered_fee(&d, judgment_form_define_judgment, "1230.00");
-    assert_offered_fee(&d, judgment_form_define_settlement, "1230.00");
+    assert_offered_fee(&d, define_judgment_orders_form, "1230.00");
+    assert_offered_fee(&d, define_court_settlement_form, "1230.00");
     /* A court that has asked for half already does not halve it again. */
     set_status(&d.sued, COURT_KNOWS_ALL,
                "{'state':'accepted','fee':{'amount':'1229.80'},'received_at':" AT(
                    "03-03") ",'docket':[" SIMPLY_JUDGED "]}");
-    assert_offered_fee(&d, judgment_form_define_settlement, "1229.80");
+    assert_offered_fee(&d, define_court_settlement_form, "1229.80");
     /* That also holds once the claim has been amended to less, or to nothing. */
     d.debt.claim.total = 4000000;
-    assert_fee_in_form(&d, judgment_form_define_settlement, "1229.80");
+    assert_fee_in_form(&d, define_court_settlement_form, "1229.80");
     d.debt.claim.total = 0;
-    assert_fee_in_form(&d, judgment_form_define_settlement, "1229.80");
+    assert_fee_in_form(&d, define_court_settlement_form, "1229.80");
 }
 
 int main(int argc, char **argv)

@@ -68,7 +68,7 @@ static json_t *cited_records(void)
     return json_object_get(json_array_get(evidence, 2), "records");
 }
 
-static void compare_filing(struct comparison_outcome *out)
+static void compare_filing(struct complaint_comparison_outcome *out)
 {
     DEFER(proved_records_fini) struct bank_records_proved_by_evidence proved = {0};
     DEFER(loan_records_fini)
@@ -76,14 +76,15 @@ static void compare_filing(struct comparison_outcome *out)
     assert_ok(proved_records_from_evidence(evidence, &proved));
     assert_ok(proved_records_from_json_array(delivered, &held.counted));
     assert_ok(comparison_run_all_checks(
-        &(struct comparison_input){line, &proved, &held, claim_from_disclosed_records}, out));
+        &(struct complaint_comparison_input){line, &proved, &held, claim_from_disclosed_records},
+        out));
 }
 
 /* The rows with this result, each followed by a blank. */
 static void assert_rows(const char *result, const char *wanted)
 {
-    DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
-    DEFER(buf_fini) struct buf                               found = {0};
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(buf_fini) struct buf                                                   found = {0};
     compare_filing(&compared);
     JSON_EACH(check, compared.checks)
         if (json_member_is(check, "result", result))
@@ -102,8 +103,8 @@ static void an_honest_suit_matches(void **state)
 /* "unchecked warn": result and tone of the row with this name. "": there is none. */
 static void assert_row(const char *what, const char *wanted)
 {
-    DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
-    char                                                     found[64] = "";
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    char                                                                         found[64] = "";
     compare_filing(&compared);
     const json_t *row = find_json_row_by_field(compared.checks, "what", what);
     if (row != NULL)
@@ -340,8 +341,8 @@ static void deliver_correction(const char *id, const char *field, const char *va
 /* `listed` has "kind ruling day amount;" for each repayment that the complaint lacks. */
 static void assert_review(const char *says, const char *listed)
 {
-    DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
-    DEFER(buf_fini) struct buf                               found = {0};
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(buf_fini) struct buf                                                   found = {0};
     compare_filing(&compared);
     POOL_EACH(r, compared.repayment_review.repayments)
         if (r->relation != REPAYMENT_IN_COMPLAINT)
@@ -440,8 +441,8 @@ static void another_notes_repayment_is_not_listed(void **state)
 
 static void assert_unproved(const char *words)
 {
-    DEFER(comparison_outcome_fini) struct comparison_outcome compared = {0};
-    DEFER(buf_fini) struct buf                               text = {0};
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(buf_fini) struct buf                                                   text = {0};
     compare_filing(&compared);
     assert_ok(repayment_review_describe_doubts(&compared.repayment_review, &text));
     assert_ok(buf_add_byte(&text, 0));

@@ -182,14 +182,14 @@ static void list_issues(const struct trial *t, struct drafted *d)
 /* Where the judge has found nothing, the assertion is upheld and the defendant is a debtor. */
 static void decide(const struct trial *t, struct drafted *d)
 {
-    const struct case_dispute *c = &d->contest;
-    struct case_award         *a = &d->judgment.award;
+    const struct case_dispute     *c = &d->contest;
+    struct case_award_calculation *a = &d->judgment.award;
     DEFER(json_unref)
     json_t *question = read_quoted(
         t->question ? t->question : LOAN("'annual_rate':'4.35','penalty_rate':'6.525'"));
     DEFER(recalculated_claim_fini) struct recalculated_claim recorded = {0};
     struct claimed_sums claimed = {.claims_interest_until_paid = true};
-    *a = (struct case_award){
+    *a = (struct case_award_calculation){
         c, .findings = {read_joined("{", t->findings, "}"), .choices = t->choices},
         .outcomes = calloc(c->issues_n, sizeof *a->outcomes),
         .parties = calloc(DEFENDANTS_MAX, sizeof *a->parties), .has_claim = true};
@@ -216,7 +216,7 @@ static void decide(const struct trial *t, struct drafted *d)
     in.procedure = docket_find_last_entry(&c->court_case.decoded.status.progress.docket,
                                           DOCKET_BIT(ACCEPTED), 0)
                        ->result;
-    award_decide(&in, &a->award);
+    award_compute_amounts_and_fee(&in, &a->award);
     assert_ok(proposed_judgment_derive_operative_part(&d->judgment));
     assert_true(d->judgment.has_operative_part);
     d->judgment.is_ready = true;
@@ -440,11 +440,11 @@ static void agents_and_amendments_are_named(void **state)
 static struct issue_outcome find_rate_outcome(struct drafted *d)
 {
     DEFER(json_unref)
-    json_t            *checks = read_quoted("[{'at':'/elements/annual_rate','result':'matches'}]");
-    struct case_award *a = &d->judgment.award;
-    issue_outcomes_determine(&(struct issue_outcome_input){&d->contest, &a->evidence, &a->findings,
-                                                           checks, &a->claim,
-                                                           &a->compared.repayment_review},
+    json_t *checks = read_quoted("[{'at':'/elements/annual_rate','result':'matches'}]");
+    struct case_award_calculation *a = &d->judgment.award;
+    issue_outcomes_determine(&(struct inputs_for_deciding_issues){&d->contest, &a->evidence,
+                                                                  &a->findings, checks, &a->claim,
+                                                                  &a->compared.repayment_review},
                              a->outcomes);
     return a->outcomes[TOPIC_RATE - TOPIC_CONTRACT];
 }

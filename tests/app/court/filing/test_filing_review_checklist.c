@@ -41,7 +41,7 @@ static void assert_asks(const json_t *points, const char *at, const char *reason
 {
     const json_t *p = point_at(points, at);
     assert_non_null(p);
-    assert_true(complaint_vs_evidence_check_has_warning(p));
+    assert_true(evidence_comparison_needs_attention(p));
     assert_string_equal(json_string_value(json_object_get(p, "reason")), reason);
 }
 
@@ -59,7 +59,7 @@ static void a_sound_filing_asks_for_nothing(void **state)
     size_t        i;
     const json_t *p;
     (void)state;
-    json_array_foreach(points, i, p) assert_false(complaint_vs_evidence_check_has_warning(p));
+    json_array_foreach(points, i, p) assert_false(evidence_comparison_needs_attention(p));
 }
 
 static void all_that_does_not_fit_is_named(void **state)

@@ -198,7 +198,7 @@ static void an_authorisation_that_cannot_be_shown_is_reported(void **state)
     screen_suit(x, "{}", &s);
     assert_ok(evidence_select_for_suit(&x->l, &s.facts, &s.claim, s.suit, &links));
     assert_int_equal(links->list[links->n - 1].exhibit->records_n, 3);
-    assert_ok(evidence_warn_doubtful_consents(links, &s.findings));
+    assert_ok(evidence_warn_of_faulty_consent_files(links, &s.findings));
     assert_non_null(screening_results_find(&s.findings, SCREENING_DRAFT_CONSENT_DOUBTFUL));
 }
 
@@ -225,8 +225,8 @@ static void endless_authorisations_neither_stop_nor_swell_a_suit(void **state)
     screen_suit(x, "{}", &s);
     assert_null(screening_results_find(&s.findings, SCREENING_SCREEN_TOO_LARGE));
     assert_ok(evidence_select_for_suit(&x->l, &s.facts, &s.claim, s.suit, &links));
-    DEFER(consent_bundle_fini) struct consent_bundle b = {0};
-    assert_ok(consent_bundle_find(&s.facts, s.suit, &b));
+    DEFER(consent_bundle_fini) struct customer_consent_bundle b = {0};
+    assert_ok(consent_bundle_select_records(&s.facts, s.suit, &b));
     for (size_t i = 0; i < b.n; i++)
         assert_ok(buf_add(&listed, voucher_recorded(b.records[i], BYTES_LIT("consent_no"))));
     assert_ok(buf_add_byte(&listed, 0));
@@ -276,7 +276,7 @@ static void an_older_approved_suit_is_stopped_by_a_failed_check(void **state)
                      is_failed ? "不通过" : "通过");
         screen_suit(x, "{}", &s);
         DEFER(json_unref) json_t *counted = loan_claim_encode_snapshot(&s.claim);
-        assert_ok(claim_snapshot_add_interest_rules(x->l.settings, counted));
+        assert_ok(save_interest_rules_with_draft_claim(x->l.settings, counted));
         const struct suit_stored_content text = {
             .suit = s.suit,
             .last_record_seq = s.facts.rows.records[s.facts.rows.records_n - 1].seq,

@@ -35,7 +35,7 @@ static void assert_told(const struct told *row, size_t place)
     DEFER(json_unref) json_t *all = json_quoted(text), *is = json_quoted(row->is), *news = NULL;
     DEFER(suit_as_filed_fini) struct suit_as_filed suit = {0};
     assert_ok(held_of_json(json_object_get(all, "held"), &suit));
-    struct defendant_case_update_input f = {
+    struct inputs_for_updates_shown_to_defendant f = {
         .suit = json_object_get(all, "suit"), .suit_on_file = &suit, .defendant_bits = row->his};
     JSON_EACH(r, json_object_get(all, "requests")) {
         DEFER(court_status_fini) struct court_status status = {0};

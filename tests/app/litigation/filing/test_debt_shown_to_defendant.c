@@ -45,7 +45,7 @@ static void each_reads_his_own_part_and_no_more(void **state)
 {
     static const struct {
         const struct judgment_debt_summary *debt;
-        struct party_ids_in_loan_history    keys;
+        struct party_keys_of_person         keys;
         bool                                has_decision;
         const char                         *end, *told; /* end: of the enforcement */
     } rows[] = {

@@ -105,9 +105,9 @@ static bool sees_suit(const char *entries, uint64_t his)
     assert_ok(held_of_json(held, &suit));
     const struct docket told = suit.status.progress.docket;
     assert_ok(defendant_docket_add_staff_entries(&suit, &told, h));
-    return defendant_case_status_on(&suit.status.progress,
-                                    (struct participant_numbers_of_one_defendant){his, 2}, h->day,
-                                    &at) == GZ_OK;
+    return defendant_case_status_on_day(&suit.status.progress,
+                                        (struct participant_numbers_of_one_defendant){his, 2},
+                                        h->day, &at) == GZ_OK;
 }
 
 static void a_service_that_staff_enter_shows_the_suit_to_nobody_else(void **state)

@@ -136,9 +136,9 @@ static void a_suit_that_no_court_has_is_not_stuck(void **state)
     open_office(state, &o);
     assert_true(begins_delivery(&o));
     run_sql(&o, "UPDATE record_delivery SET failing_s = ?", 1);
-    assert_ok(find_suit_failing_to_send_records_to_court(o.db, 1, reference));
+    assert_ok(find_suit_whose_records_fail_to_reach_court(o.db, 1, reference));
     run_sql(&o, "UPDATE filing SET state = ?", FILING_DROPPED);
-    assert_err(find_suit_failing_to_send_records_to_court(o.db, 1, reference), GZ_MISSING);
+    assert_err(find_suit_whose_records_fail_to_reach_court(o.db, 1, reference), GZ_MISSING);
 }
 
 /* The service stays closed in this process, so this test is the last. */

@@ -254,9 +254,9 @@ static bool has_paper(const char *entries)
     DEFER(json_unref) json_t       *status = status_of("accepted", entries);
     struct suit_served_on_defendant suit = {.participant_bits = FIRST};
     assert_ok(court_status_decode(status, NULL, &suit.on_file.status));
-    assert_ok(defendant_case_status_on(&suit.on_file.status.progress,
-                                       (struct participant_numbers_of_one_defendant){FIRST, 2},
-                                       (struct date){2026, 5, 7}, &suit.party_status));
+    assert_ok(defendant_case_status_on_day(&suit.on_file.status.progress,
+                                           (struct participant_numbers_of_one_defendant){FIRST, 2},
+                                           (struct date){2026, 5, 7}, &suit.party_status));
     const bool has = served_decision_has_document(&suit);
     court_status_fini(&suit.on_file.status);
     return has;

@@ -49,10 +49,10 @@ static void what_a_court_never_gives_out_waits_for_a_person(void **state)
 {
     (void)state;
     assert_false(filing_known_only_to_court_needs_staff(
-        mark_filing_withheld_if_unread_too_long(FOUND_UNREAD, UNREAD_AGAIN_MS)));
+        state_after_waiting_for_filing_content(FOUND_UNREAD, UNREAD_AGAIN_MS)));
     assert_true(filing_known_only_to_court_needs_staff(
-        mark_filing_withheld_if_unread_too_long(FOUND_UNREAD, UNREAD_MS_MAX + 1)));
-    assert_int_equal(mark_filing_withheld_if_unread_too_long(FOUND_FOREIGN, UNREAD_MS_MAX + 1),
+        state_after_waiting_for_filing_content(FOUND_UNREAD, UNREAD_MS_MAX + 1)));
+    assert_int_equal(state_after_waiting_for_filing_content(FOUND_FOREIGN, UNREAD_MS_MAX + 1),
                      FOUND_FOREIGN);
 }
 

@@ -193,13 +193,13 @@ static void a_long_name_makes_a_key_of_its_own(void **state)
 #define TEN "一二三四五六七八九十"
     DEFER(json_unref)
     json_t *a = json_string(
-        history_lookup_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四甲")).text);
+        note_asset_or_party_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四甲")).text);
     DEFER(json_unref)
     json_t *b = json_string(
-        history_lookup_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四乙")).text);
+        note_asset_or_party_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四乙")).text);
     DEFER(json_unref)
     json_t *whole = json_string(
-        history_lookup_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四")).text);
+        note_asset_or_party_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四")).text);
     assert_false(json_equal(a, b));
     assert_int_equal(json_string_length(a), 55 * 3 + 9);
     assert_int_equal(json_string_length(whole), 64 * 3);

@@ -82,8 +82,8 @@ static void assert_board(const struct desk *d, const char *unit, const char *day
     DEFER(buf_fini) struct buf said = {0};
     struct permission_request  who = {.act = ACT_SUIT_LIST};
     (void)snprintf(who.unit, sizeof who.unit, "%s", unit == NULL ? "" : unit);
-    assert_ok(deadline_cache_each(d->board, unit == NULL ? NULL : &who, day_of_text(day), tell_loan,
-                                  &said));
+    assert_ok(deadline_cache_each_loan(d->board, unit == NULL ? NULL : &who, day_of_text(day),
+                                       tell_loan, &said));
     assert_ok(buf_add_byte(&said, 0));
     assert_string_equal((const char *)said.p, expected);
 }

@@ -212,7 +212,7 @@ static const char *follow_board(struct board_fixture *x, struct follower *f)
 {
     const struct permission_request who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
     *f = (struct follower){.look = {.last_seen_change = f->look.current_change}};
-    assert_ok(suit_list_cache_each(x->board, &who, &f->look, note_change, f));
+    assert_ok(suit_list_cache_for_each_suit(x->board, &who, &f->look, note_change, f));
     return f->told;
 }
 
@@ -345,16 +345,16 @@ static void add_drafts(struct board_fixture *x, int from, int to)
     assert_ok(db_commit(x->f.db));
 }
 
-static json_t *queue_up_to(const struct review_queue_viewer *r, size_t group_max)
+static json_t *queue_up_to(const struct reviewer_accessing_queue *r, size_t group_max)
 {
     DEFER(buf_fini) struct buf out = {0};
-    assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, group_max, &out));
+    assert_ok(review_queue_write_json(r, (struct date){2026, 12, 22}, group_max, &out));
     json_t *queue = json_loadb((const char *)out.p, out.n, 0, NULL);
     assert_non_null(queue);
     return queue;
 }
 
-static json_t *queue_of(const struct review_queue_viewer *r)
+static json_t *queue_of(const struct reviewer_accessing_queue *r)
 {
     return queue_up_to(r, REVIEW_LISTED_MAX);
 }
@@ -369,7 +369,7 @@ static const char *reference_at(const json_t *queue, const char *group, size_t i
     return json_member_str(json_array_get(rows_of(queue, group), i), "reference");
 }
 
-static enum gz_err may_approve(const struct review_queue_viewer *r, const char *reference,
+static enum gz_err may_approve(const struct reviewer_accessing_queue *r, const char *reference,
                                uint64_t version, enum draft_approval_method way)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -377,7 +377,7 @@ static enum gz_err may_approve(const struct review_queue_viewer *r, const char *
 }
 
 /* by: who has opened it before; NULL: nobody. */
-static void end_draft(struct board_fixture *x, const struct review_queue_viewer *by,
+static void end_draft(struct board_fixture *x, const struct reviewer_accessing_queue *by,
                       const char *reference, enum suit_draft_state state)
 {
     DEFER(suit_fini) struct suit s = {0};
@@ -389,8 +389,8 @@ static void end_draft(struct board_fixture *x, const struct review_queue_viewer 
 
 static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
 {
-    struct board_fixture       x;
-    struct review_queue_viewer r = {.who = &feng, .permit = &of_house};
+    struct board_fixture            x;
+    struct reviewer_accessing_queue r = {.who = &feng, .permit = &of_house};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
@@ -421,8 +421,8 @@ static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
 
 static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
 {
-    struct board_fixture       x;
-    struct review_queue_viewer r = {.who = &feng, .permit = &of_house};
+    struct board_fixture            x;
+    struct reviewer_accessing_queue r = {.who = &feng, .permit = &of_house};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
@@ -440,10 +440,10 @@ static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
 
 static void open_papers_count_for_one_person_and_one_version(void **state)
 {
-    struct board_fixture         x;
-    struct review_queue_viewer   r = {.who = &feng, .permit = &of_house};
-    DEFER(suit_fini) struct suit s = {0};
-    DEFER(buf_fini) struct buf   why = {0};
+    struct board_fixture            x;
+    struct reviewer_accessing_queue r = {.who = &feng, .permit = &of_house};
+    DEFER(suit_fini) struct suit    s = {0};
+    DEFER(buf_fini) struct buf      why = {0};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
@@ -454,12 +454,12 @@ static void open_papers_count_for_one_person_and_one_version(void **state)
     assert_ok(may_approve(&r, "S2", 1, REVIEW_SINGLY));
     assert_err(may_approve(&r, "S1", 1, REVIEW_SINGLY), GZ_CONFLICT);
 
-    struct account                   colleague = {.id = feng.id + 1, .role = ROLE_REVIEWER};
-    const struct review_queue_viewer other = {r.queue, &colleague, &of_house};
+    struct account                        colleague = {.id = feng.id + 1, .role = ROLE_REVIEWER};
+    const struct reviewer_accessing_queue other = {r.queue, &colleague, &of_house};
     assert_err(may_approve(&other, "S2", 1, REVIEW_SINGLY), GZ_CONFLICT);
     const struct permission_request far = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
-    assert_err(review_queue_mark_opened(&(struct review_queue_viewer){r.queue, &colleague, &far},
-                                        &s, &why),
+    assert_err(review_queue_mark_opened(
+                   &(struct reviewer_accessing_queue){r.queue, &colleague, &far}, &s, &why),
                GZ_CONFLICT);
     colleague.id = s.drafted_by;
     assert_err(review_queue_mark_opened(&other, &s, &why), GZ_CONFLICT);
@@ -475,9 +475,9 @@ static void open_papers_count_for_one_person_and_one_version(void **state)
 
 static void five_thousand_drafts_are_drawn_by_chance_and_at_once(void **state)
 {
-    struct board_fixture       x;
-    struct account             who = feng;
-    struct review_queue_viewer r = {.who = &who, .permit = &of_house};
+    struct board_fixture            x;
+    struct account                  who = feng;
+    struct reviewer_accessing_queue r = {.who = &who, .permit = &of_house};
     (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));

@@ -87,8 +87,8 @@ static void assert_leaves_a_blank(struct sued *x)
     struct paper                                p;
     assert_ok(suit_content_decrypt_suit_json(x->l.bank, x->l.db, &x->suit, &text));
     assert_ok(suit_parse(buf_bytes(&text), &suit));
-    assert_ok(
-        motion_document_make("forms/motion-withdrawal", suit_facts_of(suit), &asked, &arena, &p));
+    assert_ok(motion_document_make("forms/motion-withdrawal", parsed_suit_get_facts(suit), &asked,
+                                   &arena, &p));
     assert_true(bytes_starts(
         p.rows[0].cells[1],
         BYTES_LIT("申请人：" WHO "\n申请人与林晓岚、周建金融借款合同纠纷一案，因＿＿")));

@@ -30,9 +30,9 @@ static void assert_reminders_end(struct sued *x, void (*end)(struct sued *))
     assert_ok(settlement_refresh(&x->l, x->suit.matter_id));
     const struct customer_message breach = take_message(x, clock_now(), MESSAGE_SETTLEMENT_CHANGED);
     end(x);
-    assert_ok(customer_message_is_due(&x->l, &instalment, eve, &is_due));
+    assert_ok(is_queued_customer_message_still_needed(&x->l, &instalment, eve, &is_due));
     assert_false(is_due);
-    assert_ok(customer_message_is_due(&x->l, &breach, clock_now(), &is_due));
+    assert_ok(is_queued_customer_message_still_needed(&x->l, &breach, clock_now(), &is_due));
     assert_false(is_due);
 }
 

@@ -51,7 +51,7 @@ static struct recovery_report_input read_suits(const char *events, struct two_su
         struct case_status_known_to_bank facts;
         figures[i] =
             (struct suit_figures){.fee = court_fee_status_of_suit(x->history, suit, &no_rows)};
-        assert_ok(suit_stage_inputs_from_history(x->history, suit->reference, today, &facts));
+        assert_ok(suit_stage_facts_from_history(x->history, suit->reference, today, &facts));
         assert_ok(suit_figures_calculate(x->history, suit, &facts, today, &figures[i]));
     }
     mark_suits_about_same_debt(x->history, figures);

@@ -46,9 +46,9 @@ static const struct loan_event *last_event_concerning_bank(const struct motion_b
     return last;
 }
 
-/* Returns whether there is a ruling on jurisdiction that the bank can appeal. The bank cannot
- * appeal a ruling that rejects a defendant's challenge. But if staff have also entered a ruling as
- * served on the bank, that one may be newer, and so counts as appealable. */
+/* Returns whether the bank can appeal a ruling on jurisdiction. It cannot if the docket's ruling
+ * rejects a defendant's challenge. The exception is when staff have also entered a ruling served on
+ * the bank, which may be a newer one. */
 static bool has_appealable_ruling(const struct motion_builder *d)
 {
     const struct docket_summary *summary =

@@ -150,9 +150,9 @@ static bool has_payment_since(const struct motion_builder *d, const struct recal
     return false;
 }
 
-/* Sets *reason to a code for why the claim has changed, or to NULL if it has not. Accrued interest
- * is no change, because the claim already asks for it. So if nothing was repaid, the filed claim is
- * compared with a recalculation as of its own cutoff date. */
+/* Sets *reason to a code for why the claim has changed, or to NULL if it has not. Interest accrued
+ * since filing does not count, because the claim already asks for it. To exclude that interest, the
+ * claim is recalculated as of the filed claim's cutoff date. */
 static enum gz_err find_amendment_reason(struct motion_builder          *d,
                                          const struct recalculated_suit *now, const char **reason)
 {

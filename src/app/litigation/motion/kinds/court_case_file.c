@@ -170,10 +170,9 @@ static enum gz_err add_filing_to_court_case_file(struct court_case_file_builder 
     return filing_list_evidence_numbers(l->db, f->id, mark_evidence_filed, x->file->filed_evidence);
 }
 
-/* Applies a motion that was filed in person to the bank's picture of the court's case file. Such a
- * motion has no online filing, so the bank never learns whether it was granted. Online filings were
- * applied earlier; an online amendment that is newer than one filed in person is therefore applied
- * again here. */
+/* Updates the bank's copy of the court's case file with a motion that was filed in person. The bank
+ * never learns whether such a motion was granted. Online motions were already applied, but a later
+ * online amendment is applied again here, so that the newest claim wins. */
 static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion *m)
 {
     struct court_case_file_builder *x = ctx;
@@ -184,8 +183,8 @@ static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion 
         motion_state_is_at_court(m->state))
         update_claim_in_court_case_file(
             x, line, m->state == MOTION_RECEIVED ? FILING_AWAITS_RULING : FILING_IN_EFFECT);
-    /* The stored list of an online filing's files has only the first file of each evidence record.
-     * The other files are therefore marked as filed from the motion's own data. */
+    /* An evidence record may have several files, but a stored online filing lists only the first.
+     * So mark the evidence as filed from the motion's own data too. */
     if (m->state == MOTION_RECEIVED || m->state == MOTION_ACCEPTED)
         TRY(mark_evidence_items_filed(x->file, json_object_get(line, "evidence")));
     if (!is_filed_at_counter) return GZ_OK;

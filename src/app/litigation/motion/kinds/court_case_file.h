@@ -29,7 +29,8 @@ struct court_case_file {
      * refuse; year 0 if there is none. */
     struct date motion_received_on[MOTION_KINDS];
 };
-void        court_case_file_fini(struct court_case_file *f); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void        court_case_file_fini(struct court_case_file *f);
 enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
                                     struct court_case_file           *out);
 

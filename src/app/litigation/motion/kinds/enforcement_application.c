@@ -70,7 +70,7 @@ static bool is_enforcement_respondent(const struct judgment_debtor *party)
 /* Refuses the application if every respondent has died or been deregistered, because nothing is
  * enforced against such a party. A draft becomes outdated when another respondent dies or is
  * deregistered. LAW 变更追加规定#10 */
-static enum gz_err check_respondents(struct motion_builder *d)
+static enum gz_err check_some_respondent_still_exists(struct motion_builder *d)
 {
     DEFER(json_unref) json_t *gone = json_array();
     bool                      has_living = false;
@@ -127,7 +127,7 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
         return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
     TRY(e);
     TRY(check_enforceable(d, &d->debt));
-    TRY(check_respondents(d));
+    TRY(check_some_respondent_still_exists(d));
     TRY(motion_watch_repayments_for_changes(d));
     motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
     motion_watch_fact_for_changes(d, "裁判生效的日期",
@@ -291,13 +291,13 @@ static void set_payments_made_in_template_fields(const struct motion_builder *d,
     json_t                      *lines = json_array();
     int64_t                      paid = 0;
     POOL_EACH(m, d->debt.suit->received_payments) {
-        const size_t i = payment_index_by_debt_reduction_day(
+        const size_t i = index_of_payment_in_recoveries_list(
             d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
         const struct dated_sum one = part->recoveries.all[i];
         const char            *key = loan_event_text_as_c_string(part->payers.all[i]);
         const char            *payer =
             key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
-        if (!loan_debt_deducts_payment(part, one, d->day)) continue;
+        if (!loan_debt_is_reduced_by_payment(part, one, d->day)) continue;
         paid += one.amount;
         json_array_append_new(lines, describe_payment(m->on, payer, one));
     }

@@ -97,9 +97,9 @@ static json_t *find_files_of_latest_docket_entry(const struct enforcement_attach
     return sources;
 }
 
-/* Returns a new array of the files from which the first- or second-instance decision can be copied,
- * newest first. A decision that a later one has replaced is left out. Older entries by staff are
- * included, because a corrected entry may lack the scan that its first version had. */
+/* Returns a new array of the files that contain the court's decision in this instance, newest
+ * first. A replaced decision is left out. Scans from staff's older entries are included, because a
+ * corrected entry may not repeat the scan. */
 static json_t *find_files_of_court_decision(const struct enforcement_attachment_search *x,
                                             enum deciding_court_instance                instance)
 {

@@ -4,12 +4,13 @@
 #include "app/litigation/motion/kinds/motion_builder.h"
 
 struct enforcement_attachments {
-    /* The copies that the bank has, as document JSON (motion_document_json.h) with the court's
-     * document category in "slot". */
+    /* The attachments that the bank can supply, as a JSON array of documents. Each has the court's
+     * document category in its field "slot". */
     json_t *documents;
     json_t *missing_titles; /* the titles of the documents that staff must hand in themselves */
 };
-void enforcement_attachments_fini(struct enforcement_attachments *c); /* Use with DEFER. */
+/* Frees its contents. Use with DEFER. */
+void enforcement_attachments_fini(struct enforcement_attachments *c);
 
 /* Finds the documents to attach to an application for enforcement. A file that is unreadable, or
  * too large for the court, counts as lacking. If `is_resumed`, the ruling that ended the last

@@ -78,7 +78,8 @@ struct calculation_sheet {
 };
 struct calculation_sheet_row {
     const char  *item;
-    /* The period of the row, in days since 1970; 0: none. A payment has only a first day. */
+    /* The days that the row covers, counted from 1970; 0 if none. A payment's row has only
+     * first_day. */
     int32_t      first_day, last_day;
     struct bytes formula;
     int64_t      amount;

@@ -127,7 +127,7 @@ void motion_watch_repayment_plan_for_changes(struct motion_builder *d)
 
 bool motion_watch_bank_account_for_changes(struct motion_builder *d)
 {
-    const struct branch_account a =
+    const struct branch_repayment_account a =
         suit_settings_repayment_account(d->context->l->settings, d->context->facts);
     if (a.number.n == 0) return false;
     motion_watch_fact_for_changes(d, "收款账户",
@@ -201,8 +201,8 @@ json_t *motion_defendants_for_template(const struct motion_builder *d)
 enum gz_err motion_fill_template(const struct motion_builder *d, const char *template_name,
                                  json_t *facts, json_t **out)
 {
-    DEFER(json_unref) json_t   *all = facts;
-    const struct branch_account account =
+    DEFER(json_unref) json_t             *all = facts;
+    const struct branch_repayment_account account =
         suit_settings_repayment_account(d->context->l->settings, d->context->facts);
     const char *number = enforcement_case_number(d->context->history, d->context->suit->reference);
 

@@ -33,7 +33,7 @@ struct motion_builder {
     struct buf                       *why;
     bool                              has_invalid_answers;
 };
-void motion_builder_fini(struct motion_builder *d); /* Use with DEFER. */
+void motion_builder_fini(struct motion_builder *d); /* Frees its contents. Use with DEFER. */
 
 struct motion_kind_definition {
     const char *code, *title, *button_label;
@@ -63,8 +63,9 @@ enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_fi
  * changes. Stored drafts contain `key`, so it must never be reworded; motion_kind_dispatch.c maps
  * it to display text. */
 void        motion_watch_fact_for_changes(struct motion_builder *d, const char *key, json_t *value);
-/* Reads the loan's repayments into d->payments, unless they are already there. The second function
- * also notes them in the draft motion, which becomes outdated if they change. */
+/* motion_read_payments loads the loan's repayments into d->payments, if not done yet.
+ * motion_watch_repayments_for_changes also notes them in the draft, which is outdated if they
+ * change. */
 enum gz_err motion_read_payments(struct motion_builder *d);
 enum gz_err motion_watch_repayments_for_changes(struct motion_builder *d);
 /* Notes the state of the loan's repayment plan, so that the draft is outdated if it changes. */

@@ -91,7 +91,7 @@ static void template_arena_fini(struct arena *arena)
 }
 
 /* Parses a JSON string as a date. Returns a date with year 0 if the text is not a valid date. */
-static struct date day_of_json(const json_t *text)
+static struct date parse_json_date_or_none(const json_t *text)
 {
     struct date day;
     return date_decode(json_string_bytes(text), &day) == GZ_OK ? day : (struct date){0};
@@ -159,7 +159,7 @@ static enum gz_err read_template_list_items(const json_t *list, struct arena *ar
                 json_is_string(line) ? json_string_bytes(line) : json_member_bytes(line, "text"),
             .before = json_member_bytes(line, "before"),
             .after = json_member_bytes(line, "after"),
-            .until = day_of_json(json_object_get(line, "until"))};
+            .until = parse_json_date_or_none(json_object_get(line, "until"))};
     }
     *out = (struct suit_struct_array){lines, n};
     return GZ_OK;
@@ -169,7 +169,7 @@ static enum gz_err read_template_field(const struct suit_field_schema *f, const 
                                        struct arena *arena, void *field)
 {
     if (f->type == FACT_TEXT) *(struct bytes *)field = json_string_bytes(value);
-    if (f->type == FACT_DATE) *(struct date *)field = day_of_json(value);
+    if (f->type == FACT_DATE) *(struct date *)field = parse_json_date_or_none(value);
     if (f->type == FACT_MONEY) return money_decode(json_string_bytes(value), field);
     if (f->type != FACT_LIST) return GZ_OK;
     return f->group == &party_group ? read_template_parties(value, arena, field)

@@ -20,7 +20,8 @@ enum gz_err suit_parse_for_printing(const json_t *suit, struct suit_parsed_for_p
 void        suit_parsed_for_printing_fini(
            struct suit_parsed_for_printing *s); /* Wipes and frees; use with DEFER. */
 
-/* Builds one of a suit's documents as a new reference. GZ_MALFORMED: the suit is incomplete. */
+/* Builds one of the suit's own documents, such as the complaint, as new JSON for use in a motion.
+ * GZ_MALFORMED: the suit is incomplete. */
 enum gz_err motion_document_from_suit(const json_t *suit, enum court_document_kind kind,
                                       json_t **out);
 /* Fills in a motion's template with `facts`, and returns the document as a new reference. `facts`

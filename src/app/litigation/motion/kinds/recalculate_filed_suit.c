@@ -247,8 +247,7 @@ enum gz_err suit_recalculate(struct motion_builder *d, struct recalculated_suit 
     return suit_recalculate_until(d, date_of_days(date_to_days(d->day) + is_paid), out);
 }
 
-/* The evidence log publishes records in order, so it is enough to wait for the cosignatures of the
- * loan's newest record. */
+/* The courts cosign records in order, so it is enough to wait for the loan's newest record. */
 enum gz_err suit_recalculate_and_await_cosigning(struct motion_builder    *d,
                                                  struct recalculated_suit *out)
 {

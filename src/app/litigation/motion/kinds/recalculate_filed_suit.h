@@ -8,12 +8,12 @@
 struct recalculated_suit {
     struct loan_facts facts; /* includes records that are not yet cosigned */
     struct loan_claim claim;
-    /* The suit's JSON. Of the evidence, it holds only the choices made by staff;
-     * select_suit_evidence.h builds the full list. */
+    /* The suit's JSON. Its evidence list is incomplete: it holds only staff's manual choices, from
+     * which the full list is built later. */
     json_t           *suit;
     bool              only_costs_remain; /* principal and interest are paid; only costs remain */
 };
-void recalculated_suit_fini(struct recalculated_suit *r); /* Use with DEFER. */
+void recalculated_suit_fini(struct recalculated_suit *r); /* Frees its contents. Use with DEFER. */
 
 /* Recalculates the suit's claim up to the day before the motion's draft, or including the draft's
  * day if something was repaid on it. GZ_CONFLICT: the records do not allow a suit; d->why has the
@@ -26,9 +26,8 @@ enum gz_err suit_recalculate_until(struct motion_builder *d, struct date cutoff,
  * all of the loan's records. GZ_BUSY: the wait timed out. */
 enum gz_err suit_recalculate_and_await_cosigning(struct motion_builder    *d,
                                                  struct recalculated_suit *out);
-/* Runs the checks for a new draft suit on the recalculated suit. GZ_CONFLICT: a check blocks the
- * suit, and nobody may override it. *warnings is a new array of warning texts for the other
- * results. */
+/* Validates the recalculated suit as if it were a new draft. GZ_CONFLICT: a check fails that nobody
+ * may override. Any other problems are returned in *warnings, a new array of texts. */
 enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,
                                                     const struct recalculated_suit *r,
                                                     json_t                        **warnings);

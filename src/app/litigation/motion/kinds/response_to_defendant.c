@@ -21,7 +21,7 @@
 enum { PAPERS_MAX = 20, REASONS_MAX = 3000, REASON_LINES_MAX = 40 };
 enum { FIELD_TEXT_SIZE = 64 };
 
-static const struct response_kind_texts {
+static const struct texts_per_kind_of_response {
     const char *documents_label, *no_documents_message, *template_name;
 } response_wording[RESPONSE_KINDS] = {
     [RESPONSE_OPINION] = {"待质证的被告证据", "没有待质证的被告证据：法院转送后方可发表意见",

@@ -103,9 +103,9 @@ static enum gz_err read_settlement_motion_data(const struct motion_suit_context 
 
 /* --- building the motion's form --------------------------------------------------------------- */
 
-/* Returns whether the request comes from a client written for the previous release, which does not
- * send the settlement's terms. Such a client gets that release's motion, which states no terms and
- * no liability of the other defendants. */
+/* Returns whether the request comes from a web client of the previous release, which sends no
+ * settlement terms. For such a client the motion is written as before: without the terms, and
+ * without the other defendants' liability. */
 static bool is_request_from_older_client(const struct motion_builder *d)
 {
     return d->answers != NULL && json_object_get(d->answers, "on_default") == NULL;
@@ -184,8 +184,8 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
 
 /* --- attaching the settlement agreement as evidence ------------------------------------------- */
 
-static const struct voucher_record *find_agreement_record(const struct loan_facts *f,
-                                                          int64_t                  offer_number)
+static const struct voucher_record *find_settlement_agreement_record(const struct loan_facts *f,
+                                                                     int64_t offer_number)
 {
     char number[TEXT_U64_SIZE];
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
@@ -205,7 +205,7 @@ static enum gz_err attach_settlement_agreement(struct motion_builder *d, int64_t
 {
     const struct litigation_context *l = d->context->l;
     const struct loan_facts         *f = d->context->facts;
-    const struct voucher_record     *r = find_agreement_record(f, offer_number);
+    const struct voucher_record     *r = find_settlement_agreement_record(f, offer_number);
     DEFER(generated_exhibit_fini) struct generated_exhibit e = {.title = AGREEMENT_TITLE};
     DEFER(buf_fini) struct buf                             cited = {0};
     if (r == NULL)

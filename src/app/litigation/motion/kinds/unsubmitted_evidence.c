@@ -28,8 +28,8 @@ static bool record_set_contains(const json_t *record_set, struct bytes id)
  * - records that the court already has;
  * - records printed in an exhibit that the court has, except in an interest calculation;
  * - records about loan notes that the suit does not claim. */
-static enum gz_err find_submitted_records(const struct court_case_file *file,
-                                          const struct loan_facts *f, json_t **out)
+static enum gz_err find_records_needing_no_submission(const struct court_case_file *file,
+                                                      const struct loan_facts *f, json_t **out)
 {
     *out = json_copy(file->filed_evidence);
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
@@ -65,15 +65,14 @@ static bool is_unsubmitted_evidence(const struct loan_facts *f, const json_t *su
     return false;
 }
 
-static enum gz_err select_unsubmitted_evidence(const struct motion_builder        *d,
-                                               const struct litigation_context    *l,
-                                               const struct recalculated_suit     *r,
-                                               enum interest_calculation_inclusion calculation,
-                                               struct suit_evidence_list         **out)
+static enum gz_err select_unsubmitted_evidence(
+    const struct motion_builder *d, const struct litigation_context *l,
+    const struct recalculated_suit *r, enum whether_to_include_interest_calculation calculation,
+    struct suit_evidence_list **out)
 {
     DEFER(json_unref) json_t *shown = NULL;
     size_t                    n = 0;
-    TRY(find_submitted_records(&d->file, &r->facts, &shown));
+    TRY(find_records_needing_no_submission(&d->file, &r->facts, &shown));
     TRY(evidence_select_for_suit(l, &r->facts, &r->claim, r->suit, out));
     for (const struct suit_evidence_item *link = (*out)->list; link < (*out)->list + (*out)->n;
          link++)
@@ -212,10 +211,9 @@ static enum gz_err add_evidence_list_document(struct motion_builder *d, const js
     return motion_add_document(d, "evidence_list", json_incref(list));
 }
 
-enum gz_err unsubmitted_evidence_add_to_motion(struct motion_builder              *d,
-                                               const struct recalculated_suit     *r,
-                                               enum interest_calculation_inclusion calculation,
-                                               const json_t                       *remarks)
+enum gz_err unsubmitted_evidence_add_to_motion(
+    struct motion_builder *d, const struct recalculated_suit *r,
+    enum whether_to_include_interest_calculation calculation, const json_t *remarks)
 {
     const struct litigation_context                          *l = d->context->l;
     DEFER(suit_evidence_list_free) struct suit_evidence_list *links = NULL;

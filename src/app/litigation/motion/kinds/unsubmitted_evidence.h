@@ -9,12 +9,11 @@
 enum gz_err unsubmitted_evidence_find(struct motion_builder *d, const struct recalculated_suit *r,
                                       json_t **out);
 
-enum interest_calculation_inclusion { WITHOUT_CALCULATION, WITH_CALCULATION };
+enum whether_to_include_interest_calculation { WITHOUT_CALCULATION, WITH_CALCULATION };
 /* Adds the evidence that the court lacks, if any, to the motion. Records the new exhibits and waits
  * for the courts' cosignatures. Then adds the items to the filing data, numbered after the existing
  * ones, and adds a printed list of them. `remarks` are lines above that list, or NULL. GZ_BUSY: not
  * cosigned yet. GZ_CONFLICT: an item fails verification. */
-enum gz_err unsubmitted_evidence_add_to_motion(struct motion_builder              *d,
-                                               const struct recalculated_suit     *r,
-                                               enum interest_calculation_inclusion calculation,
-                                               const json_t                       *remarks);
+enum gz_err unsubmitted_evidence_add_to_motion(
+    struct motion_builder *d, const struct recalculated_suit *r,
+    enum whether_to_include_interest_calculation calculation, const json_t *remarks);

@@ -5,7 +5,7 @@
 
 /* Sets *out to whether a letter, suit or motion was sent while the bank wrongly treated the
  * repayment plan as breached or fulfilled. suit_id is 0 if the loan has no suit. */
-enum gz_err any_document_sent_on_wrong_plan_status(struct db                         *db,
-                                                   const struct repayment_settlement *s,
-                                                   const struct loan_history *h, int64_t suit_id,
-                                                   bool *out);
+enum gz_err was_document_sent_while_plan_state_wrong(struct db                         *db,
+                                                     const struct repayment_settlement *s,
+                                                     const struct loan_history *h, int64_t suit_id,
+                                                     bool *out);

@@ -1,4 +1,4 @@
-#include "app/litigation/filing/respond_to_defendant_task.h"
+#include "app/litigation/filing/task_to_answer_defendant_documents.h"
 
 #include "app/decoded_filing_status.h"
 #include "host/host.h"
@@ -55,9 +55,9 @@ static json_t *documents_awaiting_response_json(const json_t *status, const stru
     return keys;
 }
 
-/* Removes from `document_keys` the defendants' documents that staff have dealt with: those that
- * awaited a response in filing f's previous status, but that the staff's task (`task_documents`) no
- * longer lists. */
+/* Removes from `document_keys` the defendants' documents that staff have already dealt with. Such a
+ * document awaited a response in the filing's previous status, but is no longer listed in the
+ * staff's task (`task_documents`). */
 static enum gz_err drop_documents_handled_by_staff(const struct filing *f,
                                                    const json_t        *task_documents,
                                                    json_t              *document_keys)

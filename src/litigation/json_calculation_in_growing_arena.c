@@ -1,4 +1,4 @@
-#include "litigation/json_calculation_runner.h"
+#include "litigation/json_calculation_in_growing_arena.h"
 
 enum {
     MEMORY_FIRST = 64 * 1024,

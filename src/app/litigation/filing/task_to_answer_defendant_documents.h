@@ -6,8 +6,8 @@
 #include "app/plaintiff_response_to_defendant.h"
 #include "store/litigation/filing.h"
 
-/* Updates the staff's task to respond to defendants' documents, given a newer court status from
- * which `docket` was decoded. f still holds the previous status. */
+/* Updates the staff's task to respond to defendants' documents when the court reports a new
+ * `status`. `docket` is that status's docket. The filing f must still hold the previous status. */
 enum gz_err plaintiff_response_task_update(struct db *db, const struct filing *f,
                                            const json_t *status, const struct docket *docket);
 /* Removes from the staff's task the defendants' documents that these responses answer. The
