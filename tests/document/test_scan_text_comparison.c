@@ -59,13 +59,12 @@ static void a_second_reading_mends_the_first(void **state)
 static enum gz_err compare_draft(const char *now, const char *before, const char *scanned)
 {
     DEFER(comparable_text_fini)
-    struct normalised_text_for_comparison page = {0},
-                                          former = {0}, read = {0};
-    DEFER(buf_fini) struct buf words = {0};
+    struct normalised_text_for_comparison page = {0}, former = {0}, read = {0};
+    DEFER(buf_fini) struct buf            words = {0};
     assert_ok(normalise_text_for_comparison(bytes_str(now), &page));
     assert_ok(normalise_text_for_comparison(bytes_str(before), &former));
     assert_ok(normalise_text_for_comparison(bytes_str(scanned), &read));
-    assert_ok(mark_text_changed_since_previous_version(&page, &former));
+    assert_ok(mark_text_changed_since_previous_draft(&page, &former));
     return scan_compare_with_printed_text(&page, &read, 1, &words);
 }
 

@@ -43,7 +43,7 @@ struct case_file_list_change_counts {
 enum gz_err case_file_list_create_for_suit(struct db *db, int64_t filed_id);
 /* Marks the suit's file list as out of date, if the suit has one. */
 enum gz_err case_file_list_mark_outdated(struct db *db, int64_t filed_id);
-/* Reads the change counts of a suit's file list. GZ_MISSING: the suit has no file list. */
+/* Reads the counters that show if a suit's list of documents is stale. GZ_MISSING: no list. */
 enum gz_err case_file_list_get_change_counts(struct db *db, int64_t filed_id,
                                              struct case_file_list_change_counts *out);
 enum gz_err case_file_list_mark_up_to_date(struct db *db, int64_t filed_id,
@@ -55,19 +55,23 @@ enum gz_err case_file_list_postpone_update(struct db *db, int64_t filed_id, int6
 enum gz_err case_file_list_find_suit_needing_update(struct db *db, int64_t now_ms,
                                                     int64_t *filed_id);
 
-/* Records that a document came from the case system, so that the case file never lists it. */
-enum gz_err mark_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3);
+/* Records that a document came from the courts' case system, so that it is never listed in the case
+ * file. */
+enum gz_err mark_document_as_from_case_system(struct db *db, int64_t filed_id,
+                                              const struct hash *sm3);
 enum gz_err is_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3,
                                          bool *out);
 
 enum gz_err case_file_item_row_add(struct db *db, const struct case_file_item_row *r,
                                    struct bytes name);
-/* Stores is_restricted and is_struck_out. A new restriction sets is_restriction_pending if the case
- * system may already have a copy (sent, imported, downloaded or being sent). */
-enum gz_err case_file_item_row_set_flags(struct db *db, const struct case_file_item_row *r);
+/* Stores whether the document is access-restricted or struck out. If it is newly restricted and the
+ * courts' case system may already have a copy (sent, imported, downloaded or being sent),
+ * is_restriction_pending is set. */
+enum gz_err case_file_item_set_restricted_and_struck(struct db                       *db,
+                                                     const struct case_file_item_row *r);
 /* Records that a clerk has restricted access to the document in the case system too. GZ_MISSING: no
  * restriction was pending. */
-enum gz_err case_file_item_confirm_access_restricted(struct db *db, int64_t filed_id,
+enum gz_err case_file_item_clear_pending_restriction(struct db *db, int64_t filed_id,
                                                      int64_t number);
 enum gz_err case_file_has_pending_access_restriction(struct db *db, int64_t filed_id, bool *out);
 
@@ -112,9 +116,10 @@ typedef enum gz_err (*pending_manual_import_visitor)(void                       
 /* Visits this court's suits with documents to import by hand, longest waiting first. */
 enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
                                               pending_manual_import_visitor visit, void *ctx);
-/* Visits all suits with documents to import by hand, court by court; document_count stays 0. */
-enum gz_err list_all_suits_awaiting_import(struct db *db, pending_manual_import_visitor visit,
-                                           void *ctx);
+/* Visits all suits with documents to import by hand, court by court, leaving document_count at
+ * 0. */
+enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
+                                                  pending_manual_import_visitor visit, void *ctx);
 /* Returns since when a suit has had documents to import by hand. GZ_MISSING: it has none. */
 enum gz_err case_file_get_time_manual_import_became_due(struct db *db, int64_t filed_id,
                                                         int64_t *since_ms);
