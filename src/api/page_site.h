@@ -28,8 +28,7 @@ struct cached_caller_data {
 struct page_call {
     const struct http_request *request;
     struct account             who; /* The caller, freshly read from the database. */
-    /* Which data the caller may access in this request. The caller's role has already been
-     * checked. */
+    /* Which data the caller may access in this request; the role is already checked. */
     struct permission_request  permit;
     struct user_security_state security_state;
     struct cached_caller_data  caller_data;
@@ -82,8 +81,7 @@ struct page_site {
     const char               *cookie_name;
     /* True if the reverse proxy serves the pages over HTTPS; the cookie is then marked Secure. */
     bool                      is_https;
-    /* If true, password sign-in is disabled, and customers enter only with a ticket from the bank's
-     * app. */
+    /* Disables password sign-in: customers enter only with a ticket from the bank's app. */
     bool                      is_ticket_sign_in_only;
     struct page_authenticator authenticator;
     struct page_house         house;
@@ -108,8 +106,7 @@ enum gz_err page_site_identify_caller(const struct page_site *s, struct page_cal
 /* Authorises an http_upload before its body is received. Fills call->who and call->permit.
  * GZ_DENIED: the refusal is already in the reply. */
 enum gz_err page_site_authorise_upload(struct page_site *s, struct page_call *call);
-/* Finds the handler registered for a route, and the context to pass to it. Returns NULL if there is
- * none. */
+/* Finds a route's registered handler and the context to pass to it. NULL: there is none. */
 const struct page_route *page_site_find_handler(const struct page_site *s,
                                                 const struct route *route, void **ctx);
 /* page_write_json writes a JSON response, where a NULL `answer` gives {}. page_write_error writes

@@ -93,8 +93,7 @@ enum consent_event_kind {
     /* Withdraws consent (field agreement). Refused unless the customer was just shown the
      * consequences (STEP_NOT_SHOWN). */
     CONSENT_WITHDRAW,
-    /* Marks a consent as expired (field agreement). Refused until its last day has passed
-     * (STEP_EARLY). */
+    /* Expires the consent to `agreement`. Refused until after its last day (STEP_EARLY). */
     CONSENT_EXPIRE,
     CONSENT_OPEN_REQUEST, /* Opens a customer's personal data request (field request_type). */
     /* Answers a data request (fields outcome, has_ground). A full or partial denial is refused
@@ -116,7 +115,6 @@ struct consent_event {
 };
 enum event_refusal consent_handle_event(struct customer_consents *c, const struct consent_event *e,
                                         struct consent_event_side_effects *effects);
-/* Lists in `effects` each use of personal data, such as credit inquiries, that withdrawing this
- * consent would stop. */
+/* Lists the uses of personal data, such as credit inquiries, that a withdrawal would stop. */
 void consent_list_effects_of_withdrawal(const struct customer_consents *c, enum agreement a,
                                         struct consent_event_side_effects *effects);

@@ -7,12 +7,7 @@
 
 enum { PARTY_PAPERS_MAX = 500, PARTY_NOTICE_DAYS = 30, PARTY_FORWARD_DAYS = 5 };
 
-enum defendant_state {
-    DEFENDANT_UNSERVED,
-    DEFENDANT_SERVED,
-    DEFENDANT_ANSWERED,
-    DEFENDANT_CLOSED,
-};
+enum defendant_state { DEFENDANT_UNSERVED, DEFENDANT_SERVED, DEFENDANT_ANSWERED, DEFENDANT_CLOSED };
 /* The stages of a lawsuit that can take place online, each with a separate consent. */
 enum online_litigation_step {
     ONLINE_SERVICE,
@@ -22,8 +17,7 @@ enum online_litigation_step {
     ONLINE_HEARING,
     ONLINE_STEPS
 };
-/* Whether a stage of the suit, such as the hearing, is held online. If the defendant withdraws
- * consent, the judge decides. */
+/* Whether a stage is held online. If the defendant withdraws consent, the judge decides. */
 enum online_litigation_consent { ONLINE_NOT_STATED, ONLINE_ON, ONLINE_OFF, ONLINE_AWAITING_JUDGE };
 
 enum defendant_document_kind {
@@ -67,39 +61,29 @@ struct defendant_litigation_status {
 enum defendant_event_kind {
     PARTY_SERVE,  /* The defendant is served on `day`, at most PARTY_NOTICE_DAYS ahead. */
     PARTY_EXTEND, /* Extends the defendant's deadline for the defence or for evidence. */
-    /* The defendant agrees to one stage of the suit being online. Until served, only service itself
-     * can be agreed to. */
+    /* The defendant agrees to one stage being online; until served, only to online service. */
     PARTY_AGREE,
-    PARTY_DECLINE, /* The defendant refuses to attend a coming stage of the suit online. */
-    /* The judge decides whether a stage of the suit is held online, which needs consent. */
-    PARTY_SET_STEP_MODE,
-    /* The clerk opens a stage, such as the hearing. Refused while the judge has yet to rule on
-     * holding it online. */
+    PARTY_DECLINE,       /* The defendant refuses to attend a coming stage of the suit online. */
+    PARTY_SET_STEP_MODE, /* The judge decides if a stage is held online, which needs consent. */
+    /* The clerk opens a stage. Refused while the judge has yet to rule on holding it online. */
     PARTY_BEGIN_STEP,
-    /* The events from PARTY_ANSWER to PARTY_APPEAL each submit a document of the defendant. If a
-     * clerk enters the document, the event's `day` must be the day it arrived. Otherwise `day` is
-     * unset. */
-    /* Submits a defence. If sent online, it replaces any that the plaintiff has not received
-     * yet. */
+    /* PARTY_ANSWER to PARTY_APPEAL each submit a document of the defendant. If a clerk enters it,
+     * `day` must be the day it arrived. Otherwise `day` is unset. */
+    /* Submits a defence. If sent online, it replaces any that the plaintiff has yet to get. */
     PARTY_ANSWER,
     PARTY_CHALLENGE, /* Challenges the court's jurisdiction. Only one challenge is allowed. */
-    /* Disputes the authenticity, legality or relevance of an item of the plaintiff's evidence. */
-    PARTY_DISPUTE,
+    PARTY_DISPUTE,   /* Disputes an item of the plaintiff's evidence (evidence_dispute_point). */
     PARTY_SUBMIT_EVIDENCE, /* Submits evidence. The same file cannot be submitted twice. */
-    /* Offers to settle. If sent online, it replaces offers that the plaintiff has not received
-     * yet. */
+    /* Offers to settle. If sent online, it replaces offers that the plaintiff has yet to get. */
     PARTY_PROPOSE,
     PARTY_REQUEST,
     PARTY_ADDRESS, /* Gives a new address for serving documents. Earlier addresses stay on file. */
-    /* The defendant replies to a request for a court-mediated settlement. This is allowed even in a
-     * closed case. */
+    /* Replies to a request for a court-mediated settlement, even in a closed case. */
     PARTY_SETTLEMENT,
-    /* Appeals, even in a closed case. An appeal after `appeal_by` is marked late. */
-    PARTY_APPEAL,
+    PARTY_APPEAL, /* Appeals, even in a closed case. After `appeal_by`, it is marked late. */
     PARTY_ADMIT,  /* The judge admits or refuses a late appeal that has not been forwarded. */
     PARTY_DECIDE, /* The judge grants or refuses a request from the defendant. */
-    /* The defendant withdraws a document that the plaintiff has not received yet. Addresses and
-     * appeals cannot be withdrawn. */
+    /* Withdraws a document that the plaintiff has yet to get, but never an address or appeal. */
     PARTY_WITHDRAW_DOCUMENT,
     PARTY_FORWARD, /* The clerk forwards a waiting document to the plaintiff. */
     PARTY_CLOSE,

@@ -24,8 +24,7 @@ struct procedure_event {
 
 struct customer_grievance {
     unsigned     channel, extensions;
-    /* appeal_deadline is the customer's last day to appeal. After an appeal, it is the bank's last
-     * day to decide. */
+    /* appeal_deadline: the customer's last day to appeal; once appealed, the bank's to decide. */
     int64_t      received_on, paused_on, paused_days, appeal_deadline;
     bool         is_late;
     struct bytes handler;
@@ -33,8 +32,7 @@ struct customer_grievance {
 struct compensation_claim {
     int64_t      due_on, claimed_fen, amount_fen;
     struct bytes assessor, approver;
-    /* The balance of the bank's compensation fund and its number of open cases. The caller sets
-     * both. */
+    /* The compensation fund's balance and the bank's number of open cases; set by the caller. */
     int64_t      fund_fen, open_cases;
 };
 struct incident_facts_and_reports {
@@ -48,8 +46,7 @@ struct incident_facts_and_reports {
 };
 struct shutdown_notice_counts {
     int64_t customers_n, unsent, unreceived, last_received_on;
-    /* The sending day of the oldest shutdown notice that has not reached its customer yet. */
-    int64_t first_sent_on;
+    int64_t first_sent_on; /* The sending day of the oldest notice not yet received. */
 };
 struct service_shutdown_plan {
     int64_t                       last_day, signed_on;
@@ -63,8 +60,7 @@ struct procedure {
     unsigned                          state;
     struct time                       last_event_at;
     struct account_names              accused_accounts;
-    /* when new business was suspended, in Unix seconds; 0: not suspended */
-    int64_t                           suspended_s;
+    int64_t                           suspended_s; /* Since when new business is suspended, or 0. */
     /* Only one of the next four members is used, depending on the procedure's `kind`. */
     struct customer_grievance         grievance;
     struct compensation_claim         compensation;
@@ -76,8 +72,7 @@ struct procedure_side_effects {
     size_t n;
     struct procedure_side_effect {
         enum procedure_side_effect_kind verb;
-        /* The effect's target, such as whom to notify; may be NULL. */
-        const char                     *object;
+        const char                     *object; /* The target, such as whom to notify, or NULL. */
     } of[PROCEDURE_ACTS_MAX];
 };
 void procedure_add_side_effect(struct procedure_side_effects  *effects,
@@ -95,8 +90,7 @@ extern const struct procedure_state_machine grievance_machine, compensation_mach
 
 enum event_refusal            procedure_check_event(const struct procedure       *p,
                                                     const struct procedure_event *e);
-/* Applies an event without validating it, so that stored events still replay after the holiday
- * calendar has changed. */
+/* Applies an event unchecked, so stored events still replay after the holiday calendar changes. */
 struct procedure_side_effects procedure_apply_event(struct procedure             *p,
                                                     const struct procedure_event *e);
 int64_t                       procedure_next_deadline_day(const struct procedure *p);

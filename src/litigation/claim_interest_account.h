@@ -69,21 +69,19 @@ struct claim_interest_account {
     int64_t compounding_interest;      /* the unpaid interest that is due, and so compounds */
     int64_t penalty_unpaid;
     int64_t compound_rate_sum; /* the compound interest rate, summed over all days so far */
-    /* The rounded compound interest on those periods whose interest is fully paid */
-    int64_t compound_closed;
+    int64_t compound_closed;   /* rounded compound interest on periods with fully paid interest */
     int64_t compound_paid;
     exact   interest_above_cap; /* the sum of each day's interest above the cap of 24% a year */
     exact   principal_days;     /* the unpaid principal summed over all days so far (fen × days) */
 
     size_t periods_n, first_unpaid_period;
     size_t first_undue_period; /* index of the first interest period that is not due yet */
-    struct claim_interest_period *periods;
-    struct value_timeline_period *period_payments;
-    size_t                        period_payments_n;
-    size_t                        penalty_spans_n;
-    struct penalty_interest_for_date_range
-                         *penalty_spans; /* the spans in which penalty interest accrued */
-    struct value_timeline not_due_over_time, overdue_over_time;
+    struct claim_interest_period           *periods;
+    struct value_timeline_period           *period_payments;
+    size_t                                  period_payments_n;
+    size_t                                  penalty_spans_n;
+    struct penalty_interest_for_date_range *penalty_spans;
+    struct value_timeline                   not_due_over_time, overdue_over_time;
     struct value_timeline contract_over_time, penalty_over_time, compound_over_time;
 };
 

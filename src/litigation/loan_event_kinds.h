@@ -1,12 +1,10 @@
-/* The kinds of event in a loan's history, and the fields of each. docs/dev/deadlines.md explains
- * them. Pure. */
+/* The kinds of event in a loan's history, and their fields; see docs/dev/deadlines.md. Pure. */
 #pragma once
 #include <assert.h>
 #include <stdint.h>
 
-/* The kinds of loan event. Columns: constant, name, required and optional JSON fields (besides
- * `event` and `on`), and whether the party may be the bank. Users define M(field) as a field's
- * bit. */
+/* Columns: constant, name, required and optional JSON fields (besides `event` and `on`), and
+ * whether the party may be the bank. Users define M(field) as a field's bit. */
 #define LOAN_EVENTS(X)                                                                             \
     X(LENT, "lent", M(NOTE), M(UNTIL), false)                                                      \
     X(EXTENDED, "extended", M(NOTE) | M(UNTIL), M(AGREED), false)                                  \

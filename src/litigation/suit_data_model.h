@@ -100,8 +100,7 @@ struct suit_facts {
     const struct suit_contract  *contract;
     const struct suit_claim     *claim;
     const struct suit_result    *result;
-    struct suit_struct_array     defendants /* items are suit_party */,
-        collateral /* items are suit_collateral_item */;
+    struct suit_struct_array     defendants /* suit_party */, collateral /* suit_collateral_item */;
     struct suit_struct_array notes /* items are suit_note */, evidence /* items are suit_exhibit */;
     struct suit_struct_array books, earlier, annexes; /* bank balances, earlier suits, annexes */
     struct suit_struct_array own_facts, own_claims, own_remarks; /* text that staff wrote by hand */

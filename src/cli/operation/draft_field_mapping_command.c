@@ -238,14 +238,15 @@ int command_init_mapping(int argc, char **argv)
 {
     struct field_mapping_command_options o = {.source = "core"};
     bool                                 is_help = false;
-    const struct command_option          options[] = {{"kind", .text = &o.kind},
-                                                      {"source", .text = &o.source},
-                                                      {"out", .text = &o.out},
-                                                      {"try", .text = &o.mapping_to_test},
-                                                      {"kinds", .text = &o.kinds_folder},
-                                                      {"help", .flag = &is_help, .stops_parsing = true},
-                                                      {0}};
-    bool is_good = options_parse_despite_errors(argc, argv, options);
+
+    const struct command_option options[] = {{"kind", .text = &o.kind},
+                                             {"source", .text = &o.source},
+                                             {"out", .text = &o.out},
+                                             {"try", .text = &o.mapping_to_test},
+                                             {"kinds", .text = &o.kinds_folder},
+                                             {"help", .flag = &is_help, .stops_parsing = true},
+                                             {0}};
+    bool                        is_good = options_parse_despite_errors(argc, argv, options);
     if (is_help) return fputs(usage, stdout) < 0;
     is_good &= o.mapping_to_test == NULL || (o.kind == NULL && o.out == NULL);
     o.sample = argv[optind];

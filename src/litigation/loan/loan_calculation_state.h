@@ -18,8 +18,7 @@ struct loan_calculation {
     int32_t                        day;
     struct arena                  *arena;
     struct buf                    *scratch;
-    /* Why the loan is too large to calculate (GZ_LIMIT) */
-    const char                    *too_large;
+    const char                    *too_large; /* why the loan is too large (GZ_LIMIT) */
     struct loan_entry             *entries;
     struct parsed_loan_record_list entries_by_kind[LOAN_KINDS]; /* the valid records, by kind */
 

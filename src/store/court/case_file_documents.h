@@ -34,8 +34,7 @@ struct case_file_item_row {
     struct upload             file; /* The document's size, SM3 digest and media type. */
 };
 
-/* Counts the changes to a suit's documents. The suit's file list is out of date while
- * listed_change_count is less than change_count. */
+/* Counts a suit's document changes. Its list is stale while listed_change_count < change_count. */
 struct case_file_list_change_counts {
     int64_t change_count, listed_change_count;
 };
@@ -55,8 +54,7 @@ enum gz_err case_file_list_postpone_update(struct db *db, int64_t filed_id, int6
 enum gz_err case_file_list_find_suit_needing_update(struct db *db, int64_t now_ms,
                                                     int64_t *filed_id);
 
-/* Records that a document came from the courts' case system, so that it is never listed in the case
- * file. */
+/* Records that a document came from the case system, so that the case file never lists it. */
 enum gz_err mark_document_as_from_case_system(struct db *db, int64_t filed_id,
                                               const struct hash *sm3);
 enum gz_err is_document_from_case_system(struct db *db, int64_t filed_id, const struct hash *sm3,
@@ -64,13 +62,11 @@ enum gz_err is_document_from_case_system(struct db *db, int64_t filed_id, const 
 
 enum gz_err case_file_item_row_add(struct db *db, const struct case_file_item_row *r,
                                    struct bytes name);
-/* Stores whether the document is access-restricted or struck out. If it is newly restricted and the
- * courts' case system may already have a copy (sent, imported, downloaded or being sent),
- * is_restriction_pending is set. */
+/* Stores whether the document is restricted or struck out. Sets is_restriction_pending if it is
+ * newly restricted and the case system may have it (sent, imported, downloaded or being sent). */
 enum gz_err case_file_item_set_restricted_and_struck(struct db                       *db,
                                                      const struct case_file_item_row *r);
-/* Records that a clerk has restricted access to the document in the case system too. GZ_MISSING: no
- * restriction was pending. */
+/* Records that a clerk restricted it in the case system too. GZ_MISSING: nothing was pending. */
 enum gz_err case_file_item_clear_pending_restriction(struct db *db, int64_t filed_id,
                                                      int64_t number);
 enum gz_err case_file_has_pending_access_restriction(struct db *db, int64_t filed_id, bool *out);
@@ -116,8 +112,7 @@ typedef enum gz_err (*pending_manual_import_visitor)(void                       
 /* Visits this court's suits with documents to import by hand, longest waiting first. */
 enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
                                               pending_manual_import_visitor visit, void *ctx);
-/* Visits all suits with documents to import by hand, court by court, leaving document_count at
- * 0. */
+/* Visits all suits with documents to import by hand, by court. document_count is left at 0. */
 enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
                                                   pending_manual_import_visitor visit, void *ctx);
 /* Returns since when a suit has had documents to import by hand. GZ_MISSING: it has none. */

@@ -26,8 +26,9 @@ const char *event_names_that_satisfy_deadline(const struct deadline_action_conte
 
 /* Returns an action for entering each of the space-separated `event_names`. `initial_values` holds
  * prefilled fields, such as the suit or asset. */
-json_t     *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
-                                               const char *event_names, const json_t *initial_values);
+json_t *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
+                                           const char *event_names, const json_t *initial_values);
+
 /* Returns a button for each kind of event that staff can enter for the loan. It also appends to
  * `wanted_keys` the keys of the buttons whose events are in the space-separated `wanted_events`. */
 json_t     *buttons_to_enter_all_loan_events_json(const struct deadline_action_context *o,

@@ -33,8 +33,9 @@ json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t 
 /* Returns the loan.party record from which the defendant comes, or NULL. */
 const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
                                                      const json_t                    *defendant);
+
 /* Returns the current value that `correction_request` would overwrite, borrowed. The web page sends
  * it back with the correction, so that nobody overwrites a value they have not seen. JSON null:
  * there is no value yet. NULL: this correction form replaces no single value. */
-json_t                      *draft_value_replaced_by_correction(const struct next_draft_preview *m,
-                                                                const json_t                    *correction_request);
+json_t *draft_value_replaced_by_correction(const struct next_draft_preview *m,
+                                           const json_t                    *correction_request);

@@ -43,10 +43,12 @@ bool        certificate_zips_have_more(const struct loan_certificate_zip_packer 
  * GZ_BUSY: a record is not cosigned by the courts yet. GZ_ERASED: the loan's data was destroyed. */
 enum gz_err certificate_zips_pack_next(struct loan_certificate_zip_packer *z, struct buf *zip,
                                        size_t *certificate_count);
+
 /* Moves on to the records that the court still lacks. `court_positions` comes from the court's
  * response to the last ZIP. It gives the last record number that the court holds in each of the
  * loan's series of records. */
-void        certificate_zips_skip_to_missing_records(struct loan_certificate_zip_packer *z,
-                                                     const json_t                       *court_positions);
+void certificate_zips_skip_to_missing_records(struct loan_certificate_zip_packer *z,
+                                              const json_t                       *court_positions);
+
 /* Returns true if the court's last answer shows that it has every record of this delivery. */
-bool        certificate_zips_are_all_received(const struct loan_certificate_zip_packer *z);
+bool certificate_zips_are_all_received(const struct loan_certificate_zip_packer *z);

@@ -94,9 +94,10 @@ static bool did_staff_record_service_of_decision(const struct loan_as_seen_by_de
 {
     const struct party_keys_of_person keys = history_party_keys_of_person(l, suit);
     const struct loan_event          *filed = suit_last_event_of_kinds(l->history, suit, ON(FILED));
-    const enum loan_event_kind        service =
+
+    const enum loan_event_kind service =
         suit_summarise_decision(l->history, suit).is_decided_on_appeal ? EVENT_FINAL_SERVED
-                                                                              : EVENT_DECISION_SERVED;
+                                                                       : EVENT_DECISION_SERVED;
     for (size_t i = 0; filed != NULL && i < keys.n; i++) {
         if (!identifier_list_contains(filed->parties, bytes_str(keys.keys[i]))) continue;
         POOL_EACH(e, l->history->events)

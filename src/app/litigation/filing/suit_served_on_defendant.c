@@ -228,8 +228,9 @@ static enum gz_err keep_newest_suit_served_on_person(void *ctx, const struct sui
 {
     struct served_suit_search *x = ctx;
     DEFER(suit_data_for_service_check_fini)
-    struct suit_data_for_service_check          candidate = {.search = x,
-                                                             .suit = loaded_suit_init(x->bank, x->db, s)};
+    struct suit_data_for_service_check candidate = {.search = x,
+                                                    .suit = loaded_suit_init(x->bank, x->db, s)};
+
     DEFER(json_unref) json_t                   *suit = NULL;
     struct participant_numbers_of_one_defendant party_numbers;
     struct case_status                          status;

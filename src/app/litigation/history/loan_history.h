@@ -34,8 +34,7 @@ struct suit_in_history {
     bool                  is_at_counter;  /* staff entered that the suit was filed on paper */
     bool                  is_entered;     /* the suit is known only from manual entries */
     bool                  is_end_unknown; /* the case is concluded, but its outcome is unknown */
-    /* The ID of the newest record which says that a party signed the court settlement, or NULL. Not
-     * cached. */
+    /* The ID of the newest record of a party signing the court settlement, or NULL; not cached. */
     const char           *settlement_signature_record;
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* reviewer-confirmed shortfall after enforcement */
@@ -50,11 +49,10 @@ struct suit_in_history {
     int64_t                      waived_fen;
     struct operative_part       *part;       /* the current operative part; NULL if not entered */
     struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
-    /* The court's payment period overrides the one staff entered */
-    bool                         are_days_overruled;
-    struct date paid_on;       /* the day on which the debt under the judgment was cleared */
-    struct date part_due_on;   /* since when the judgment's orders await entry by staff */
-    struct date effect_due_on; /* a settlement's date, while its effective date is unknown */
+    bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
+    struct date paid_on;            /* the day on which the debt under the judgment was cleared */
+    struct date part_due_on;        /* since when the judgment's orders await entry by staff */
+    struct date effect_due_on;      /* a settlement's date, while its effective date is unknown */
     /* The first day on which the judgment can be enforced; absent if no enforcement is to start. */
     struct date enforce_from;
 };
@@ -108,8 +106,7 @@ enum gz_err loan_history_build_from_records(const struct litigation_context *l,
 enum gz_err loan_history_build_for_suit(const struct litigation_context *l, struct loaded_suit *s,
                                         const struct loan_facts *f, struct date today,
                                         struct loan_history **out);
-/* Builds the loan's history as of the day for which claim `c` was calculated. It includes records
- * that the courts have not cosigned yet. */
+/* Builds the history as of claim `c`'s calculation day, including records not yet cosigned. */
 enum gz_err loan_history_build_for_claim(const struct litigation_context *l, struct loaded_suit *s,
                                          const struct loan_facts *f, const struct loan_claim *c,
                                          struct loan_history **out);

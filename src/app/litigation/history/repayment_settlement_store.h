@@ -19,20 +19,18 @@ struct settlement_history_event {
 
 /* The loan notes and payments from which the debt in a settlement offer was calculated. */
 struct notes_and_payments_behind_offer {
-    struct identifier_list
-            notes; /* the keys of the loan notes covered; older releases stored none */
+    struct identifier_list notes; /* the covered loan notes' keys; older releases stored none */
     /* The fen known to be paid on the offer's loan notes: in total, and on the day of the offer.
      * Older releases did not store the total. */
-    int64_t paid_fen, paid_on_offer_day;
-    bool    is_total_paid_known;
+    int64_t                paid_fen, paid_on_offer_day;
+    bool                   is_total_paid_known;
 };
 
 /* The days (since 1970) during which the bank wrongly saw a plan as fulfilled or breached. */
 struct period_with_wrong_repayment_plan_state {
-    enum instalment_plan_state
-            assumed_state; /* the wrongly assumed state; NONE if nothing is to acknowledge */
-    int64_t from_day, until_day;
-    bool    was_acted_on; /* a letter, suit, motion or waiver was issued in this period */
+    enum instalment_plan_state assumed_state; /* NONE if there is nothing to acknowledge */
+    int64_t                    from_day, until_day;
+    bool was_acted_on; /* a letter, suit, motion or waiver was issued in this period */
 };
 
 /* A loan's settlement: its offers, agreed repayment plan and progress. Texts are never NULL. */
@@ -60,10 +58,9 @@ struct repayment_settlement {
 
     /* The fields below are cached from the last comparison of the plan with the loan's records. */
     const char *handle, *borrower, *contract_no, *suit;
-    const char *claimed_payments_text; /* the payments that defendants say they have made */
-    /* Payment status, without dates of missed instalments */
-    struct instalment_plan_status progress;
-    int64_t remainder_to_waive;        /* the fen to waive once the plan is fulfilled */
+    const char *claimed_payments_text;      /* the payments that defendants say they have made */
+    struct instalment_plan_status progress; /* without the dates of missed instalments */
+    int64_t remainder_to_waive;             /* the fen to waive once the plan is fulfilled */
     bool    needs_confirmation_motion; /* the bank has yet to ask the court to confirm the plan */
     bool    is_mediated; /* the terms of a court settlement (调解书) have replaced the plan */
     /* How often the agreed plan's state has changed, and the day of the last change. */
