@@ -3,9 +3,10 @@
 into the bank's statuses and last days. Each suit gets a hearing and, if more entries are asked for,
 its judge, a service and the day for proof. Bank, platform, three courts and the case system share
 this machine. Nine suits are drafted and filed; the others are their copies (copy_suits.c), each
-with a receipt of its own and a loan of 29 records. There is no peer.
+with a receipt of its own and a loan of 29 records. The peer is the program of commit 413e2156,
+which run-bench.sh builds. Each program's suits are copied by the copy_suits of its own build.
 
-    GUZHENG=build/guzheng bench/bench_docket.py [ENTRIES [ENTRIES_A_SUIT]]
+    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_docket.py [ENTRIES [ENTRIES_A_SUIT]]
 """
 import json
 import os
@@ -20,6 +21,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+from support import schemas
 from support.bank.case_commands import CaseCommands
 from support.consortium import PROGRAM, free_ports
 from support.court.court_client import CourtPlatform, signed_headers
@@ -29,7 +31,8 @@ from support.suits.defendant_phone_checks import sign_in_officer
 from bench_looks import TODAY, due, life
 from bench_pages import wait_until
 from bench_province import CaseSystem, configure
-from table import head, row
+from earlier import NAME, compare, measure_earlier
+from table import head
 
 SIZES, LOT = [10_000, 1], 100
 HEARING = TODAY + timedelta(days=30)
@@ -134,9 +137,19 @@ def is_list_current(staff: Any) -> bool:
     return bool(staff.ask("suits")["left"] == 0)
 
 
-def main() -> None:
-    entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"docket: {entries} entries, {each} a suit", "")
+def measure_morning(chain: Any, staff: Any, suits: list[Suit], each: int) -> dict[str, float]:
+    before = {name: processor_s(chain, name) for name in ("court", "bank")}
+    begin = time.monotonic()
+    platform, statuses, _ = take_over(chain, morning(suits, each))
+    staff.ask("today?duties=all")
+    today = time.monotonic() - begin
+    wait_until(partial(is_list_current, staff), 2)
+    return {"platform": platform, "statuses": statuses, "today": today,
+            "list": time.monotonic() - begin,
+            **{name: processor_s(chain, name) - used for name, used in before.items()}}
+
+
+def measure(entries: int, each: int) -> dict[str, float]:
     call_port = free_ports(3)
     with CourtPlatform(call_back=f"http://127.0.0.1:{call_port}/court-calls") as chain:
         desk, bank = CaseCommands(chain), SimpleNamespace(pages_port=call_port + 1)
@@ -156,19 +169,23 @@ def main() -> None:
                           for n, (_, receipt, _) in enumerate(suits, 1)])
         staff = sign_in_officer(desk, bank)
         wait_until(partial(is_list_current, staff), 2)
-        before = {name: processor_s(chain, name) for name in ("court", "bank")}
-        times = take_over(chain, morning(suits, each))
-        begin = time.monotonic()
-        staff.ask("today?duties=all")
-        row("s until the platform has them", f"{times[0]:.1f}")
-        row("s until the bank's statuses have them", f"{times[1]:.1f}")
-        row("s until the page of today has them", f"{times[2] + time.monotonic() - begin:.1f}", 0,
-            "at most 60")
-        row("  of processor, s: platform", f"{processor_s(chain, 'court') - before['court']:.1f}")
-        row("  of processor, s: bank", f"{processor_s(chain, 'bank') - before['bank']:.1f}")
-        wait_until(partial(is_list_current, staff), 2)
-        row("s until the list of suits has them", f"{times[2] + time.monotonic() - begin:.1f}")
+        seconds = measure_morning(chain, staff, suits, each)
         check_days(staff, suits)
+    return seconds
+
+
+def main() -> None:
+    schemas.Api.is_checking = False
+    entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
+    head(f"docket: {entries} entries, {each} a suit, seconds", NAME)
+    earlier, ours = measure_earlier(partial(measure, entries, each)), measure(entries, each)
+    for name, work, bar in (("platform", "until the platform has them", ""),
+                            ("statuses", "until the bank's statuses have them", ""),
+                            ("today", "until the page of today has them", "at most 60"),
+                            ("list", "until the list of suits has them", "at most 0.33 x"),
+                            ("court", "  of processor, platform", ""),
+                            ("bank", "  of processor, bank", "")):
+        compare(work, ours[name], earlier.get(name), bar)
 
 
 if __name__ == "__main__":

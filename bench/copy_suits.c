@@ -18,6 +18,7 @@
 #include "host/json_ref.h"
 #include "process/process_store.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/court_record_delivery_progress.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/loan_and_suit_list_cache.h"
@@ -79,6 +80,15 @@ static enum gz_err print_own_line(struct filing *f, struct buf *line)
     return e;
 }
 
+/* A court refuses a copy's loan records, and the bank would keep sending them. A real suit's
+ * records were delivered when it was filed. */
+static enum gz_err mark_records_as_delivered(struct db *db, int64_t filing_id)
+{
+    const struct record_delivery_progress d = {
+        .filing_id = filing_id, .delivered_end_marker_id = INT64_MAX, .delivered_s = clock_now().s};
+    return record_delivery_progress_put(db, &d);
+}
+
 static enum gz_err copy_filing(struct copying *x, struct bytes reference, const struct suit *to)
 {
     DEFER(filing_fini) struct filing f = {0};
@@ -100,6 +110,7 @@ static enum gz_err copy_filing(struct copying *x, struct bytes reference, const 
         move_dates_back(&f.receipt, to->id % (int64_t)x->days);
     }
     TRY(filing_add(x->db, &f));
+    if (x->has_own_lines) TRY(mark_records_as_delivered(x->db, f.id));
     x->filing_id = f.id;
     return filing_todo_list(x->db, original, copy_task, x);
 }
