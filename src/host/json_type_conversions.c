@@ -37,11 +37,6 @@ bool json_array_has(const json_t *array, const json_t *value)
     return false;
 }
 
-json_t *json_parse(struct bytes text)
-{
-    return json_loadb((const char *)text.p, text.n, 0, NULL);
-}
-
 json_t *json_of_bytes(struct bytes text)
 {
     return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);

@@ -1,6 +1,7 @@
 /* The conversions of json_type_conversions.h, and the objects that json_object_builder.h builds
  * from them. */
 #include "host/json_object_builder.h"
+#include "host/json_parse.h"
 #include "host/json_ref.h"
 
 #include "check.h"
@@ -78,6 +79,56 @@ static void a_missing_value_releases_all_others(void **state)
     assert_int_equal(held->refcount, 1);
 }
 
+static void assert_parsed_as_by_jansson(const char *text, size_t n)
+{
+    DEFER(json_unref) json_t *expected = json_loadb(text, n, 0, NULL);
+    json_t                   *parsed = json_parse((struct bytes){(const uint8_t *)text, n});
+    if (expected == NULL) {
+        assert_null(parsed);
+        return;
+    }
+    char *expected_text = json_dumps(expected, JSON_COMPACT);
+    assert_json(parsed, expected_text);
+    free(expected_text);
+}
+
+/* Each text is also cut short at every byte, and has every byte replaced by every value. */
+static void parsing_gives_the_same_results_as_jansson(void **state)
+{
+    (void)state;
+    static const char *const texts[] = {
+        " {\"a\":[0, 10,true,false,null,{},[]],\"\":\"\",\"b\":\"甲\",\"a\":1}\n",
+        "{\"\\u0010\\n\":\"\\u0001\\\"\\\\\\/\\ud842\\udfb7\"}",
+        "[9007199254740991,9007199254740992,9223372036854775807]",
+        "[-1,1.5,1e2]",
+        "[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]",
+        "\"a\"",
+    };
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
+        const size_t n = strlen(texts[i]);
+        for (size_t at = 0; at < n; at++) {
+            char changed[128];
+            memcpy(changed, texts[i], n);
+            assert_parsed_as_by_jansson(changed, at);
+            for (int byte = 0; byte <= UINT8_MAX; byte++) {
+                changed[at] = (char)byte;
+                assert_parsed_as_by_jansson(changed, n);
+            }
+        }
+    }
+}
+
+static void unwanted_members_are_checked_and_skipped(void **state)
+{
+    (void)state;
+    static const char *const names[] = {"b", "z", NULL};
+    assert_json(json_parse_members(BYTES_LIT("{\"a\":{\"b\":[-1]},\"\\u0062\":{\"a\":2}}"), names),
+                "{\"b\":{\"a\":2}}");
+    assert_json(json_parse_members(BYTES_LIT("{\"a\":1.5,\"b\":2}"), names), "{\"a\":1.5,\"b\":2}");
+    assert_null(json_parse_members(BYTES_LIT("{\"b\":2,\"a\":[}"), names));
+    assert_null(json_parse_members((struct bytes){0}, names));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -86,6 +137,8 @@ int main(void)
         cmocka_unit_test(values_are_converted_by_their_types),
         cmocka_unit_test(absent_values_are_left_out_or_null),
         cmocka_unit_test(a_missing_value_releases_all_others),
+        cmocka_unit_test(parsing_gives_the_same_results_as_jansson),
+        cmocka_unit_test(unwanted_members_are_checked_and_skipped),
     };
     RUN_TESTS(tests);
 }
