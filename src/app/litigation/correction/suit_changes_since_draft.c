@@ -415,6 +415,17 @@ static enum gz_err load_draft_for_change_search(const struct suit *s, struct sui
     return matter_get_id(x->l->db, s->matter_id, &x->matter);
 }
 
+/* Sets *out to whether the suit was sent and needs no supplement. Only new records can outdate such
+ * a suit. */
+static enum gz_err is_suit_sent_and_complete(struct loaded_suit *s, bool *out)
+{
+    const struct suit_filings *filings;
+    TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT, &filings));
+    *out = !filing_is_unsent(&filings->first_instance->row) &&
+           filings->first_instance->status.progress.state != COURT_SUPPLEMENT_DUE;
+    return GZ_OK;
+}
+
 static enum gz_err find_suit_changes(const struct litigation_context *l, struct loaded_suit *s,
                                      uint64_t seq, bool is_since_draft, struct suit_changes *out)
 {
@@ -422,8 +433,11 @@ static enum gz_err find_suit_changes(const struct litigation_context *l, struct 
     struct suit_change_search x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     struct newest_loan_record                    newest;
+    bool                                         is_unchanged = false;
     TRY(newest_suit_relevant_record_after(l->db, s->row->matter_id, seq, &newest));
     *out = (struct suit_changes){.seq = newest.seq == 0 ? seq : newest.seq};
+    if (newest.seq == 0) TRY(is_suit_sent_and_complete(s, &is_unchanged));
+    if (is_unchanged) return GZ_OK;
     if (is_since_draft) TRY(loaded_suit_read_claim_calculation(s, &x.stored_calculation));
     if (is_since_draft) TRY(decide_if_draft_needs_full_recheck(&x, &newest));
     if (is_since_draft) TRY(find_settings_used_for_draft(&x));

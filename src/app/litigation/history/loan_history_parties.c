@@ -38,10 +38,10 @@ static void ignore_asset_removal_edits(json_t *corrections)
     }
 }
 
-/* Sets *out to a copy of the JSON of the loan's newest suit, if that can be read. A copy is needed
- * because merge_drafted_parties edits the defendants. */
-static enum gz_err copy_newest_suit_json(const struct litigation_context *l, int64_t loan_id,
-                                         struct loaded_suit *already_loaded, json_t **out)
+/* Sets *out to the defendants and the collateral of the loan's newest suit, if that can be read.
+ * The defendants are copied, because merge_drafted_parties edits them. */
+static enum gz_err copy_drafted_parties(const struct litigation_context *l, int64_t loan_id,
+                                        struct loaded_suit *already_loaded, json_t **out)
 {
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(l->bank->gate);
     DEFER(suit_fini) struct suit               s = {0};
@@ -51,7 +51,10 @@ static enum gz_err copy_newest_suit_json(const struct litigation_context *l, int
     if (e == GZ_OK)
         e = loaded_suit_get_json(
             loaded_suit_is_same_version(already_loaded, &s) ? already_loaded : &other, &suit);
-    if (e == GZ_OK) *out = json_deep_copy(suit);
+    if (e == GZ_OK)
+        *out = json_pack("{s:o*, s:O*}", "defendants",
+                         json_deep_copy(json_object_get(suit, "defendants")), "collateral",
+                         json_object_get(suit, "collateral"));
     return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
 }
 
@@ -86,7 +89,7 @@ static enum gz_err build_liable_parties_json(const struct litigation_context *l,
     TRY(suit_manual_edits_read(l->bank, l->db, f->matter_id, &corrections));
     ignore_asset_removal_edits(corrections);
     TRY(loan_collected_data_read(l, f, &collected));
-    TRY(copy_newest_suit_json(l, f->matter_id, already_loaded, &drafted));
+    TRY(copy_drafted_parties(l, f->matter_id, already_loaded, &drafted));
     TRY(suit_compose_liable_parties(f, l->settings, collected, corrections, out));
     merge_drafted_parties(f, drafted, *out);
     return GZ_OK;

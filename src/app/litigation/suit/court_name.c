@@ -2,18 +2,19 @@
 
 #include <stdio.h>
 
+#include "host/json_parse.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-static json_t *parse_court_rules(const struct court_sync_state *f)
+static json_t *parse_courts_of_rules(const struct court_sync_state *f)
 {
-    return json_parse(buf_bytes(&f->court_rules));
+    return json_parse_members(buf_bytes(&f->court_rules), (const char *const[]){"courts", NULL});
 }
 
 void court_name_from_code(const struct court_sync_state *f, struct bytes code,
                           char name[COURT_NAME_MAX + 1])
 {
-    DEFER(json_unref) json_t *rules = parse_court_rules(f);
+    DEFER(json_unref) json_t *rules = parse_courts_of_rules(f);
     const json_t             *courts = json_object_get(rules, "courts");
     (void)snprintf(name, COURT_NAME_MAX + 1, "%.*s", (int)code.n, (const char *)code.p);
     JSON_EACH(court, courts) {
@@ -27,7 +28,7 @@ void court_name_from_code(const struct court_sync_state *f, struct bytes code,
 void court_name_of_appellate_court(const struct court_sync_state *f, struct bytes lower_court_name,
                                    char out[COURT_NAME_MAX + 1])
 {
-    DEFER(json_unref) json_t *rules = parse_court_rules(f);
+    DEFER(json_unref) json_t *rules = parse_courts_of_rules(f);
     const json_t             *courts = json_object_get(rules, "courts"), *found = NULL;
     struct bytes              code = {0};
     JSON_EACH(court, courts)

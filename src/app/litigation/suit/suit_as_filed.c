@@ -8,6 +8,7 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/json_parse.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/filing_receipt.h"
@@ -223,9 +224,11 @@ static void load_collateral_names_from_filing(struct suit_as_filed *as_filed, js
 static enum gz_err apply_filed_parties_and_claims(const struct suit_as_filed_reader *h,
                                                   const struct filing *f, const json_t *status)
 {
+    static const char *const         members[] = {"application",  "subject", "elements",
+                                                  "participants", "court",   NULL};
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(filing_decrypt_data(h->suit->bank, h->suit->db, f, &text));
-    DEFER(json_unref) json_t *line = parse_json_buffer(&text);
+    DEFER(json_unref) json_t *line = json_parse_members(buf_bytes(&text), members);
     const json_t             *application = json_object_get(line, "application");
     const json_t             *subject = json_object_get(line, "subject");
     json_t                   *elements = json_object_get(line, "elements");
