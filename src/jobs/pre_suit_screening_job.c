@@ -39,17 +39,14 @@ struct pre_suit_screening_state {
 };
 
 /* Rebuilds outdated cached suit summaries. This checks all suits, which is costly, so it normally
- * runs only every SWEEP_MS; re-evaluating a loan already rebuilds most summaries. It also runs as
- * soon as that re-evaluation stops postponing summaries. */
+ * runs only every SWEEP_MS; screening a loan already rebuilds its suits' summaries. */
 static enum gz_err rebuild_suit_summaries_if_due(struct litigation_context              *l,
                                                  struct pre_suit_screening_state        *s,
                                                  const struct loan_screening_run_result *screened,
                                                  size_t                                 *suits_left)
 {
     struct overview_rebuild_result r = {0};
-    const bool                     is_timely = clock_monotonic_ms() >= s->next_sweep_ms;
-    s->needs_sweep |= screened->defers_suit_overviews;
-    if (!is_timely && (screened->defers_suit_overviews || !s->needs_sweep)) return GZ_OK;
+    if (!s->needs_sweep && clock_monotonic_ms() < s->next_sweep_ms) return GZ_OK;
     TRY(overviews_rebuild_stale_suits(l, SWEEP_SUITS, &r));
     s->next_sweep_ms = clock_monotonic_ms() + SWEEP_MS;
     s->needs_sweep = r.remaining_n > 0 && (s->needs_sweep || screened->loans_due_n == 0);

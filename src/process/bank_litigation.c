@@ -77,8 +77,10 @@ static enum gz_err start_litigation_jobs(const struct config             *config
     if (has_pages) TRY(review_queue_new(x->page.board, &x->page.review_queue));
     TRY(deadline_cache_new(l->bank, &x->page.days));
     fill_deadline_and_suit_list_caches(&x->page);
-    TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = *l, .suit_list = x->page.board,
-                 .days = x->page.days));
+    struct litigation_context with_pool = *l;
+    with_pool.pool = x->site.pool;
+    TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = with_pool,
+                 .suit_list = x->page.board, .days = x->page.days));
     if (!has_pages) return GZ_OK;
     TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
     return JOB_OPEN(recognition_job, l->bank, &x->reader, .litigation = *l,
@@ -180,10 +182,10 @@ void bank_litigation_close(struct bank_litigation *l)
     reminder_channels_fini(&l->channels);
     job_close(&l->index);
     job_close(&l->reader);
+    job_close(&l->job);
     stamping_page_fini(&l->seals);
     litigation_pool_free(&l->site.pool);
     bank_seal_service_close(&l->sealing);
-    job_close(&l->job);
     review_queue_free(&l->page.review_queue);
     suit_list_cache_free(&l->page.board);
     deadline_cache_free(&l->page.days);

@@ -86,7 +86,7 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
 
 /* --- listing the loans that are due for a pre-suit screening ---------------------------------- */
 
-#define SELECT_SCREENINGS "SELECT loan_id, turn, due_ms = -" WATCHED " FROM loan_look"
+#define SELECT_SCREENINGS "SELECT loan_id, turn FROM loan_look"
 
 /* Appends q's rows to list, which already has *n entries. It binds q's last parameter, the
  * LIMIT. */
@@ -96,8 +96,7 @@ static enum gz_err read_due_screenings(struct statement *q, struct loan_due_for_
     enum gz_err e;
     bind_u64(q, max - *n);
     while ((e = statement_row(q)) == GZ_OK)
-        list[(*n)++] = (struct loan_due_for_screening){column_i64(q, 0), column_u64(q, 1),
-                                                       column_i64(q, 2) != 0};
+        list[(*n)++] = (struct loan_due_for_screening){column_i64(q, 0), column_u64(q, 1)};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -141,6 +140,8 @@ enum gz_err screening_queue_count_due(struct db *db, int64_t until_ms, size_t *n
 
 /* --- reading a loan's flags and rescheduling its screening ------------------------------------ */
 
+#define UNLESS_HAS_SUITS(test) "CASE WHEN " HAS_SUITS("?1") " THEN false ELSE " test " END"
+
 /* Reads the facts about a loan that need no decryption. The query recognises a destroyed loan by
  * its stored encryption key, which is then only one byte long. */
 enum gz_err loan_screening_flags_get(struct db *db, int64_t loan_id,
@@ -152,7 +153,8 @@ enum gz_err loan_screening_flags_get(struct db *db, int64_t loan_id,
         ", " HAS_KIND("?1", "'loan.drawdown'") ", " HAS_KIND("?1", "'loan.notice'")
         ", " IS_LISTED("?1") ", " HAS_SUITS("?1") ", EXISTS (SELECT 1 FROM suit s"
         " WHERE s.matter_id IN " MATTERS_OF("?1") " AND s.state NOT IN (?2, ?3)), "
-        HAS_KIND("?1", "'loan.status'") ", " HAS_KIND("?1", "'case.event'") ", " HAS_HISTORY("?1")
+        UNLESS_HAS_SUITS(HAS_KIND("?1", "'loan.status'")) ", "
+        UNLESS_HAS_SUITS(HAS_KIND("?1", "'case.event'")) ", " HAS_HISTORY("?1")
         " FROM matter m WHERE m.id = ?1";
     // clang-format on
     DB_FIRST_ROW(q, db, sql, loan_id, SUIT_DROPPED, SUIT_DRAFTING);

@@ -14,9 +14,6 @@ enum { SCREENING_JUST_DUE_MS = 10 * 1000 };
 struct loan_due_for_screening {
     int64_t  loan_id;
     uint64_t generation; /* Incremented each time the loan becomes due for screening. */
-    /* The loan is due for screening because of a change, such as a docket entry, and not because of
-     * a new record. */
-    bool     is_due_to_change;
 };
 
 /* How far the screening queue is up to date: the last record and loan change that it has processed,
@@ -60,7 +57,7 @@ struct loan_screening_flags {
     /* has_suits: the loan has any suit. is_sued: it has a drafted suit that was not dropped. */
     bool has_suits, is_sued;
     /* Whether the loan has a loan.status record, and whether it has a manually entered event
-     * (case.event). */
+     * (case.event). Both are false for a loan with suits, whose history is needed in any case. */
     bool has_status_record, has_manual_events;
     bool has_cached_history; /* The loan's history is cached (loan_history_cache.h). */
 };

@@ -74,10 +74,10 @@ enum gz_err overview_decrypt(const struct bank *bank, struct db *db,
     TRY(loan_text_decrypt(bank, db, o->matter_id, overview_associated_data(o, about),
                           buf_bytes(&o->encrypted_entry), &text));
     const size_t n = bytes_find(buf_bytes(&text), 0);
-    *row = json_loadb((const char *)text.p, n, 0, NULL);
+    *row = json_parse(bytes_slice(buf_bytes(&text), 0, n));
     if (detail != NULL)
-        *detail = n == text.n ? json_object()
-                              : json_loadb((const char *)text.p + n + 1, text.n - n - 1, 0, NULL);
+        *detail =
+            n == text.n ? json_object() : json_parse(bytes_slice(buf_bytes(&text), n + 1, text.n));
     explicit_bzero(text.p, text.n);
     if (*row != NULL && (detail == NULL || *detail != NULL)) return GZ_OK;
     json_decref(*row);
@@ -286,77 +286,84 @@ static enum gz_err decrypt_suit_json(struct loaded_suit *s, json_t **out)
 }
 
 static enum gz_err encrypt_suit_overview(const struct litigation_context *l, const struct matter *m,
-                                         const struct suit *s, struct cached_list_entry *o)
+                                         struct loaded_suit *s, struct cached_list_entry *o)
 {
-    DEFER(json_unref) json_t                  *row = json_object();
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, s);
-    const struct suit_filings                 *filings;
-    struct suit_status                         at;
-    json_t                                    *suit;
-    TRY(decrypt_suit_json(&loaded, &suit));
+    DEFER(json_unref) json_t  *row = json_object();
+    const struct suit_filings *filings;
+    struct suit_status         at;
+    json_t                    *suit;
+    TRY(decrypt_suit_json(s, &suit));
     suit_copy_summary_fields(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
-    TRY(amended_claim_set_total_in_summary(&loaded, row));
+    TRY(amended_claim_set_total_in_summary(s, row));
     TRY(set_sub_branch_in_row(l, m, row));
-    TRY(rescreen_draft_awaiting_approval(l, &loaded, suit, row));
-    TRY(flag_suit_if_records_changed(l, &loaded, row));
-    TRY(copy_staff_entered_suit_outcome(l, s, m, row));
+    TRY(rescreen_draft_awaiting_approval(l, s, suit, row));
+    TRY(flag_suit_if_records_changed(l, s, row));
+    TRY(copy_staff_entered_suit_outcome(l, s->row, m, row));
     /* Read the suit's filings again, because they may have changed while the loan's records were
      * being read. */
-    loaded_suit_clear_cached_filings(&loaded);
-    TRY(loaded_suit_get_filings_of_kinds(&loaded, SUIT_STATUS_KINDS, &filings));
+    loaded_suit_clear_cached_filings(s);
+    TRY(loaded_suit_get_filings_of_kinds(s, SUIT_STATUS_KINDS, &filings));
     TRY(suit_status_of(l->db, filings, &at));
     suit_status_apply_manual_entries(&at, row);
     if (filings->n > 0 &&
         json_object_set_new(row, "filed", suit_filing_status_json(filings, &at)) != 0)
         return GZ_MEMORY;
-    if (!is_pending_at_court(filings, row)) TRY(set_suit_rights_expiry_in_row(l, &loaded, row));
+    if (!is_pending_at_court(filings, row)) TRY(set_suit_rights_expiry_in_row(l, s, row));
     return overview_encrypt(l->bank, l->db, row, NULL, o);
 }
 
-static enum gz_err make_suit_overview(const struct litigation_context *l,
-                                      struct cached_list_entry        *o)
+void last_loaded_suit_fini(struct last_loaded_suit *s)
 {
-    DEFER(suit_fini) struct suit s = {0};
-    struct matter                m;
-    TRY(suit_get_by_id(l->db, o->suit_id, &s));
+    loaded_suit_fini(&s->loaded);
+    suit_fini(&s->row);
+    s->row.id = 0;
+}
+
+static enum gz_err make_suit_overview(const struct litigation_context *l,
+                                      struct last_loaded_suit *last, struct cached_list_entry *o)
+{
+    struct matter m;
+    last_loaded_suit_fini(last);
     TRY(matter_get_id(l->db, o->matter_id, &m));
-    const enum gz_err e = encrypt_suit_overview(l, &m, &s, o);
+    TRY(suit_get_by_id(l->db, o->suit_id, &last->row));
+    last->loaded = loaded_suit_init(l->bank, l->db, &last->row);
+    const enum gz_err e = encrypt_suit_overview(l, &m, &last->loaded, o);
+    if (e != GZ_OK) last_loaded_suit_fini(last);
     return e == GZ_ERASED || e == GZ_CORRUPT || e == GZ_MISSING ? GZ_OK : e;
 }
 
 /* --- rebuilding stale overviews --------------------------------------------------------------- */
 
-struct stale_overview_list {
-    size_t                   n, max;
-    struct cached_list_entry list[];
-};
-
-static enum gz_err add_stale_overview(void *ctx, const struct cached_list_entry *o)
+static size_t count_overviews(const struct unstored_overviews *o)
 {
-    struct stale_overview_list *s = ctx;
-    if (s->n < s->max) s->list[s->n++] = *o;
-    return GZ_OK;
+    return o->entries.n / sizeof(struct cached_list_entry);
 }
 
-/* Stores the overviews in one transaction, so that other writers wait only once. */
-static enum gz_err store_overviews(struct db *db, struct stale_overview_list *s)
+static struct cached_list_entry *overview_at(struct unstored_overviews *o, size_t index)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    if (s->n == 0) return GZ_OK;
-    TRY(db_begin_early(db));
-    open = db;
-    for (size_t i = 0; i < s->n; i++) TRY(list_cache_put_if_unchanged(db, &s->list[i]));
-    open = NULL;
-    return db_commit(db);
+    return (struct cached_list_entry *)(void *)o->entries.p + index;
+}
+
+void unstored_overviews_fini(struct unstored_overviews *o)
+{
+    for (size_t i = 0; i < count_overviews(o); i++) cached_list_entry_fini(overview_at(o, i));
+    buf_fini(&o->entries);
+}
+
+static enum gz_err add_stale_overview(void *ctx, const struct cached_list_entry *stale)
+{
+    struct unstored_overviews *o = ctx;
+    return buf_add(&o->entries, (struct bytes){(const uint8_t *)stale, sizeof *stale});
 }
 
 /* Builds one suit's overview. A suit with faulty data is logged and left unlisted, so that it does
  * not block the others. */
-static enum gz_err rebuild_overview_or_skip(const struct litigation_context *l,
-                                            struct cached_list_entry        *o)
+static enum gz_err build_overview_or_skip(const struct litigation_context *l,
+                                          struct last_loaded_suit         *last,
+                                          struct cached_list_entry        *o)
 {
-    const enum gz_err e = make_suit_overview(l, o);
+    const enum gz_err e = make_suit_overview(l, last, o);
     if (e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld suit=%lld", err_name(e),
              (long long)o->matter_id, (long long)o->suit_id);
@@ -364,43 +371,52 @@ static enum gz_err rebuild_overview_or_skip(const struct litigation_context *l,
     return GZ_OK;
 }
 
-static enum gz_err rebuild_and_store_overviews(const struct litigation_context *l,
-                                               struct stale_overview_list      *s)
+enum gz_err overviews_build_for_loan(const struct litigation_context *l, int64_t loan_id,
+                                     struct last_loaded_suit *last, struct unstored_overviews *out)
 {
-    for (size_t i = 0; i < s->n; i++) TRY(rebuild_overview_or_skip(l, &s->list[i]));
-    return store_overviews(l->db, s);
+    const size_t first = count_overviews(out);
+    TRY(list_cache_visit_stale_suits_of_loan(l->db, loan_id, add_stale_overview, out));
+    for (size_t i = first; i < count_overviews(out); i++)
+        TRY(build_overview_or_skip(l, last, overview_at(out, i)));
+    return GZ_OK;
 }
 
-static void stale_overview_list_free(struct stale_overview_list **s)
+enum gz_err overviews_store(struct db *db, struct unstored_overviews *o)
 {
-    for (size_t i = 0; *s != NULL && i < (*s)->n; i++) cached_list_entry_fini(&(*s)->list[i]);
-    free(*s);
+    for (size_t i = 0; i < count_overviews(o); i++)
+        TRY(list_cache_put_if_unchanged(db, overview_at(o, i)));
+    return GZ_OK;
 }
 
-static struct stale_overview_list *stale_overview_list_new(size_t max)
+/* Stores the overviews in one transaction, so that other writers wait only once. */
+static enum gz_err store_overviews_and_commit(struct db *db, struct unstored_overviews *o)
 {
-    struct stale_overview_list *s = calloc(1, sizeof *s + max * sizeof s->list[0]);
-    if (s != NULL) s->max = max;
-    return s;
+    DEFER(db_rollback) struct db *open = NULL;
+    if (count_overviews(o) == 0) return GZ_OK;
+    TRY(db_begin_early(db));
+    open = db;
+    TRY(overviews_store(db, o));
+    open = NULL;
+    return db_commit(db);
 }
 
 enum gz_err overviews_rebuild_stale_suits(const struct litigation_context *l, size_t max,
                                           struct overview_rebuild_result *out)
 {
-    DEFER(stale_overview_list_free) struct stale_overview_list *s = stale_overview_list_new(max);
-    size_t                                                      all = 0;
-    if (s == NULL) return GZ_MEMORY;
-    TRY(list_cache_visit_stale_suits(l->db, max, add_stale_overview, s, &all));
-    out->remaining_n = all - s->n;
-    return rebuild_and_store_overviews(l, s);
+    DEFER(unstored_overviews_fini) struct unstored_overviews built = {0};
+    DEFER(last_loaded_suit_fini) struct last_loaded_suit     last = {0};
+    size_t                                                   all = 0;
+    TRY(list_cache_visit_stale_suits(l->db, max, add_stale_overview, &built, &all));
+    out->remaining_n = all - count_overviews(&built);
+    for (size_t i = 0; i < count_overviews(&built); i++)
+        TRY(build_overview_or_skip(l, &last, overview_at(&built, i)));
+    return store_overviews_and_commit(l->db, &built);
 }
 
 enum gz_err overviews_rebuild_for_loan(const struct litigation_context *l, int64_t loan_id)
 {
-    enum { SUITS_MAX = 16 }; /* the limit per call; overviews_rebuild_stale_suits does the rest */
-    DEFER(stale_overview_list_free)
-    struct stale_overview_list *s = stale_overview_list_new(SUITS_MAX);
-    if (s == NULL) return GZ_MEMORY;
-    TRY(list_cache_visit_stale_suits_of_loan(l->db, loan_id, add_stale_overview, s));
-    return rebuild_and_store_overviews(l, s);
+    DEFER(unstored_overviews_fini) struct unstored_overviews built = {0};
+    DEFER(last_loaded_suit_fini) struct last_loaded_suit     last = {0};
+    TRY(overviews_build_for_loan(l, loan_id, &last, &built));
+    return store_overviews_and_commit(l->db, &built);
 }

@@ -30,6 +30,25 @@ enum gz_err overviews_rebuild_stale_suits(const struct litigation_context *l, si
 /* Rebuilds the stale overviews of one loan's suits only. */
 enum gz_err overviews_rebuild_for_loan(const struct litigation_context *l, int64_t loan_id);
 
+/* The last suit whose overview was built, still decrypted, so that the loan's history can be built
+ * without loading it again. {0} holds no suit. */
+struct last_loaded_suit {
+    struct suit        row;
+    struct loaded_suit loaded; /* refers to `row` */
+};
+void last_loaded_suit_fini(struct last_loaded_suit *s); /* Use with DEFER. */
+
+/* Suit overviews that are built but not stored yet. {0} is an empty list. */
+struct unstored_overviews {
+    struct buf entries; /* array of struct cached_list_entry */
+};
+void        unstored_overviews_fini(struct unstored_overviews *o); /* Use with DEFER. */
+/* The two steps of overviews_rebuild_for_loan, for callers that handle many loans. The first
+ * appends to `out`. The second requires a transaction. */
+enum gz_err overviews_build_for_loan(const struct litigation_context *l, int64_t loan_id,
+                                     struct last_loaded_suit *last, struct unstored_overviews *out);
+enum gz_err overviews_store(struct db *db, struct unstored_overviews *o);
+
 /* Encrypts `row` and `detail`, which may be NULL, into o->encrypted_entry. The caller sets
  * o->matter_id and o->suit_id. GZ_ERASED: the loan's data was destroyed. */
 enum gz_err overview_encrypt(const struct bank *bank, struct db *db, const json_t *row,

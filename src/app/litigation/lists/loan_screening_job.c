@@ -8,6 +8,7 @@
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/flag_payments_to_verify.h"
+#include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settlement/settlement_refresh.h"
 #include "app/loan/join_matters.h"
@@ -114,6 +115,8 @@ struct loan_screening_outcome {
      * is none. It decides when the loan gets records that prove its evidence complete
      * (completeness_marker.h). */
     int64_t              default_day;
+
+    struct unstored_overviews suit_overviews;
 };
 
 static void screening_outcome_fini(struct loan_screening_outcome *x)
@@ -121,6 +124,7 @@ static void screening_outcome_fini(struct loan_screening_outcome *x)
     cached_list_entry_fini(&x->overview);
     loan_history_free(&x->history);
     buf_fini(&x->sealed_history);
+    unstored_overviews_fini(&x->suit_overviews);
 }
 
 static bool is_loan_data_error(enum gz_err e)
@@ -290,13 +294,22 @@ static bool has_arrears(const struct loan_history *history)
     return false;
 }
 
+static enum gz_err read_loan_history(const struct litigation_context *l, struct loaded_suit *suit,
+                                     struct date today, struct loan_screening_outcome *x)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    TRY(loan_history_read_records(l, x->overview.matter_id, &f));
+    return loan_history_build_for_suit(l, suit, &f, today, &x->history);
+}
+
 static enum gz_err encrypt_loan_history_for_cache(const struct litigation_context   *l,
                                                   const struct loan_screening_flags *flags,
+                                                  struct loaded_suit                *suit,
                                                   struct loan_screening_outcome     *x)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct date                today = date_in_beijing(clock_now());
-    if (x->history == NULL) TRY(loan_history_read(l, x->overview.matter_id, today, &x->history));
+    if (x->history == NULL) TRY(read_loan_history(l, suit, today, x));
     const int64_t next_ms = has_arrears(x->history)
                                 ? next_midnight_ms()
                                 : next_screening_time_ms(l, today, x->history->look_again);
@@ -312,13 +325,14 @@ static enum gz_err encrypt_loan_history_for_cache(const struct litigation_contex
 }
 
 /* Prepares the loan's history for the deadline cache. If that fails, it raises an alarm and marks
- * the loan as failed, so that staff are warned. */
+ * the loan as failed, so that staff are warned. `suit` is one of the loan's suits, or NULL. */
 static enum gz_err prepare_history_for_deadline_cache(const struct litigation_context   *l,
                                                       const struct loan_screening_flags *flags,
+                                                      struct loaded_suit                *suit,
                                                       struct loan_screening_outcome     *x)
 {
     const enum gz_err e = flags->is_not_destroyed_or_merged && x->needs_history
-                              ? encrypt_loan_history_for_cache(l, flags, x)
+                              ? encrypt_loan_history_for_cache(l, flags, suit, x)
                               : GZ_OK;
     if (!is_loan_data_error(e)) TRY(e);
     x->has_history_failed = e != GZ_OK && e != GZ_ERASED;
@@ -376,11 +390,12 @@ static int64_t default_day_of_undecided_notes(const struct loan_history *history
 }
 
 static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t loan_id,
-                                   bool rebuild_suit_overviews, struct loan_screening_outcome *x)
+                                   struct loan_screening_outcome *x)
 {
-    struct loan_screening_flags flags;
+    KEEP_OPENED_ROWS;
+    DEFER(last_loaded_suit_fini) struct last_loaded_suit suit = {0};
+    struct loan_screening_flags                          flags;
     TRY(loan_screening_flags_get(l->db, loan_id, &flags));
-    if (flags.has_suits && rebuild_suit_overviews) TRY(overviews_rebuild_for_loan(l, loan_id));
     *x = (struct loan_screening_outcome){
         .overview = {.matter_id = loan_id, .source_version = 1},
         .should_store_overview = flags.has_list_entry && !(flags.has_drawdown && flags.is_sued),
@@ -388,8 +403,9 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
         .needs_history = flags.has_suits || flags.has_manual_events || flags.has_status_record ||
                          flags.has_cached_history ||
                          (flags.has_debtor_notice && !flags.has_drawdown)};
+    if (flags.has_suits) TRY(overviews_build_for_loan(l, loan_id, &suit, &x->suit_overviews));
     if (flags.has_drawdown && !flags.is_sued) TRY(screen_loan_or_retry_tomorrow(l, &flags, x));
-    TRY(prepare_history_for_deadline_cache(l, &flags, x));
+    TRY(prepare_history_for_deadline_cache(l, &flags, suit.row.id == 0 ? NULL : &suit.loaded, x));
     if (x->history != NULL) schedule_instalment_screening(l, x);
     x->default_day = default_day_of_undecided_notes(x->history);
     return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
@@ -399,10 +415,14 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
 
 struct screening_batch {
     size_t                        n, screened_n;
-    /* True if the batch skips rebuilding the suits' list summaries, because many are waiting. */
-    bool                          defers_suit_overviews;
     struct loan_due_for_screening due_loans[BATCH_LOANS];
     struct loan_screening_outcome outcomes[BATCH_LOANS];
+
+    bool                             uses_all_cores;
+    const struct litigation_context *thread_contexts[PARALLEL_THREADS_MAX];
+    int64_t                          until_ms; /* on the monotonic clock */
+    bool                             is_screened[BATCH_LOANS];
+    enum gz_err                      errors[BATCH_LOANS];
 };
 
 static void screening_batch_fini(struct screening_batch *batch)
@@ -420,6 +440,7 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
     for (size_t i = 0; i < batch->screened_n; i++) {
         struct loan_screening_outcome *x = &batch->outcomes[i];
         bool                           is_overtaken = false;
+        TRY(overviews_store(db, &x->suit_overviews));
         TRY(screening_queue_reschedule(db, &batch->due_loans[i], x->next_screening_ms,
                                        &is_overtaken));
         if (is_overtaken) continue;
@@ -438,20 +459,29 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
     return db_commit(db);
 }
 
+static void screen_loan_if_time_is_left(void *ctx, size_t thread_index, size_t i)
+{
+    struct screening_batch *batch = ctx;
+    batch->is_screened[i] = i == 0 || clock_monotonic_ms() < batch->until_ms;
+    if (!batch->is_screened[i]) return;
+    batch->errors[i] = screen_due_loan(batch->thread_contexts[thread_index],
+                                       batch->due_loans[i].loan_id, &batch->outcomes[i]);
+}
+
 /* Screens the batch's loans for up to SCREENING_BATCH_MS and stores the results. Loans that were
  * not reached stay due. */
 static enum gz_err screen_loan_batch(const struct litigation_context *l,
                                      struct screening_batch          *batch)
 {
-    const int64_t until_ms = clock_monotonic_ms() + SCREENING_BATCH_MS;
-    for (; batch->screened_n < batch->n &&
-           (batch->screened_n == 0 || clock_monotonic_ms() < until_ms);
-         batch->screened_n++) {
-        const struct loan_due_for_screening *due = &batch->due_loans[batch->screened_n];
-        const bool with_suits = !batch->defers_suit_overviews || !due->is_due_to_change;
-        KEEP_OPENED_ROWS;
-        TRY(screen_due_loan(l, due->loan_id, with_suits, &batch->outcomes[batch->screened_n]));
-    }
+    const struct parallel_work work = {
+        .piece_count = batch->n, .ctx = batch, .parallel_step = screen_loan_if_time_is_left};
+    batch->until_ms = clock_monotonic_ms() + SCREENING_BATCH_MS;
+    batch->thread_contexts[0] = l;
+    if (batch->uses_all_cores) litigation_run_jobs_in_parallel(l, batch->thread_contexts, &work, 1);
+    else parallel_work_run(&work, 1);
+    for (; batch->screened_n < batch->n && batch->is_screened[batch->screened_n];
+         batch->screened_n++)
+        TRY(batch->errors[batch->screened_n]);
     return store_screening_batch(l->db, batch);
 }
 
@@ -464,8 +494,8 @@ enum gz_err screen_next_batch_of_loans(const struct litigation_context  *l,
     TRY(queue_changed_loans_for_screening(l->db, hashes, out));
     const int64_t now_ms = time_to_ms(clock_now());
     TRY(screening_queue_list_due(l->db, now_ms, batch.due_loans, BATCH_LOANS, &batch.n));
-    out->defers_suit_overviews = batch.defers_suit_overviews =
-        batch.n == BATCH_LOANS && batch.due_loans[batch.n - 1].is_due_to_change;
+    /* While records arrive, intake needs the other cores. */
+    batch.uses_all_cores = batch.n == BATCH_LOANS && out->new_records_n == 0;
     TRY(screen_loan_batch(l, &batch));
     if (batch.screened_n == batch.n && batch.n < BATCH_LOANS) return GZ_OK;
     return screening_queue_count_due(l->db, now_ms, &out->loans_due_n);

@@ -22,12 +22,9 @@ struct loan_screening_run_result {
     size_t new_records_n;
     bool   has_more;    /* more new records are waiting */
     size_t loans_due_n; /* loans that are still due for screening */
-    /* True if too many suits awaited an update, so that only their deadlines and stages were
-     * updated. The caller must then rebuild their list summaries with
-     * overviews_rebuild_stale_suits. */
-    bool   defers_suit_overviews;
 };
-/* Screens the most urgent loans that are due, for about 100 ms. */
+/* Screens the most urgent loans that are due, for about 100 ms. If many are due and no records are
+ * arriving, it screens on all cores, with further contexts from l->pool. */
 enum gz_err screen_next_batch_of_loans(const struct litigation_context  *l,
                                        struct screening_settings_hashes  hashes,
                                        struct loan_screening_run_result *out);

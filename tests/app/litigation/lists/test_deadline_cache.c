@@ -6,7 +6,7 @@
 
 #include "app/litigation/lists/deadline_metrics.h"
 #include "app/litigation/lists/loan_screening_job.h"
-#include "app/litigation/life_fixture.h"
+#include "app/litigation/sued_fixture.h"
 #include "app/log_fixture.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
@@ -14,6 +14,7 @@
 #include "metric_fixture.h"
 #include "store/db/schema.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/loan_change_feed.h"
 #include "store/litigation/loan_history_cache.h"
 
 struct desk {
@@ -239,6 +240,35 @@ static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
     assert_true(metrics_have("filings_unanswered 1\n"));
 }
 
+static void one_screening_lists_a_suit_and_its_deadlines_however_many_loans_wait(void **state)
+{
+    enum { MORE_THAN_A_BATCH = 101 };
+    DEFER(desk_fini) struct desk                           d = open_desk(state);
+    DEFER(cached_list_entry_fini) struct cached_list_entry before = {0}, after = {0};
+    struct db                                             *db = d.b->f.db;
+    struct loan_screening_run_result                       r;
+    set_today("2025-03-05");
+    DEFER(sued_fini) struct sued x = draft_suit_saying(state, "{}");
+    for (int i = 0; i < MORE_THAN_A_BATCH; i++) {
+        char contract_no[16];
+        (void)snprintf(contract_no, sizeof contract_no, "OTHER-%d", i);
+        record_contract((struct test_loan){d.b, contract_no}, "2024-03-01", "2024-06-03", "二支行");
+    }
+    look_at_all(&d);
+    assert_ok(list_cache_get(db, x.suit.matter_id, x.suit.id, &before));
+    add_filing(&x, "S", "{" BOTH "}", STATUS("received", "03-03", ENTRY("received", "03-03", "")));
+    assert_ok(db_begin(db));
+    for (int i = 1; i <= MORE_THAN_A_BATCH; i++)
+        assert_ok(loan_mark_changed(db, x.suit.matter_id + i));
+    assert_ok(db_commit(db));
+    const struct litigation_context l = {.bank = &d.b->f.bank, .db = db, .settings = d.settings};
+    assert_ok(screen_next_batch_of_loans(&l, screening_settings_hashes_of(d.settings), &r));
+    assert_true(r.loans_due_n > 0);
+    assert_ok(list_cache_get(db, x.suit.matter_id, x.suit.id, &after));
+    assert_true(after.filing_version > before.filing_version && after.encrypted_entry.n > 0);
+    assert_board(&d, "一支行", "2025-03-05", "ahead accept 2025-03-10;");
+}
+
 static void a_destroyed_loan_goes_at_once(void **state)
 {
     DEFER(desk_fini) struct desk d = open_desk(state);
@@ -267,6 +297,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
         INSTALLED_TEST(an_alarm_follows_the_nearest_day_of_its_kind),
         INSTALLED_TEST(a_suit_s_days_are_kept_before_they_are_listed),
+        INSTALLED_TEST(one_screening_lists_a_suit_and_its_deadlines_however_many_loans_wait),
         INSTALLED_TEST(a_destroyed_loan_goes_at_once),
     };
     assert(argc > 1);
