@@ -8,6 +8,7 @@
 #include "app/court/comparison/repayment_review_update.h"
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/party/defendant_document_forwarding.h"
+#include "app/court/saved_filing_texts.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "vault/object_store.h"
@@ -15,6 +16,7 @@
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
 struct filing_maintenance_state {
+    bool                           has_loaded_lists;
     int64_t                        last_file_expiry_ms;
     /* The number of entries in the court's copy of the evidence log when unconfirmed evidence was
      * last rechecked. */
@@ -22,8 +24,8 @@ struct filing_maintenance_state {
     /* Every change to a filing gets the next sequence number. Suits changed up to this number have
      * been checked against their evidence. */
     uint64_t                       compared_change_number;
-    /* Suits changed up to this sequence number already have today's cached row in the suit lists
-     * that court clerks see. */
+    /* Suits changed up to this sequence number already have cached rows for today and tomorrow in
+     * the suit lists that court clerks see. */
     uint64_t                       listed_change_number;
     int64_t                        listed_day;
     struct repayment_review_cursor repayment_review;
@@ -92,16 +94,29 @@ static enum gz_err expire_files_and_recheck_evidence(const struct court *c, stru
     return recheck_pending_evidence(c, db, k);
 }
 
-/* Fills the cache of the suit lists that court clerks see. A cached row is valid for one day and
- * shows whether the suit matches its evidence, so only suits that have already been checked against
- * their evidence are cached. */
+/* Loads the suit lists as the previous process left them. They can be rebuilt, so only a database
+ * outage is a reason to try again. */
+static int64_t load_clerk_suit_lists(const struct court *c, struct db *db,
+                                     struct filing_maintenance_state *k)
+{
+    enum gz_err e = saved_filing_texts_load(c, db);
+    if (e == GZ_OK) e = filing_list_index_update(c->index, db);
+    k->has_loaded_lists = e == GZ_OK || !outage_explains(e);
+    return log_failure_and_choose_delay(e, 0, "loading the lists");
+}
+
+/* Fills and saves the cache of the suit lists that court clerks see. Each day it visits all suits,
+ * and builds the rows that will change at the next midnight. A row shows whether the suit matches
+ * its evidence, so only suits that have already been checked against their evidence are cached. */
 static enum gz_err precompute_clerk_suit_lists(const struct court *c, struct db *db,
                                                struct filing_maintenance_state *k)
 {
     const int64_t today = date_to_days(date_in_beijing(clock_now()));
     if (today != k->listed_day) k->listed_change_number = 0;
     k->listed_day = today;
-    return listed_suits_fill_cache(c, db, k->compared_change_number, &k->listed_change_number);
+    const enum gz_err e =
+        listed_suits_fill_cache(c, db, k->compared_change_number, &k->listed_change_number);
+    return e == GZ_MISSING ? saved_filing_texts_update(c, db) : e;
 }
 
 /* Runs one step of the court's background work on filings. Each call checks at most one suit
@@ -111,6 +126,7 @@ static int64_t run_filing_maintenance_tasks(struct job *job)
 {
     const struct filing_upkeep_job_options *o = job->options;
     struct filing_maintenance_state        *k = job->state;
+    if (!k->has_loaded_lists) return load_clerk_suit_lists(o->court, job->db, k);
     const enum gz_err kept = expire_files_and_recheck_evidence(o->court, job->db, k);
     if (kept != GZ_OK) return log_failure_and_choose_delay(kept, IDLE_MS, "looking after filings");
     enum gz_err e =

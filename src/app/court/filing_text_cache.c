@@ -4,29 +4,49 @@
 
 #include "host/turn.h"
 
-struct cached_text {
+/* The header before each text. It has no padding, because it is saved as it is. */
+struct text_header {
     struct hash inputs_hash;
-    size_t      n;
-    uint8_t     p[];
+    int64_t     first_day, last_day;
+    uint32_t    kind, size;
+};
+/* All texts of one filing in one allocation, each after its header. */
+struct filing_texts {
+    uint8_t *p;
+    size_t   n;
+    bool     is_unsaved;
 };
 struct filing_text_cache {
     pthread_mutex_t      lock;
-    size_t               capacity;
-    /* Indexed by filing ID and kind of text (cache_slot_index). An array suffices, as filing IDs
-     * have no gaps. */
-    struct cached_text **slots;
+    size_t               capacity, unsaved_n;
+    /* Indexed by filing ID. An array suffices, as filing IDs have no gaps. */
+    struct filing_texts *filings;
 };
 
-static size_t cache_slot_index(const struct text_cache_key *key)
+static void filing_texts_fini(struct filing_texts *t)
 {
-    assert(key->filed_id > 0);
-    return (size_t)key->filed_id * CACHED_KINDS + key->kind;
+    if (t->p != NULL) explicit_bzero(t->p, t->n);
+    free(t->p);
 }
 
-static void cached_text_free(struct cached_text **t)
+static void filing_texts_append(struct filing_texts *t, const struct text_header *header,
+                                struct bytes text)
 {
-    if (*t != NULL) explicit_bzero((*t)->p, (*t)->n);
-    free(*t);
+    memcpy(t->p + t->n, header, sizeof *header);
+    if (text.n > 0) memcpy(t->p + t->n + sizeof *header, text.p, text.n);
+    t->n += sizeof *header + text.n;
+}
+
+/* Reads the text at the offset *at and moves past it. Returns false if none is left. */
+static bool filing_texts_next(const struct filing_texts *t, size_t *at, struct text_header *header,
+                              struct bytes *text)
+{
+    if (*at == t->n) return false;
+    memcpy(header, t->p + *at, sizeof *header);
+    *text = (struct bytes){t->p + *at + sizeof *header, header->size};
+    *at += sizeof *header + header->size;
+    assert(*at <= t->n);
+    return true;
 }
 
 enum gz_err filing_text_cache_new(struct filing_text_cache **out)
@@ -40,9 +60,9 @@ enum gz_err filing_text_cache_new(struct filing_text_cache **out)
 void filing_text_cache_free(struct filing_text_cache **k)
 {
     if (*k == NULL) return;
-    for (size_t i = 0; i < (*k)->capacity; i++) cached_text_free(&(*k)->slots[i]);
+    for (size_t i = 0; i < (*k)->capacity; i++) filing_texts_fini(&(*k)->filings[i]);
     (void)pthread_mutex_destroy(&(*k)->lock);
-    free((void *)(*k)->slots);
+    free((*k)->filings);
     free(*k);
     *k = NULL;
 }
@@ -50,36 +70,91 @@ void filing_text_cache_free(struct filing_text_cache **k)
 enum gz_err filing_text_cache_get(struct filing_text_cache *k, const struct text_cache_key *key,
                                   struct buf *out)
 {
+    struct text_header header;
+    struct bytes       text;
     TURN_TAKE(k->lock);
-    const struct cached_text *t =
-        cache_slot_index(key) < k->capacity ? k->slots[cache_slot_index(key)] : NULL;
-    if (t == NULL || !hash_eq(t->inputs_hash, key->inputs_hash)) return GZ_MISSING;
-    return buf_add(out, (struct bytes){t->p, t->n});
+    if ((size_t)key->filed_id >= k->capacity) return GZ_MISSING;
+    for (size_t at = 0; filing_texts_next(&k->filings[key->filed_id], &at, &header, &text);)
+        if (header.kind == key->kind && header.first_day <= key->day &&
+            key->day <= header.last_day && hash_eq(header.inputs_hash, key->inputs_hash))
+            return buf_add(out, text);
+    return GZ_MISSING;
 }
 
-static enum gz_err grow_text_cache(struct filing_text_cache *k, size_t capacity)
+static enum gz_err grow_text_cache_for_filing(struct filing_text_cache *k, int64_t filed_id)
 {
-    struct cached_text **places =
-        (struct cached_text **)reallocarray((void *)k->slots, capacity, sizeof(void *));
-    if (places == NULL) return GZ_MEMORY;
-    k->slots = places;
-    while (k->capacity < capacity) places[k->capacity++] = NULL;
+    assert(filed_id > 0);
+    if ((size_t)filed_id < k->capacity) return GZ_OK;
+    const size_t         capacity = 2 * (size_t)filed_id;
+    struct filing_texts *filings = reallocarray(k->filings, capacity, sizeof *filings);
+    if (filings == NULL) return GZ_MEMORY;
+    k->filings = filings;
+    while (k->capacity < capacity) filings[k->capacity++] = (struct filing_texts){0};
+    return GZ_OK;
+}
+
+static void replace_filing_texts(struct filing_text_cache *k, int64_t filed_id,
+                                 struct filing_texts texts)
+{
+    k->unsaved_n = k->unsaved_n + texts.is_unsaved - k->filings[filed_id].is_unsaved;
+    filing_texts_fini(&k->filings[filed_id]);
+    k->filings[filed_id] = texts;
+}
+
+enum gz_err filing_text_cache_put_until(struct filing_text_cache    *k,
+                                        const struct text_cache_key *key, struct bytes text,
+                                        int64_t last_day)
+{
+    assert(last_day >= key->day && text.n <= UINT32_MAX);
+    const struct text_header added = {key->inputs_hash, key->day, last_day, key->kind,
+                                      (uint32_t)text.n};
+    struct text_header       old;
+    struct bytes             old_text;
+    TURN_TAKE(k->lock);
+    TRY(grow_text_cache_for_filing(k, key->filed_id));
+    const struct filing_texts *before = &k->filings[key->filed_id];
+    struct filing_texts after = {malloc(before->n + sizeof added + text.n), .is_unsaved = true};
+    if (after.p == NULL) return GZ_MEMORY;
+    for (size_t at = 0; filing_texts_next(before, &at, &old, &old_text);)
+        if (old.kind != added.kind || old.last_day == key->day - 1 || old.first_day > last_day)
+            filing_texts_append(&after, &old, old_text);
+    filing_texts_append(&after, &added, text);
+    replace_filing_texts(k, key->filed_id, after);
     return GZ_OK;
 }
 
 enum gz_err filing_text_cache_put(struct filing_text_cache *k, const struct text_cache_key *key,
                                   struct bytes text)
 {
-    DEFER(cached_text_free) struct cached_text *spare = malloc(sizeof *spare + text.n);
-    const size_t                                at = cache_slot_index(key);
-    if (spare == NULL) return GZ_MEMORY;
-    spare->inputs_hash = key->inputs_hash;
-    spare->n = text.n;
-    if (text.n > 0) memcpy(spare->p, text.p, text.n);
+    return filing_text_cache_put_until(k, key, text, key->day);
+}
+
+enum gz_err filing_text_cache_take_unsaved(struct filing_text_cache *k, int64_t *filed_id,
+                                           struct buf *out)
+{
     TURN_TAKE(k->lock);
-    if (at >= k->capacity) TRY(grow_text_cache(k, 2 * at));
-    struct cached_text *made = spare;
-    spare = k->slots[at];
-    k->slots[at] = made;
+    for (size_t id = (size_t)*filed_id + 1; k->unsaved_n > 0 && id < k->capacity; id++) {
+        struct filing_texts *texts = &k->filings[id];
+        if (!texts->is_unsaved) continue;
+        out->n = 0;
+        TRY(buf_add(out, (struct bytes){texts->p, texts->n}));
+        texts->is_unsaved = false;
+        k->unsaved_n--;
+        *filed_id = (int64_t)id;
+        return GZ_OK;
+    }
+    return GZ_MISSING;
+}
+
+enum gz_err filing_text_cache_restore(struct filing_text_cache *k, int64_t filed_id,
+                                      struct bytes texts)
+{
+    assert(texts.n > 0);
+    TURN_TAKE(k->lock);
+    TRY(grow_text_cache_for_filing(k, filed_id));
+    const struct filing_texts copy = {malloc(texts.n), texts.n, .is_unsaved = false};
+    if (copy.p == NULL) return GZ_MEMORY;
+    memcpy(copy.p, texts.p, texts.n);
+    replace_filing_texts(k, filed_id, copy);
     return GZ_OK;
 }

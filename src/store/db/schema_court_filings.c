@@ -246,3 +246,11 @@ const char schema_desk_batches[] =
     " PRIMARY KEY (filed_id, court)"
     ") STRICT, WITHOUT ROWID;"
     "CREATE INDEX filed_transfer_at ON filed_transfer (at_ms);";
+
+/* The encrypted texts of the court's lists (store/court/filing_list_text.h). */
+const char schema_filing_list_texts[] = "CREATE TABLE filing_list_text ("
+                                        " filer_id INTEGER NOT NULL REFERENCES filer (id),"
+                                        " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+                                        " ciphertext BLOB NOT NULL,"
+                                        " PRIMARY KEY (filer_id, filed_id)"
+                                        ") STRICT;";

@@ -86,14 +86,18 @@ static enum gz_err write_appeal_row(const struct decoded_suit *c, struct buf *ou
     return json_add_text(row, out);
 }
 
-/* Replaces *out with the suit's row in the appeal list, taken from the cache if possible. */
+/* Replaces *out with the suit's row in the appeal list, taken from the cache if possible. The cache
+ * key includes the version of the rules, because they give the court's name. */
 static enum gz_err read_appeal_row(const struct court_staff_context *d,
                                    const struct filing_list_row *r, struct buf *out)
 {
     struct text_cache_key key = {.filed_id = r->id, .kind = CACHED_APPEAL_ROW};
-    memcpy(key.inputs_hash.b, &r->change_number, sizeof r->change_number);
     out->n = 0;
     if (!r->was_appealed || r->is_follow_up) return GZ_OK;
+    const uint64_t basis[] = {
+        r->change_number,
+        court_rules_in_force_on(d->court->rules, date_in_beijing(d->now))->version};
+    memcpy(key.inputs_hash.b, basis, sizeof basis);
     const enum gz_err e = filing_text_cache_get(d->court->kept, &key, out);
     if (e != GZ_MISSING) return e;
     DEFER(filing_row_fini) struct filing_row     suit = {0};

@@ -18,6 +18,7 @@
 #include "host/json_ref.h"
 #include "litigation/case/defence_deadline_extension.h"
 #include "litigation/case/hearing_attendance.h"
+#include "litigation/loan_event.h"
 #include "store/court/case_system_sync_state.h"
 #include "store/court/case_file_item.h"
 
@@ -278,6 +279,25 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
     add_domicile_check_tasks(&r);
     TRY(add_case_system_tasks(&r));
     return pool_check_allocations(&out->pool);
+}
+
+/* Lowers *last_day to `day`, unless that day has already passed. */
+static void limit_validity_to_day(const struct decoded_suit *c, int64_t day, int64_t *last_day)
+{
+    if (day >= date_to_days(c->today) && day < *last_day) *last_day = day;
+}
+
+/* A deadline has passed on the day after it, but a case counts as heard on the day of its
+ * hearing. */
+int64_t next_steps_last_valid_day(const struct decoded_suit *c, const struct next_steps *steps)
+{
+    const struct docket_entry *hearing = docket_find_last_dated_hearing(&c->status.progress.docket);
+    int64_t                    last_day = INT64_MAX;
+    POOL_EACH(step, *steps) limit_validity_to_day(c, days_since_1970_or_zero(step->on), &last_day);
+    limit_validity_to_day(c, days_since_1970_or_zero(c->status.fee.due_by), &last_day);
+    if (hearing != NULL)
+        limit_validity_to_day(c, days_since_1970_or_zero(hearing->occurs_on) - 1, &last_day);
+    return last_day;
 }
 
 void next_steps_fini(struct next_steps *s)

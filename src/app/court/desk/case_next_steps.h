@@ -28,6 +28,11 @@ void                               next_steps_fini(struct next_steps *s);
                                                   struct date on, const char *format, ...);
 /* Lists what has to happen next in the case, and who has to act. *out starts as {0}. */
 enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps *out);
+/* Returns the last day, in days since 1970, on which the case still has these steps and its hearing
+ * stage, unless the case itself changes. Returns INT64_MAX if the date no longer matters. Lists
+ * cache the steps until then, so a step that changes with the date must show that date in `on`, or
+ * this function must know it. */
+int64_t     next_steps_last_valid_day(const struct decoded_suit *c, const struct next_steps *steps);
 /* Returns a case's next step as a new JSON object for a list of cases. It has "group" (the list's
  * section) and "next" (the step's text), and may have "whose" (judge or clerk), "on" (date) and
  * "at" (time). */

@@ -123,14 +123,15 @@ static enum gz_err write_defendant_task_row(void *out, const struct party_staff_
     return buf_add(out, buf_bytes(&text));
 }
 
-/* Replaces *out with the suit's cached rows. The cache key includes the date, because an agent's
- * appointment expires. */
+/* Replaces *out with the suit's cached rows. The date affects them only once a defendant has
+ * acted and until the case is over: an agent's appointment and the right to appeal both expire. */
 static enum gz_err read_cached_suit_tasks(const struct court_staff_context  *d,
                                           const struct suit_change_counters *r, struct buf *out)
 {
-    struct text_cache_key key = {.filed_id = r->id, .kind = CACHED_STAFF_TASKS};
-    const int64_t         basis[] = {(int64_t)r->change_position, r->defendant_changes_n,
-                                     date_to_days(date_in_beijing(d->now))};
+    struct text_cache_key key = {.filed_id = r->id,
+                                 .kind = CACHED_STAFF_TASKS,
+                                 .day = date_to_days(date_in_beijing(d->now))};
+    const int64_t         basis[] = {(int64_t)r->change_position, r->defendant_changes_n};
     memcpy(key.inputs_hash.b, basis, sizeof basis);
     out->n = 0;
     const enum gz_err e = filing_text_cache_get(d->court->kept, &key, out);
@@ -138,7 +139,9 @@ static enum gz_err read_cached_suit_tasks(const struct court_staff_context  *d,
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
     TRY(case_with_defendants_load(&c, d, r->id));
     TRY(staff_tasks_for_defendants_each(&c, write_defendant_task_row, out));
-    return filing_text_cache_put(d->court->kept, &key, buf_bytes(out));
+    const bool depends_on_date = r->defendant_changes_n > 0 && case_is_pending_or_appealable(&c);
+    return filing_text_cache_put_until(d->court->kept, &key, buf_bytes(out),
+                                       depends_on_date ? key.day : INT64_MAX);
 }
 
 /* In a concluded suit, the only task about a defendant that can remain is approving his agent for

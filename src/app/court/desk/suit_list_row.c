@@ -17,6 +17,7 @@
 #include "app/court/party/case_with_defendants.h"
 #include "app/court/cases_lost_in_restore.h"
 #include "base/beijing.h"
+#include "base/check_digit.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
@@ -27,7 +28,7 @@
 #include "store/court/suit_evidence_comparison.h"
 #include "store/court/defendant_case_data.h"
 
-enum { PREPARED_AT_ONCE = 64 };
+enum { PREPARED_AT_ONCE = 64, DAY_S = 24 * 60 * 60 };
 
 void suit_list_context_fini(struct suit_list_context *l)
 {
@@ -37,15 +38,12 @@ void suit_list_context_fini(struct suit_list_context *l)
     wiped_buf_fini(&l->text);
 }
 
-/* Starts listing a court's suits, and builds the part of the cache key that all rows share. It
- * includes today's date, which also determines the version of the acceptance rules. */
+/* Starts listing a court's suits, and builds the part of the cache key that all rows share. */
 enum gz_err suit_list_context_begin(struct suit_list_context *l, struct bytes court)
 {
     DEFER(json_unref) json_t *cases = NULL;
-    char                      day[DATE_TEXT_SIZE];
     (void)snprintf(l->court, sizeof l->court, "%.*s", (int)court.n, (const char *)court.p);
     l->common_cache_key.n = 0;
-    TRY(buf_add_str(&l->common_cache_key, date_encode(date_in_beijing(l->desk.now), day)));
     TRY(lost_cases_list(l->desk.db, court, &cases));
     return json_add_text(cases, &l->common_cache_key);
 }
@@ -194,9 +192,23 @@ static struct batch_acceptance_summary summarise_batch_eligibility(
     return s;
 }
 
+/* Returns the last day on which a list row that is built today is valid. The date affects a row in
+ * two ways: it selects the acceptance rules, and a birth date must not lie in the future. */
+static int64_t last_valid_day_of_list_row(const struct court_rules    *rules,
+                                          const struct filing_content *filing, struct date today)
+{
+    POOL_EACH(party, filing->parties)
+        if (party->is_person &&
+            id_number_check(bytes_str(party->id_number), today) == CHECK_DIGIT_BIRTH)
+            return date_to_days(today);
+    const struct court_filing_rules *next = court_rules_next_version(rules, today);
+    return next == NULL ? INT64_MAX : date_to_days(next->effective_from) - 1;
+}
+
 /* Appends the suit's struct batch_acceptance_summary, followed by its row as JSON. */
 static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
-                                               const struct decrypted_suit *s, struct buf *out)
+                                               const struct decrypted_suit *s, struct buf *out,
+                                               int64_t *last_valid_day)
 {
     const struct court_staff_context *d = &l->desk;
     const struct date                 today = date_in_beijing(d->now);
@@ -227,14 +239,15 @@ static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
     TRY(json_put(entry, "is_compared", json_boolean(compared != NULL)));
     const struct batch_acceptance_summary summary =
         summarise_batch_eligibility(l, &status, &in, &points);
+    *last_valid_day = last_valid_day_of_list_row(d->court->rules, &line, today);
     TRY(buf_add(out, (struct bytes){(const uint8_t *)&summary, sizeof summary}));
     return json_add_text(entry, out);
 }
 
 /* Reads the suit's batch acceptance summary and list row into l->text, from the cache if possible.
- * The row's warnings can change while the suit does not. So the cache key also covers today's date,
- * the comparison of the complaint with its evidence, other suits about the same loan, and cases
- * whose filing was lost in a restore from backup. */
+ * The row's warnings can change while the suit does not. So the cache key also covers the
+ * comparison of the complaint with its evidence, other suits about the same loan, and cases whose
+ * filing was lost in a restore from backup. */
 static enum gz_err read_cached_list_row(struct suit_list_context     *l,
                                         const struct filing_list_row *r, struct decrypted_suit *s)
 {
@@ -243,13 +256,16 @@ static enum gz_err read_cached_list_row(struct suit_list_context     *l,
     TRY(buf_add(&l->text, buf_bytes(&l->common_cache_key)));
     TRY(suit_evidence_comparison_cache_key(l->desk.db, r->id, &l->text));
     const struct text_cache_key key = {r->id, CACHED_LIST_ROW,
-                                       hash_of(SUITE_INTL, buf_bytes(&l->text))};
+                                       hash_of(SUITE_INTL, buf_bytes(&l->text)),
+                                       date_to_days(date_in_beijing(l->desk.now))};
+    int64_t                     last_valid_day = 0;
     l->text.n = 0;
     const enum gz_err e = filing_text_cache_get(l->desk.court->kept, &key, &l->text);
     if (e != GZ_MISSING) return e;
     TRY(decrypt_listed_suit(l, r->id, s));
-    TRY(build_suit_list_cache_entry(l, s, &l->text));
-    return filing_text_cache_put(l->desk.court->kept, &key, buf_bytes(&l->text));
+    TRY(build_suit_list_cache_entry(l, s, &l->text, &last_valid_day));
+    return filing_text_cache_put_until(l->desk.court->kept, &key, buf_bytes(&l->text),
+                                       last_valid_day);
 }
 
 /* Appends the suit's list row. The field "view" is added to the cached row each time, because it
@@ -329,7 +345,8 @@ static enum gz_err write_hearing_stage_row(const struct decoded_suit *c, json_t 
     return cached_case_step_write(case_summary, row, out);
 }
 
-static enum gz_err write_next_step_rows(const struct decoded_suit *c, struct buf *out)
+static enum gz_err write_next_step_rows(const struct decoded_suit *c, struct buf *out,
+                                        int64_t *last_valid_day)
 {
     DEFER(json_unref) json_t                *head = NULL;
     DEFER(next_steps_fini) struct next_steps steps = {0};
@@ -339,13 +356,15 @@ static enum gz_err write_next_step_rows(const struct decoded_suit *c, struct buf
         DEFER(json_unref) json_t *row = next_step_json(step);
         TRY(cached_case_step_write(head, row, out));
     }
+    *last_valid_day = next_steps_last_valid_day(c, &steps);
     return write_hearing_stage_row(c, head, out);
 }
 
 /* Writes the case's next steps. The defendants' data is loaded only if one of them has acted,
  * because he may then have confirmed an address that affects the steps. */
 static enum gz_err load_case_and_write_next_steps(struct suit_list_context *l,
-                                                  const struct filing_row *suit, struct buf *out)
+                                                  const struct filing_row *suit, struct buf *out,
+                                                  int64_t *last_valid_day)
 {
     DEFER(decoded_suit_fini) struct decoded_suit                 plain = {0};
     DEFER(case_with_defendants_fini) struct case_with_defendants whole = {0};
@@ -353,25 +372,29 @@ static enum gz_err load_case_and_write_next_steps(struct suit_list_context *l,
     TRY(defendant_change_count_of_suit(l->desk.db, suit->id, &changes));
     TRY(changes == 0 ? decoded_suit_init(&plain, &l->desk, suit)
                      : case_with_defendants_load(&whole, &l->desk, suit->id));
-    return write_next_step_rows(changes == 0 ? &plain : &whole.decoded, out);
+    return write_next_step_rows(changes == 0 ? &plain : &whole.decoded, out, last_valid_day);
 }
 
 /* Reads the case's next steps into l->text. The cache key includes whether a request is pending,
  * because a request can be resolved by an existing docket entry without any change to the suit's
- * row. */
+ * row. The key misses that change while another request is pending, so such steps last only for
+ * the day. */
 static enum gz_err read_cached_case_steps(struct suit_list_context     *l,
                                           const struct filing_list_row *r, struct decrypted_suit *s)
 {
-    struct text_cache_key key = {.filed_id = r->id, .kind = CACHED_NEXT_STEPS};
-    const int64_t basis[] = {(int64_t)r->change_number, date_to_days(date_in_beijing(l->desk.now)),
-                             r->has_pending_follow_up};
+    struct text_cache_key key = {.filed_id = r->id,
+                                 .kind = CACHED_NEXT_STEPS,
+                                 .day = date_to_days(date_in_beijing(l->desk.now))};
+    const int64_t         basis[] = {(int64_t)r->change_number, r->has_pending_follow_up};
+    int64_t               last_valid_day = 0;
     memcpy(key.inputs_hash.b, basis, sizeof basis);
     l->text.n = 0;
     const enum gz_err e = filing_text_cache_get(l->desk.court->kept, &key, &l->text);
     if (e != GZ_MISSING) return e;
     TRY(load_suit_row_and_filer_key(l, r->id, s));
-    TRY(load_case_and_write_next_steps(l, &s->row, &l->text));
-    return filing_text_cache_put(l->desk.court->kept, &key, buf_bytes(&l->text));
+    TRY(load_case_and_write_next_steps(l, &s->row, &l->text, &last_valid_day));
+    return filing_text_cache_put_until(l->desk.court->kept, &key, buf_bytes(&l->text),
+                                       r->has_pending_follow_up ? key.day : last_valid_day);
 }
 
 enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct filing_list_row *r,
@@ -407,7 +430,9 @@ enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64
                                     uint64_t *change_position)
 {
     DEFER(suit_list_context_fini)
-    struct suit_list_context l = {.desk = {.court = c, .db = db, .now = clock_now()}};
+    struct suit_list_context today = {.desk = {.court = c, .db = db, .now = clock_now()}};
+    DEFER(suit_list_context_fini) struct suit_list_context tomorrow = {.desk = today.desk};
+    tomorrow.desk.now = time_add_s(today.desk.now, DAY_S);
     TRY(filing_list_index_update(c->index, db));
     for (size_t i = 0; i < PREPARED_AT_ONCE; i++) {
         uint64_t next = *change_position;
@@ -415,7 +440,8 @@ enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64
         TRY(next_changed_suit_to_compare(db, &next, &id));
         if (next > until) return GZ_MISSING;
         *change_position = next;
-        if (cache_suit_rows(&l, id) != GZ_OK) return GZ_OK;
+        if (cache_suit_rows(&today, id) != GZ_OK || cache_suit_rows(&tomorrow, id) != GZ_OK)
+            return GZ_OK;
     }
     return GZ_OK;
 }

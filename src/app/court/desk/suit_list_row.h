@@ -62,8 +62,8 @@ bool        cached_case_step_read_next(struct bytes *steps, struct cached_case_s
 /* Sets *out to the suit's next steps, which stay valid until the next use of `l`. */
 enum gz_err listed_suit_next_steps(struct suit_list_context *l, const struct filing_list_row *r,
                                    struct bytes *out);
-/* Builds and caches suits' list rows in advance, so that no clerk has to wait. Handles some of the
- * suits that changed after *change_position and up to `until`, and advances *change_position.
- * GZ_MISSING: none is left. */
+/* Builds and caches suits' list rows for today and tomorrow, so that no clerk has to wait, even at
+ * midnight. Handles some of the suits that changed after *change_position and up to `until`, and
+ * advances *change_position. GZ_MISSING: none is left. */
 enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64_t until,
                                     uint64_t *change_position);
