@@ -1,14 +1,19 @@
 #!/usr/bin/python3
 """A province's courts: how long clerks wait for their pages. All filings are of one court, whose
 lists are then the longest; a tenth waits for a decision, the others have their case number. One
-more clerk accepts a full batch of clean suits meanwhile. There is no peer.
+more clerk accepts a full batch of clean suits meanwhile.
 
-    GUZHENG=build/guzheng bench/bench_province.py [FILINGS [CLERKS]]
+Then it measures the slowest list after a start, after a takeover and at midnight. A standby opens
+the database only once it has the lease, so a start after `kill -9` stands for the takeover. The
+peer of these rows is the program of commit 413e2156 on the same database. run-bench.sh builds it.
+
+    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_province.py [FILINGS [CLERKS]]
 """
 import http.client
 import json
 import os
 import random
+import subprocess
 import sys
 import threading
 import time
@@ -20,14 +25,16 @@ from typing import Any, ClassVar
 from urllib.parse import parse_qsl, quote, urlsplit
 
 from support import schemas
+from support.consortium import PROGRAM
 from support.court.acceptable_suits import AcceptableSuits
 from support.court.court_client import (
     CourtPlatform, build_filing, filing_party, ndjson, signed_headers)
 from support.court.court_commands import CourtCommands
 from support.court.court_restore import CourtPageClient
-from support.waiting import until
+from support.waiting import is_listening, until
 
 from check_digits import credit_code
+from earlier import NAME
 from table import head, row
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -37,6 +44,12 @@ FILINGS, CLERKS, EVIDENCE, BATCH = 20_000, 50, 6, 200
 ROUND_S, ROUNDS = 30, 2  # an open inbox asks again after 30 s
 REPEATS = 5
 SUPERVISORS = {"supervisor-high": "鲁", "supervisor-city": "鲁99", "supervisor-basic": "鲁9902"}
+LISTS = [*(("clerk", path) for path in ("inbox?view=decide", "inbox?view=accepted", "counts",
+                                        "inbox?q=JJ-P100", "cases", "forwards", "batches")),
+         ("supervisor-high", "late")]
+FIRST_REQUEST_S, BEFORE_MIDNIGHT_S, WATCHED_S = 4, 2, 5
+CLOCK_READ_S = 2  # libfaketime reads its file once a second
+DAY_S, BEIJING_S = 24 * 3600, 8 * 3600
 
 
 class CaseSystem(BaseHTTPRequestHandler):
@@ -195,6 +208,80 @@ def measure(chain: Any, port: int, filings: int, clerks: int) -> None:
     show_page_costs(chain, staff)
 
 
+class RestartedCourt:
+    """Runs the courts' platform with a clock that can be put forward."""
+
+    def __init__(self, chain: Any, port: int) -> None:
+        self.chain, self.port = chain, port
+        self.clock, self.ahead_s = chain.folder / "clock", 0
+        self.staff: dict[str, Any] = {}
+        self.advance_clock(0)
+
+    def start(self, program: str) -> None:
+        """Returns when the process's fifth second begins, or later if it does not listen yet."""
+        begin = time.monotonic()
+        library, = Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")
+        with open(self.chain.folder / "court.log", "ab") as log:
+            self.chain.children["court"] = child = subprocess.Popen(
+                [program, "court", "--config", self.chain.place / "platform.yaml"],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                env={**os.environ, "LD_PRELOAD": str(library), "FAKETIME_CACHE_DURATION": "1",
+                     "FAKETIME_TIMESTAMP_FILE": str(self.clock),
+                     "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"})
+        until(lambda: is_listening(self.port) or child.poll() is not None)
+        if child.poll() is not None:
+            sys.exit("the platform does not start: " + self.chain.log("court"))
+        self.sign_in()
+        time.sleep(max(0, begin + FIRST_REQUEST_S - time.monotonic()))
+
+    def sign_in(self) -> None:
+        self.staff = {name: CourtPageClient(self.port, name) for name in dict(LISTS)}
+
+    def slowest_list_ms(self, seconds: float) -> float:
+        """Asks for all lists in turn, at least once and for at least this long."""
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=600)
+        end, slowest = time.monotonic() + seconds, 0.0
+        while time.monotonic() < end:
+            for user, path in LISTS:
+                asked = time.monotonic()
+                connection.request("GET", f"/api/{path}", None, self.staff[user].headers)
+                answer = connection.getresponse()
+                content = answer.read()
+                slowest = max(slowest, time.monotonic() - asked)
+                if answer.status != 200:
+                    sys.exit(f"{path}: {answer.status} {content[:200]!r}")
+        return slowest * 1000
+
+    def advance_clock(self, seconds: int) -> None:
+        self.ahead_s += seconds
+        self.clock.with_suffix(".new").write_text(f"+{self.ahead_s}\n", encoding="ascii")
+        self.clock.with_suffix(".new").replace(self.clock)
+
+    def measure(self, program: str) -> dict[str, float]:
+        self.start(program)
+        waits = {"after a start": self.slowest_list_ms(WATCHED_S)}
+        self.chain.kill("court")
+        self.start(program)
+        waits["after a takeover"] = self.slowest_list_ms(WATCHED_S)
+        to_midnight_s = DAY_S - (int(time.time()) + self.ahead_s + BEIJING_S) % DAY_S
+        self.advance_clock(max(0, to_midnight_s - BEFORE_MIDNIGHT_S - CLOCK_READ_S))
+        time.sleep(CLOCK_READ_S)
+        self.sign_in()
+        waits["at midnight"] = self.slowest_list_ms(BEFORE_MIDNIGHT_S + WATCHED_S)
+        self.chain.stop("court")
+        return waits
+
+
+def measure_restarts(chain: Any, port: int) -> None:
+    chain.stop("court")
+    court, program = RestartedCourt(chain, port), os.environ.get("BENCH_EARLIER")
+    ours = court.measure(str(PROGRAM))
+    earlier = court.measure(program) if program else {}
+    head("courts: the slowest list, ms", NAME)
+    for moment, wait_ms in ours.items():
+        row(moment, wait_ms, earlier.get(moment, 0), "at most 300")
+
+
 def main() -> None:
     schemas.Api.is_checking = False
     filings = int(sys.argv[1]) if len(sys.argv) > 1 else FILINGS
@@ -212,6 +299,7 @@ def main() -> None:
         clerk = CourtPageClient(chain.base_port + 7, "clerk")
         row("suits accepted and numbered a second", register(clerk, filings - waiting))
         measure(chain, clerk.port, filings, clerks)
+        measure_restarts(chain, clerk.port)
 
 
 if __name__ == "__main__":
