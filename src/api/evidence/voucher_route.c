@@ -27,13 +27,13 @@ static json_t *fields_json(const struct issued_row *row)
 static enum gz_err add(void *ctx, const struct issued_row *row)
 {
     json_t              *records = ctx;
-    const struct record *r = row->found->record;
+    const struct record *r = &row->found->head;
     char                 fingerprint[2 * HASH_SIZE] = {0};
     base64_encode(BASE64_URL_BARE, BYTES_OF(r->fingerprint.b), fingerprint);
     json_t *o = json_pack(
-        "{s:s, s:s, s:o, s:s, s:o, s:s, s:o, s:o, s:I, s:I, s:I, s:o}", "id", r->uuid, "kind",
+        "{s:s, s:s, s:o, s:s, s:o, s:o, s:o, s:o, s:I, s:I, s:I, s:o}", "id", r->uuid, "kind",
         r->kind, "kind_label", text_of(row->kind_label), "fingerprint", fingerprint, "corrects",
-        text_of(row->corrects), "corrected_by", row->found->corrected_by, "corrected_name",
+        text_of(row->corrects), "corrected_by", text_of(row->corrected_by), "corrected_name",
         text_of(row->corrected_name), "corrected_label", text_of(row->corrected_label), "seq",
         (json_int_t)row->seq, "index", (json_int_t)r->index, "note", (json_int_t)row->note,
         "fields", fields_json(row));

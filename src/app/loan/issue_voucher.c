@@ -13,9 +13,12 @@
 #include "intake/field_value.h"
 #include "intake/masked_text.h"
 #include "litigation/loan_chain.h"
+#include "store/evidence/correction.h"
 #include "store/evidence/joined_matter.h"
+#include "store/evidence/matter.h"
+#include "store/evidence/search.h"
 
-enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 64 * 1024, ENTRY_MEMORY = 4 * ENTRY_SIZE_MAX };
+enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 4 * 1024 };
 
 static const char *const kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
                                     "loan.repayment", "loan.rate",     CORRECTION_KIND};
@@ -39,9 +42,11 @@ struct issuing {
     bool                        has_source; /* the one that is asked for has sent any */
     int64_t                     keys_id;    /* the matter whose keys are open; 0: none */
     struct matter_keys         *keys;
+    struct row                 *row;
 };
-/* A row being opened. */
+/* The record being decrypted. All records of a loan share its buffers and ciphers. */
 struct row {
+    struct vault_ready  ciphers[SIDES];
     struct record_parts parts;
     struct buf          memory, texts; /* texts: what the values point into */
     struct opened_row   opened;
@@ -54,12 +59,39 @@ struct row {
 static void row_free(struct row **r)
 {
     if (*r == NULL) return;
+    for (size_t i = 0; i < SIDES; i++) vault_ready_fini(&(*r)->ciphers[i]);
     record_parts_fini(&(*r)->parts);
     correction_target_fini(&(*r)->target);
     wiped_buf_fini(&(*r)->memory);
     wiped_buf_fini(&(*r)->texts);
     free(*r);
     *r = NULL;
+}
+
+/* Wipes the text first, because a buffer that grows leaves its old memory behind. */
+static void empty_buffer(struct buf *b)
+{
+    if (b->n > 0) explicit_bzero(b->p, b->n);
+    b->n = 0;
+}
+
+static void row_reset(struct row *r, const struct loan_record_row *found)
+{
+    for (size_t i = 0; i < SIDES; i++) empty_buffer(&r->parts.plain[i]);
+    empty_buffer(&r->texts);
+    correction_target_fini(&r->target);
+    r->target.field = NULL;
+    r->opened = (struct opened_row){.row = {.found = found, .values = r->values}};
+}
+
+/* Returns an empty arena in which `size` bytes of input can be decoded. */
+static enum gz_err row_arena(struct row *r, size_t size, struct arena *out)
+{
+    const size_t room = MEMORY_LEAST + MEMORY_PER_BYTE * size;
+    if (r->memory.cap < room) wiped_buf_fini(&r->memory);
+    TRY(buf_reserve(&r->memory, room));
+    *out = (struct arena){.p = r->memory.p, .cap = r->memory.cap};
+    return GZ_OK;
 }
 
 static enum gz_err refuse(struct issuing *x, enum gz_err e, const char *why)
@@ -72,10 +104,11 @@ static enum gz_err refuse(struct issuing *x, enum gz_err e, const char *why)
 
 /* Loan notes are told apart by their whole number as it is compared, also where it is shown masked.
  */
-static enum gz_err digest_note(struct bytes plain, struct opened_row *out)
+static enum gz_err digest_note(struct bytes json, struct opened_row *out)
 {
-    DEFER(wiped_buf_fini) struct buf folded = {0};
-    TRY(folded_number_add(plain, &folded));
+    DEFER(wiped_buf_fini) struct buf plain = {0}, folded = {0};
+    TRY(plain_text_add(json, &plain));
+    TRY(folded_number_add(buf_bytes(&plain), &folded));
     out->has_note = true;
     out->note = hash_of(SUITE_GM, buf_bytes(&folded));
     return GZ_OK;
@@ -97,7 +130,7 @@ static enum gz_err note_number(struct issuing *x, struct hash h, uint64_t *out)
 static enum gz_err write_as_corrected(const struct row *r, struct arena *arena, struct bytes *json)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0};
-    const struct time                then = {.s = r->opened.row.found->record->received_ms / 1000};
+    const struct time                then = {.s = r->opened.row.found->head.received_ms / 1000};
     struct field_value               made;
     TRY(plain_text_add(*json, &plain));
     if (plain.n == 0 || r->target.field->type == FIELD_FILE) return GZ_OK;
@@ -109,23 +142,21 @@ static enum gz_err write_as_corrected(const struct row *r, struct arena *arena, 
 static enum gz_err add_value(struct issuing *x, const struct kind *kind, struct row *r,
                              struct disclosure d, struct arena *arena)
 {
-    DEFER(wiped_buf_fini) struct buf plain = {0};
-    const struct kind_field         *own = kind_field_named(kind, d.name), *field = own;
-    struct issued_row               *row = &r->opened.row;
+    const struct kind_field *own = kind_field_named(kind, d.name), *field = own;
+    struct issued_row       *row = &r->opened.row;
     if (bytes_starts(d.name, BYTES_LIT("file/"))) return GZ_OK;
     if (row->values_n == VOUCHER_FIELDS_MAX) return refuse(x, GZ_LIMIT, "一条记录的字段过多");
     if (r->target.field != NULL && bytes_eq(d.name, BYTES_LIT("value"))) {
         field = r->target.field;
         TRY(write_as_corrected(r, arena, &d.value));
     }
-    TRY(plain_text_add(d.value, &plain));
     if (bytes_eq(field == NULL ? d.name : field->name, BYTES_LIT("note_no")))
-        TRY(digest_note(buf_bytes(&plain), &r->opened));
+        TRY(digest_note(d.value, &r->opened));
     r->from[row->values_n] = r->texts.n;
     /* Only a complaint's handlers read it, and not everybody who reaches its loan. */
-    const bool is_masked = x->q->masked || strcmp(row->found->record->kind, "operation.step") == 0;
+    const bool is_masked = x->q->masked || strcmp(row->found->head.kind, "operation.step") == 0;
     TRY(is_masked ? masked_text_add(field, d.value, &r->texts)
-                  : buf_add(&r->texts, buf_bytes(&plain)));
+                  : plain_text_add(d.value, &r->texts));
     r->to[row->values_n] = r->texts.n;
     r->values[row->values_n++] =
         (struct issued_value){.name = d.name, .label = own == NULL ? d.name : own->label};
@@ -159,15 +190,16 @@ static enum gz_err open_keys(struct issuing *x, int64_t matter_id)
 }
 
 /* Both parts are there, and are the entry's. */
-static enum gz_err open_parts(struct issuing *x, const struct record *whole, struct row *r)
+static enum gz_err open_parts(struct issuing *x, const struct loan_record_row *f, struct row *r)
 {
-    DEFER(buf_fini) struct buf memory = {0};
-    struct entry               e;
-    const char                *why;
-    TRY(buf_reserve(&memory, ENTRY_MEMORY));
-    struct arena arena = {.p = memory.p, .cap = ENTRY_MEMORY};
-    if (entry_decode(buf_bytes(&whole->entry), &arena, &e, &why) != GZ_OK) return GZ_CORRUPT;
-    TRY(record_parts_unseal(x->db, whole, x->keys, &r->parts));
+    struct bytes entry, sealed;
+    struct entry e;
+    struct arena arena;
+    const char  *why;
+    TRY(loan_record_row_content(f, &entry, &sealed));
+    TRY(row_arena(r, entry.n, &arena));
+    if (entry_decode(entry, &arena, &e, &why) != GZ_OK) return GZ_CORRUPT;
+    TRY(record_parts_unseal_next(x->db, &f->head, sealed, x->keys, r->ciphers, &r->parts));
     for (size_t i = 0; i < SIDES; i++)
         if (r->parts.state[i] != GZ_OK)
             return r->parts.state[i] == GZ_ERASED ? GZ_ERASED : GZ_CORRUPT;
@@ -177,50 +209,57 @@ static enum gz_err open_parts(struct issuing *x, const struct record *whole, str
 static enum gz_err find_corrected(struct issuing *x, const struct record *head, struct row *r)
 {
     struct correction_target *t = &r->target;
-    r->opened.row.corrects = bytes_str(r->opened.row.found->corrects);
-    if (r->opened.row.corrects.n == 0 || strcmp(head->kind, CORRECTION_KIND) != 0) return GZ_OK;
-    TRY(correction_target_of(x->bank, x->db, head->id, t));
+    int64_t                   corrected_id;
+    const enum gz_err         e = correction_get(x->db, head->id, &corrected_id);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (strcmp(head->kind, CORRECTION_KIND) != 0) {
+        TRY(record_get_head(x->db, corrected_id, &t->record));
+    } else {
+        TRY(correction_target_of(x->bank, x->db, head->id, t));
+        r->opened.row.corrected_name = t->field == NULL ? buf_bytes(&t->called) : t->field->name;
+        r->opened.row.corrected_label = t->field == NULL ? buf_bytes(&t->called) : t->field->label;
+    }
     r->opened.row.corrects = bytes_str(t->record.uuid);
-    r->opened.row.corrected_name = t->field == NULL ? buf_bytes(&t->called) : t->field->name;
-    r->opened.row.corrected_label = t->field == NULL ? buf_bytes(&t->called) : t->field->label;
     return GZ_OK;
 }
 
-static enum gz_err open_row(struct issuing *x, const struct record *head, struct row *r)
+/* Leaves *out unchanged if nothing corrects the record. */
+static enum gz_err find_newest_correction(struct db *db, int64_t record_id, struct record *out)
 {
-    DEFER(record_fini) struct record whole = {0};
-    const struct kind               *kind = catalog_kind(x->bank->catalog, bytes_str(head->kind));
-    size_t                           room = MEMORY_LEAST;
-    TRY(record_get_id(x->db, head->id, &whole));
-    TRY(open_parts(x, &whole, r));
-    TRY(find_corrected(x, head, r));
-    for (size_t i = 0; i < SIDES; i++) room += MEMORY_PER_BYTE * r->parts.plain[i].n;
-    TRY(buf_reserve(&r->memory, room));
-    struct arena arena = {.p = r->memory.p, .cap = room};
-    for (size_t i = 0; i < SIDES; i++)
-        TRY(add_part(x, kind, buf_bytes(&r->parts.plain[i]), &arena, r));
+    int64_t           id;
+    const enum gz_err e = correction_latest(db, record_id, &id);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return record_get_head(db, id, out);
+}
+
+static enum gz_err open_row(struct issuing *x, const struct loan_record_row *f, struct row *r)
+{
+    const struct kind *kind = catalog_kind(x->bank->catalog, bytes_str(f->head.kind));
+    const struct buf  *plain = r->parts.plain;
+    struct arena       arena;
+    row_reset(r, f);
+    TRY(open_parts(x, f, r));
+    if (f->has_corrections) TRY(find_corrected(x, &f->head, r));
+    TRY(row_arena(r, plain[SIDE_BUSINESS].n + plain[SIDE_IDENTITY].n, &arena));
+    for (size_t i = 0; i < SIDES; i++) TRY(add_part(x, kind, buf_bytes(&plain[i]), &arena, r));
     for (size_t i = 0; i < r->opened.row.values_n; i++)
         r->values[i].text = bytes_slice(buf_bytes(&r->texts), r->from[i], r->to[i]);
     r->opened.row.kind_label = kind == NULL ? (struct bytes){NULL, 0} : kind->label;
-    r->opened.row.values = r->values;
     return GZ_OK;
 }
 
-/* *made owns *out unless that was kept. A loan may have been destroyed since then. */
-static enum gz_err find_or_open_row(struct issuing *x, const struct found_record *f,
-                                    struct row **made, const struct opened_row **out)
+/* *out is valid until the next call. A loan may have been destroyed since its rows were kept. */
+static enum gz_err find_or_open_row(struct issuing *x, const struct loan_record_row *f,
+                                    const struct opened_row **out)
 {
-    TRY(open_keys(x, f->record->matter_id));
+    TRY(open_keys(x, f->head.matter_id));
     const bool may_keep = !x->q->masked && x->keys->state[SIDE_IDENTITY] == GZ_OK &&
                           x->keys->state[SIDE_BUSINESS] == GZ_OK;
-    *out = may_keep ? opened_row_find(f->record->fingerprint) : NULL;
+    *out = may_keep ? opened_row_find(f->head.fingerprint) : NULL;
     if (*out != NULL) return GZ_OK;
-    *made = calloc(1, sizeof **made);
-    if (*made == NULL) return GZ_MEMORY;
-    (*made)->opened.row.found = f;
-    *out = &(*made)->opened;
-    TRY(open_row(x, f->record, *made));
-    return may_keep ? opened_row_keep(x->out->loan_id, f->record->fingerprint, *out) : GZ_OK;
+    *out = &x->row->opened;
+    TRY(open_row(x, f, x->row));
+    return may_keep ? opened_row_keep(x->out->loan_id, f->head.fingerprint, *out) : GZ_OK;
 }
 
 static bool is_wanted(const struct voucher_query *q, const char *kind)
@@ -240,31 +279,33 @@ static bool is_made_by_customers(const char *kind)
            strcmp(kind, "operation.step") == 0 || strcmp(kind, KEPT_KIND) == 0;
 }
 
-static enum gz_err take(void *ctx, const struct found_record *f)
+static enum gz_err take(void *ctx, const struct loan_record_row *f)
 {
-    struct issuing             *x = ctx;
-    DEFER(row_free) struct row *r = NULL;
-    if (x->alone_id != 0 && f->record->matter_id != x->alone_id) return GZ_OK;
+    struct issuing *x = ctx;
+    if (x->alone_id != 0 && f->head.matter_id != x->alone_id) return GZ_OK;
     x->seq++;
-    if (strcmp(f->record->kind, LOAN_TALLY_KIND) == 0) return GZ_OK;
-    x->has_source |= bytes_eq(x->q->source, bytes_str(f->origin.source));
-    if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
+    if (strcmp(f->head.kind, LOAN_TALLY_KIND) == 0) return GZ_OK;
+    x->has_source |= bytes_eq(x->q->source, f->source);
+    if (!x->q->every_kind && !is_wanted(x->q, f->head.kind)) return GZ_OK;
     if (x->q->until_seq != 0 && x->seq > x->q->until_seq) return GZ_OK;
-    if (!is_made_by_customers(f->record->kind) && x->rows++ == VOUCHER_RECORDS_MAX &&
+    if (!is_made_by_customers(f->head.kind) && x->rows++ == VOUCHER_RECORDS_MAX &&
         !x->q->is_unlimited)
         return refuse(x, GZ_LIMIT, too_many_records);
     const bool is_unpublished =
-        x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size);
+        x->q->until_seq == 0 && (!f->head.has_index || f->head.index >= x->out->log_size);
     x->out->unpublished += is_unpublished;
     if (is_unpublished && !x->q->with_unpublished) return GZ_OK;
     const struct opened_row *opened = NULL;
-    const enum gz_err        e = find_or_open_row(x, f, &r, &opened);
+    const enum gz_err        e = find_or_open_row(x, f, &opened);
     if (e == GZ_ERASED) return refuse(x, e, "该笔贷款的内容已依法销毁，无法再生成");
     if (e == GZ_CORRUPT)
         return refuse(x, e, "一条记录无法读取或与其哈希值不符：请运维人员对账，定位该记录");
     TRY(e);
     struct issued_row row = opened->row;
+    struct record     correction = {0};
+    if (f->has_corrections) TRY(find_newest_correction(x->db, f->head.id, &correction));
     row.found = f;
+    row.corrected_by = bytes_str(correction.uuid);
     row.seq = x->seq;
     row.is_unpublished = is_unpublished;
     if (opened->has_note) TRY(note_number(x, opened->note, &row.note));
@@ -298,14 +339,14 @@ enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct v
 
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
     DEFER(matter_keys_fini) struct matter_keys keys = {0}; /* wiped before the gate is left */
+    DEFER(row_free) struct row                *row = calloc(1, sizeof *row);
+    if (row == NULL) return GZ_MEMORY;
     x.keys = &keys;
+    x.row = row;
     if (q->until_seq == 0) log_service_status(bank->log, &log);
     *out = (struct voucher_summary){.log_size = log.published_size};
     *why = "";
     TRY(find_loan(&x));
-    struct find_query find = {.by = FIND_LOAN, .value = bytes_str(out->matter), .kinds = q->kinds};
-    do {
-        TRY(find_records(bank, db, &find, take, &x, &find.after));
-    } while (find.after != 0);
+    TRY(loan_records_visit(db, out->loan_id, q->kinds, take, &x));
     return q->by_contract && q->source.n > 0 && !x.has_source ? GZ_MISSING : GZ_OK;
 }

@@ -1,7 +1,8 @@
 /* What the vouchers of a loan are made of: the values of its contract, drawdowns, plans, rates,
  * repayments and their corrections, as the vaults give them. Reads only. */
 #pragma once
-#include "app/record/find_records.h"
+#include "app/bank.h"
+#include "store/evidence/loan_records.h"
 
 /* 100 notes with monthly plans and repayments have 2,400 records a year. Authorisations, steps of
  * complaints and a customer's kept files do not count. */
@@ -20,22 +21,23 @@ struct voucher_query {
     /* Beyond the limits of a voucher. Rows of the notes that are too many have the note 0. */
     bool         is_unlimited;
     bool         is_contract_alone; /* with corrections */
-    const char *const *kinds;       /* of every_kind, as in struct find_query */
+    const char *const *kinds;       /* of every_kind, as for loan_records_visit */
 };
 struct issued_value {
     struct bytes name, label, text;
 };
 struct issued_row {
-    const struct found_record *found;
+    const struct loan_record_row *found;
+    struct bytes corrected_by; /* the evidence number of its newest correction, if any */
     struct bytes               kind_label;
     uint64_t                   note; /* rows of the same loan note have the same number; 0: none */
     uint64_t                   seq;  /* in the loan; with `kinds`, among those */
     bool                       is_unpublished;
     size_t                     values_n;
     const struct issued_value *values; /* those that are no files */
-    /* What found->corrects, but of a correction the record and field that it is about in the end
-     * (correction_target.h). Its value is written and masked as that field's, and its note is the
-     * one that the value names. */
+    /* The record that it replaces, but of a correction the record and field that it is about in the
+     * end (correction_target.h). Its value is written and masked as that field's, and its note is
+     * the one that the value names. */
     struct bytes               corrects, corrected_name, corrected_label;
 };
 typedef enum gz_err (*voucher_visitor)(void *ctx, const struct issued_row *row);

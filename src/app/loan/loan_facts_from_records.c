@@ -45,9 +45,9 @@ static struct bytes copy_text_and_advance(struct bytes text, uint8_t **at)
 static size_t loan_record_node_size(const struct issued_row *row, struct bytes fingerprint)
 {
     size_t size = sizeof(struct loan_record_node) + row->values_n * sizeof(struct voucher_field);
-    size += 3 * ENTRY_ID_SIZE + strlen(row->found->record->kind) + row->kind_label.n +
-            fingerprint.n + strlen(row->found->origin.source) + strlen(row->found->origin.number) +
-            row->corrected_name.n + row->corrected_label.n;
+    size += 3 * ENTRY_ID_SIZE + strlen(row->found->head.kind) + row->kind_label.n + fingerprint.n +
+            row->found->source.n + row->found->event_number.n + row->corrected_name.n +
+            row->corrected_label.n;
     for (size_t i = 0; i < row->values_n; i++)
         size += row->values[i].name.n + row->values[i].label.n + row->values[i].text.n;
     return size;
@@ -56,7 +56,7 @@ static size_t loan_record_node_size(const struct issued_row *row, struct bytes f
 static enum gz_err append_loan_record_node(void *ctx, const struct issued_row *row)
 {
     struct loan_record_list_builder *x = ctx;
-    const struct record             *r = row->found->record;
+    const struct record             *r = &row->found->head;
     char                             fingerprint[2 * HASH_SIZE] = {0};
     base64_encode(BASE64_URL_BARE, BYTES_OF(r->fingerprint.b), fingerprint);
     const size_t             size = loan_record_node_size(row, bytes_str(fingerprint));
@@ -64,25 +64,25 @@ static enum gz_err append_loan_record_node(void *ctx, const struct issued_row *r
     if (kept == NULL) return GZ_MEMORY;
     uint8_t *at = (uint8_t *)&kept->fields[row->values_n];
     kept->size = size;
-    kept->record = (struct voucher_record){
-        .id = copy_text_and_advance(bytes_str(r->uuid), &at),
-        .kind = copy_text_and_advance(bytes_str(r->kind), &at),
-        .kind_label = copy_text_and_advance(row->kind_label, &at),
-        .fingerprint = copy_text_and_advance(bytes_str(fingerprint), &at),
-        .corrects = copy_text_and_advance(row->corrects, &at),
-        .corrected_by = copy_text_and_advance(bytes_str(row->found->corrected_by), &at),
-        .corrected_name = copy_text_and_advance(row->corrected_name, &at),
-        .corrected_label = copy_text_and_advance(row->corrected_label, &at),
-        .source = copy_text_and_advance(bytes_str(row->found->origin.source), &at),
-        .event = copy_text_and_advance(bytes_str(row->found->origin.number), &at),
-        .is_unpublished = row->is_unpublished,
-        .seq = row->seq,
-        .matter_id = r->matter_id,
-        .entry_seq = r->seq,
-        .index = r->index,
-        .note = row->note,
-        .fields_n = row->values_n,
-        .fields = kept->fields};
+    kept->record =
+        (struct voucher_record){.id = copy_text_and_advance(bytes_str(r->uuid), &at),
+                                .kind = copy_text_and_advance(bytes_str(r->kind), &at),
+                                .kind_label = copy_text_and_advance(row->kind_label, &at),
+                                .fingerprint = copy_text_and_advance(bytes_str(fingerprint), &at),
+                                .corrects = copy_text_and_advance(row->corrects, &at),
+                                .corrected_by = copy_text_and_advance(row->corrected_by, &at),
+                                .corrected_name = copy_text_and_advance(row->corrected_name, &at),
+                                .corrected_label = copy_text_and_advance(row->corrected_label, &at),
+                                .source = copy_text_and_advance(row->found->source, &at),
+                                .event = copy_text_and_advance(row->found->event_number, &at),
+                                .is_unpublished = row->is_unpublished,
+                                .seq = row->seq,
+                                .matter_id = r->matter_id,
+                                .entry_seq = r->seq,
+                                .index = r->index,
+                                .note = row->note,
+                                .fields_n = row->values_n,
+                                .fields = kept->fields};
     for (size_t i = 0; i < row->values_n; i++)
         kept->fields[i] =
             (struct voucher_field){.name = copy_text_and_advance(row->values[i].name, &at),

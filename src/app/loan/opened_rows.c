@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-enum { OPENED_ROWS_MAX = 1000 };
+enum { OPENED_ROWS_MAX = 1000, SLOTS = 2048 };
 
 /* One decrypted record in the cache. The same allocation holds the record's values and then their
  * texts. */
@@ -15,23 +15,15 @@ struct cached_decrypted_record {
 
 static _Thread_local struct decrypted_record_cache *current;
 
-static size_t count_cached_records(void)
-{
-    return current == NULL ? 0 : current->entries.n / sizeof(struct cached_decrypted_record *);
-}
-
-static struct cached_decrypted_record **cached_records_array(void)
-{
-    return (void *)current->entries.p;
-}
-
 static void wipe_cached_records(void)
 {
-    for (size_t i = 0; i < count_cached_records(); i++) {
-        explicit_bzero(cached_records_array()[i], cached_records_array()[i]->size);
-        free(cached_records_array()[i]);
+    for (struct cached_decrypted_record **slot = current->slots; current->n > 0; slot++) {
+        if (*slot == NULL) continue;
+        explicit_bzero(*slot, (*slot)->size);
+        free(*slot);
+        current->n--;
     }
-    buf_fini(&current->entries);
+    free((void *)current->slots);
     *current = (struct decrypted_record_cache){0};
 }
 
@@ -47,17 +39,20 @@ void decrypted_record_cache_end(struct decrypted_record_cache *cache)
     current = NULL;
 }
 
-/* The search resumes after the previous hit. Every read of a loan visits its records in the same
- * order, so the first try usually matches. */
+/* Returns the slot that holds this record, or the empty slot where it belongs. */
+static struct cached_decrypted_record **slot_of_record(struct hash fingerprint)
+{
+    size_t at = read_be64(fingerprint.b) % SLOTS;
+    while (current->slots[at] != NULL && !hash_eq(current->slots[at]->fingerprint, fingerprint))
+        at = (at + 1) % SLOTS;
+    return &current->slots[at];
+}
+
 const struct opened_row *opened_row_find(struct hash fingerprint)
 {
-    const size_t n = count_cached_records();
-    for (size_t tries = 0; tries < n; tries++) {
-        const struct cached_decrypted_record *kept =
-            cached_records_array()[current->next_search_index++ % n];
-        if (hash_eq(kept->fingerprint, fingerprint)) return &kept->opened;
-    }
-    return NULL;
+    if (current == NULL || current->n == 0) return NULL;
+    const struct cached_decrypted_record *kept = *slot_of_record(fingerprint);
+    return kept == NULL ? NULL : &kept->opened;
 }
 
 static size_t size_of_cached_record(const struct issued_row *row)
@@ -99,14 +94,17 @@ enum gz_err opened_row_keep(int64_t loan_id, struct hash fingerprint, const stru
     if (current == NULL) return GZ_OK;
     if (current->loan_id != loan_id) wipe_cached_records();
     current->loan_id = loan_id;
-    if (count_cached_records() == OPENED_ROWS_MAX) return GZ_OK;
-    TRY(buf_reserve(&current->entries, sizeof *cached_records_array()));
+    if (current->slots == NULL)
+        current->slots = (struct cached_decrypted_record **)calloc(SLOTS, sizeof(void *));
+    if (current->slots == NULL) return GZ_MEMORY;
+    struct cached_decrypted_record **slot = slot_of_record(fingerprint);
+    if (current->n == OPENED_ROWS_MAX || *slot != NULL) return GZ_OK;
     const size_t                    size = size_of_cached_record(&row->row);
     struct cached_decrypted_record *kept = malloc(size);
     if (kept == NULL) return GZ_MEMORY;
     *kept = (struct cached_decrypted_record){fingerprint, size, *row};
     copy_record_into_cache(&row->row, kept);
-    cached_records_array()[count_cached_records()] = kept;
-    current->entries.n += sizeof kept;
+    *slot = kept;
+    current->n++;
     return GZ_OK;
 }

@@ -6,17 +6,18 @@
 #include "app/loan/issue_voucher.h"
 
 struct opened_row {
-    /* The record's decrypted values. The members `found`, `note`, `seq` and `is_unpublished` of
-     * `row` are not cached. */
+    /* The record's decrypted values. The members `found`, `corrected_by`, `note`, `seq` and
+     * `is_unpublished` of `row` are not cached. */
     struct issued_row row;
     bool              has_note;
     struct hash       note; /* The digest of the record's loan note number. */
 };
 
 struct decrypted_record_cache {
-    int64_t    loan_id;
-    struct buf entries;           /* Pointers to the cached records. */
-    size_t     next_search_index; /* The position in `entries` at which the next lookup starts. */
+    int64_t                          loan_id;
+    size_t                           n;
+    /* A hash table by fingerprint, with linear probing. It is NULL until a record is cached. */
+    struct cached_decrypted_record **slots;
 };
 /* Starts caching decrypted records for this thread. A nested call shares the outer call's cache. */
 void decrypted_record_cache_begin(struct decrypted_record_cache *cache);

@@ -86,12 +86,6 @@ static enum gz_err add_notes(struct db *db, struct found_record *f)
     return annotation_list(db, f->record->id, add_note, &n);
 }
 
-static bool is_of_kinds(const char *const *kinds, const struct record *r)
-{
-    while (kinds != NULL && *kinds != NULL && strcmp(*kinds, r->kind) != 0) kinds++;
-    return kinds == NULL || *kinds != NULL;
-}
-
 static bool is_of_source(const struct find_query *q, const struct record_origin *origin)
 {
     return q->by != FIND_CONTRACT || q->source.n == 0 ||
@@ -104,7 +98,6 @@ static enum gz_err show(void *ctx, const struct record *r)
     struct found_record f = {.record = r};
     s->n++;
     s->last = r->id;
-    if (!is_of_kinds(s->q->kinds, r)) return GZ_OK;
     TRY(search_origin(s->db, r, &f.origin));
     if (!is_of_source(s->q, &f.origin)) return GZ_OK;
     if (s->matter.id != r->matter_id) TRY(matter_get_id(s->db, r->matter_id, &s->matter));

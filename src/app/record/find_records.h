@@ -23,8 +23,6 @@ struct find_query {
     struct bytes kind;           /* of TIME; empty: every kind */
     int64_t      from_ms, to_ms; /* of TIME */
     int64_t      after;          /* the page behind this record id; 0: the first */
-
-    const char *const *kinds; /* only these are visited; NULL ends them. NULL: all */
 };
 struct found_record {
     const struct record *record; /* its head */

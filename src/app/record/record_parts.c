@@ -13,27 +13,39 @@ void record_parts_fini(struct record_parts *p)
 }
 
 static enum gz_err unseal_identity(struct db *db, const struct record *r,
-                                   const struct matter_keys *keys, struct buf *plain)
+                                   const struct matter_keys *keys, struct vault_ready *cipher,
+                                   struct buf *plain)
 {
     DEFER(buf_fini) struct buf sealed = {0};
     if (!r->has_identity) return GZ_OK; /* nothing of this record is in the identity store */
     TRY(keys->state[SIDE_IDENTITY]);
     if (!keys->has_identity) return GZ_CORRUPT;
     TRY(identity_get_part(db, &r->identity, &sealed));
-    return vault_unseal(&keys->key[SIDE_IDENTITY], BYTES_OF(r->identity.link), buf_bytes(&sealed),
-                        plain);
+    return vault_unseal_ready(cipher, &keys->key[SIDE_IDENTITY], BYTES_OF(r->identity.link),
+                              buf_bytes(&sealed), plain);
+}
+
+enum gz_err record_parts_unseal_next(struct db *db, const struct record *head, struct bytes sealed,
+                                     const struct matter_keys *keys,
+                                     struct vault_ready ciphers[SIDES], struct record_parts *out)
+{
+    enum gz_err e = keys->state[SIDE_BUSINESS];
+    if (e == GZ_OK)
+        e = vault_unseal_ready(&ciphers[SIDE_BUSINESS], &keys->key[SIDE_BUSINESS],
+                               bytes_str(head->uuid), sealed, &out->plain[SIDE_BUSINESS]);
+    TRY(keys_note(e, &out->state[SIDE_BUSINESS]));
+    e = unseal_identity(db, head, keys, &ciphers[SIDE_IDENTITY], &out->plain[SIDE_IDENTITY]);
+    return keys_note(e, &out->state[SIDE_IDENTITY]);
 }
 
 enum gz_err record_parts_unseal(struct db *db, const struct record *r,
                                 const struct matter_keys *keys, struct record_parts *out)
 {
-    enum gz_err e = keys->state[SIDE_BUSINESS];
-    if (e == GZ_OK)
-        e = vault_unseal(&keys->key[SIDE_BUSINESS], bytes_str(r->uuid), buf_bytes(&r->sealed),
-                         &out->plain[SIDE_BUSINESS]);
-    TRY(keys_note(e, &out->state[SIDE_BUSINESS]));
-    e = unseal_identity(db, r, keys, &out->plain[SIDE_IDENTITY]);
-    return keys_note(e, &out->state[SIDE_IDENTITY]);
+    struct vault_ready ciphers[SIDES] = {0};
+    const enum gz_err  e =
+        record_parts_unseal_next(db, r, buf_bytes(&r->sealed), keys, ciphers, out);
+    for (size_t i = 0; i < SIDES; i++) vault_ready_fini(&ciphers[i]);
+    return e;
 }
 
 enum gz_err record_parts_open(const struct bank *bank, struct db *db, const struct record *r,

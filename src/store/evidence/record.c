@@ -108,7 +108,7 @@ enum gz_err record_read_head(const struct statement *q, struct record *out)
     return GZ_OK;
 }
 
-static enum gz_err check_sum(const struct statement *q, const struct record *r)
+enum gz_err record_check_sum(const struct statement *q, const struct record *r)
 {
     struct event event = {column_bytes(q, COLUMN_SOURCE), column_bytes(q, COLUMN_NUMBER), {0}};
     TRY(column_hash(q, COLUMN_CONTENT, event.content));
@@ -122,7 +122,7 @@ enum gz_err record_read_whole(struct statement *q, struct record *out)
     DEFER(record_fini) struct record r = {0};
     TRY(statement_row(q));
     TRY(record_read_head(q, &r));
-    TRY(check_sum(q, &r));
+    TRY(record_check_sum(q, &r));
     TRY(buf_add(&r.entry, column_bytes(q, COLUMN_ENTRY)));
     TRY(buf_add(&r.sealed, column_bytes(q, COLUMN_SEALED)));
     *out = r;

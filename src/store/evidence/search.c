@@ -1,7 +1,6 @@
 #include "store/evidence/search.h"
 
 #include "store/evidence/record_head.h"
-#include "store/loan_matters.h"
 
 /* Runs to the end of the page. */
 static enum gz_err visit_all(struct statement *q, record_visitor visit, void *ctx)
@@ -89,8 +88,9 @@ enum gz_err search_next_source(struct db *db, char source[EVENT_SOURCE_MAX + 1])
 enum gz_err search_by_matter(struct db *db, int64_t matter_id, int64_t after, record_visitor visit,
                              void *ctx)
 {
+    static const char sql[] = SELECT_HEAD "WHERE r.id IN " MATTER_PAGE_IDS("") " ORDER BY +r.id";
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT_HEAD "WHERE r.matter_id = ?" PAGE, &q));
+    TRY(statement_read(db, sql, &q));
     bind_i64(&q, matter_id);
     bind_page(&q, after);
     return visit_all(&q, visit, ctx);
@@ -100,9 +100,7 @@ enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record
                            void *ctx)
 {
     /* PostgreSQL would join all records of the loan before it takes the page. */
-    static const char sql[] = SELECT_HEAD
-        "WHERE r.id IN (SELECT id FROM record WHERE matter_id IN " MATTERS_OF("?1")
-        " AND +id > ?2 ORDER BY +id LIMIT ?3) ORDER BY +r.id";
+    static const char sql[] = SELECT_HEAD "WHERE r.id IN " LOAN_PAGE_IDS("") " ORDER BY +r.id";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, loan_id);

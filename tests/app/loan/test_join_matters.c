@@ -7,6 +7,7 @@
 #include "app/loan/issue_voucher.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/record/find_records.h"
 #include "sources_fixture.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"
@@ -90,7 +91,8 @@ static size_t find_contract(struct installed_bank *b, const char *number, const 
 
 static enum gz_err count_row(void *ctx, const struct issued_row *row)
 {
-    return count_found(ctx, row->found);
+    (void)row;
+    return count_found(ctx, NULL);
 }
 
 static enum gz_err count_voucher(struct installed_bank *b, const char *source, size_t *n)
@@ -301,6 +303,51 @@ static void of_several_suits_those_at_a_court_stay(void **state)
     assert_string_equal(s.reference, "S2");
 }
 
+struct visited_records {
+    size_t  n;
+    int64_t last_id;
+};
+
+static enum gz_err count_in_order(void *ctx, const struct record *r)
+{
+    struct visited_records *v = ctx;
+    assert_true(r->id > v->last_id);
+    *v = (struct visited_records){v->n + 1, r->id};
+    return GZ_OK;
+}
+
+static enum gz_err count_row_in_order(void *ctx, const struct loan_record_row *row)
+{
+    return count_in_order(ctx, &row->head);
+}
+
+static void pages_of_a_joined_loan_have_each_record_once(void **state)
+{
+    static const char *const drawdowns[] = {"loan.drawdown", "loan.repay", NULL};
+    struct installed_bank   *b = *state;
+    struct visited_records   all = {0}, drawn = {0}, found = {0};
+    char                     event[16];
+    ACCEPTED(send_repayment(b, FROM("counter", "R"), "J1"));
+    forget_names(b);
+    ACCEPTED(send_contract(b, FROM("core", "C1"), LIN, "青棠支行"));
+    upgrade_from(b, STEPS_OF_48CC470);
+    assert_ok(join_matters_all(&b->f.bank, b->f.db));
+    for (int i = 0; i < SEARCH_PAGE; i++) {
+        (void)snprintf(event, sizeof event, "R%d", i);
+        ACCEPTED(send_repayment(b, FROM("core", event), "J1"));
+    }
+    ACCEPTED(send_drawdown(b, FROM("core", "D1"), "J1"));
+
+    assert_ok(loan_records_visit(b->f.db, 2, NULL, count_row_in_order, &all));
+    assert_int_equal(all.n, SEARCH_PAGE + 3);
+    assert_ok(loan_records_visit(b->f.db, 2, drawdowns, count_row_in_order, &drawn));
+    assert_int_equal(drawn.n, 1);
+    assert_ok(search_by_loan(b->f.db, 2, 0, count_in_order, &found));
+    assert_int_equal(found.n, SEARCH_PAGE);
+    assert_ok(search_by_loan(b->f.db, 2, found.last_id, count_in_order, &found));
+    assert_int_equal(found.n, all.n);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -311,6 +358,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(matters_of_the_second_release_become_one_loan),
         INSTALLED_TEST(a_matter_without_a_name_is_found_all_the_same),
         INSTALLED_TEST(of_several_suits_those_at_a_court_stay),
+        INSTALLED_TEST(pages_of_a_joined_loan_have_each_record_once),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

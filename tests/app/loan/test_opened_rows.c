@@ -21,16 +21,15 @@ static enum gz_err print_row(void *ctx, const struct issued_row *row)
 {
     struct printed_loan *p = ctx;
     const uint8_t        numbers[] = {'0' + row->seq, '0' + row->note};
-    const struct bytes   head[] = {BYTES_OF(numbers),    row->kind_label,
-                                   row->corrects,        row->corrected_name,
-                                   row->corrected_label, bytes_str(row->found->corrected_by)};
+    const struct bytes   head[] = {BYTES_OF(numbers),   row->kind_label,      row->corrects,
+                                   row->corrected_name, row->corrected_label, row->corrected_by};
     for (size_t i = 0; i < COUNT_OF(head); i++) print_text(p, head[i]);
     for (size_t i = 0; i < row->values_n; i++) {
         print_text(p, row->values[i].name);
         print_text(p, row->values[i].label);
         print_text(p, row->values[i].text);
     }
-    p->last = row->found->record->fingerprint;
+    p->last = row->found->head.fingerprint;
     return GZ_OK;
 }
 
