@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/loan/issue_voucher.h"
 #include "app/record/annotation_target.h"
 #include "app/record/correction_target.h"
 #include "app/record/read_record_field.h"
@@ -69,11 +70,10 @@ enum gz_err find_drawdown_by_loan_note_no(const struct loan_facts *f, struct byt
                                           const struct voucher_record **out)
 {
     DEFER(comparable_loan_note_number_fini)
-    struct comparable_loan_note_number own = {0},
-                                       drawn = {0};
-    const struct voucher_record *alike = NULL, *likely = NULL;
-    size_t                       longest = 0;
-    bool                         are_several = false;
+    struct comparable_loan_note_number own = {0}, drawn = {0};
+    const struct voucher_record       *alike = NULL, *likely = NULL;
+    size_t                             longest = 0;
+    bool                               are_several = false;
     TRY(comparable_loan_note_number_set(&own, note_no));
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = *out = &f->rows.records[i];
@@ -99,6 +99,11 @@ static bool is_loan_record_kind(struct bytes kind)
 
 static enum gz_err store_unmatched_records_of_loan(struct db *db, const struct loan_facts *f)
 {
+    /* The last result for each loan note, because finding a drawdown scans all records. */
+    struct {
+        struct bytes note_no;
+        enum gz_err  result;
+    } known[VOUCHER_NOTES_MAX + 1] = {0};
     /* The commit is not synced at once. If a crash loses it, this batch is simply repeated. */
     TRY(db_begin_early(db));
     DEFER(db_rollback) struct db *open = db;
@@ -107,7 +112,12 @@ static enum gz_err store_unmatched_records_of_loan(struct db *db, const struct l
         const struct voucher_record *r = &f->rows.records[i], *drawdown;
         const struct bytes           note_no = loan_field_value(f, r, "note_no");
         if (!is_loan_record_kind(r->kind) || note_no.n == 0) continue;
-        const enum gz_err e = find_drawdown_by_loan_note_no(f, note_no, &drawdown);
+        assert(r->note < COUNT_OF(known));
+        if (!bytes_eq(known[r->note].note_no, note_no)) {
+            known[r->note].note_no = note_no;
+            known[r->note].result = find_drawdown_by_loan_note_no(f, note_no, &drawdown);
+        }
+        const enum gz_err e = known[r->note].result;
         TRY(e == GZ_MISSING ? unmatched_record_add(db, r->id, f->matter_id, UNMATCHED_LOAN_NOTE)
                             : e);
     }
@@ -126,19 +136,75 @@ static enum gz_err update_loan_unmatched_records(const struct bank *bank, struct
 
 /* --- checking whether one new record has its contract and drawdown ---------------------------- */
 
+/* The loan note numbers of one loan's drawdowns, apart from drawdowns that were corrected. */
+struct drawn_note_numbers {
+    int64_t    loan_id;
+    struct buf lines; /* Each number stands between two line feeds. */
+};
+
+static enum gz_err add_note_number_line(struct bytes note_no, struct buf *out)
+{
+    TRY(buf_add_byte(out, '\n'));
+    TRY(buf_add(out, note_no));
+    return buf_add_byte(out, '\n');
+}
+
+static enum gz_err add_drawn_note_number(void *lines, const struct issued_row *drawdown)
+{
+    for (size_t i = 0; drawdown->corrected_by.n == 0 && i < drawdown->values_n; i++)
+        if (bytes_eq(drawdown->values[i].name, BYTES_LIT("note_no")))
+            return add_note_number_line(drawdown->values[i].text, lines);
+    return GZ_OK;
+}
+
+static enum gz_err read_drawn_note_numbers(const struct bank *bank, struct db *db, int64_t loan_id,
+                                           struct drawn_note_numbers *out)
+{
+    static const char *const kinds[] = {"loan.drawdown", NULL};
+    struct matter            head;
+    struct voucher_summary   summary;
+    const char              *why;
+    wiped_buf_fini(&out->lines);
+    out->loan_id = loan_id;
+    TRY(matter_get_id(db, loan_id, &head));
+    const struct voucher_query q = {.value = bytes_str(head.handle),
+                                    .every_kind = true,
+                                    .until_seq = UINT64_MAX,
+                                    .is_unlimited = true,
+                                    .kinds = kinds};
+    return issue_voucher(bank, db, &q, add_drawn_note_number, &out->lines, &summary, &why);
+}
+
+static enum gz_err read_note_number(const struct bank *bank, struct db *db, int64_t record_id,
+                                    struct buf *out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    return record_read_field_value(bank, db, record_id, "note_no", out);
+}
+
 /* Looks for a drawdown with exactly the record's loan note number. Nearly every record has one, and
  * this check avoids reading the whole loan. GZ_MISSING: there is none. */
 static enum gz_err find_drawdown_with_same_note_no(const struct bank *bank, struct db *db,
-                                                   const struct record_awaiting_loan_match *r)
+                                                   const struct record_awaiting_loan_match *r,
+                                                   struct drawn_note_numbers               *drawn)
 {
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DEFER(wiped_buf_fini) struct buf       own = {0}, drawn = {0};
-    TRY(record_read_field_value(bank, db, r->id, "note_no", &own));
-    for (int64_t id = INT64_MAX; !bytes_eq(buf_bytes(&own), buf_bytes(&drawn));) {
-        drawn.n = 0;
-        TRY(loan_next_uncorrected_drawdown(db, r->loan_id, &id));
-        TRY(record_read_field_value(bank, db, id, "note_no", &drawn));
-    }
+    DEFER(wiped_buf_fini) struct buf own = {0}, line = {0};
+    TRY(read_note_number(bank, db, r->id, &own));
+    if (own.n == 0) return GZ_OK;
+    if (drawn->loan_id != r->loan_id) TRY(read_drawn_note_numbers(bank, db, r->loan_id, drawn));
+    TRY(add_note_number_line(buf_bytes(&own), &line));
+    return drawn->lines.n > 0 && memmem(drawn->lines.p, drawn->lines.n, line.p, line.n) != NULL
+               ? GZ_OK
+               : GZ_MISSING;
+}
+
+static enum gz_err may_correct_note_number(const struct bank *bank, struct db *db,
+                                           int64_t correction_id, bool *out)
+{
+    DEFER(key_gate_leave) struct key_gate                 *gate = key_gate_enter(bank->gate);
+    DEFER(correction_target_fini) struct correction_target t = {0};
+    TRY(correction_target_of(bank, db, correction_id, &t));
+    *out = t.field == NULL || bytes_eq(t.field->name, BYTES_LIT("note_no"));
     return GZ_OK;
 }
 
@@ -146,13 +212,14 @@ static enum gz_err find_drawdown_with_same_note_no(const struct bank *bank, stru
  * Call it only for a loan that has a contract. */
 static enum gz_err can_new_record_change_matches(const struct bank *bank, struct db *db,
                                                  const struct record_awaiting_loan_match *r,
-                                                 bool                                    *out)
+                                                 struct drawn_note_numbers *drawn, bool *out)
 {
-    *out = strcmp(r->kind, CORRECTION_KIND) == 0;
+    *out = false;
+    if (strcmp(r->kind, CORRECTION_KIND) == 0) return may_correct_note_number(bank, db, r->id, out);
     if (strcmp(r->kind, "loan.contract") == 0 || strcmp(r->kind, "loan.drawdown") == 0)
         return loan_has_unmatched_records(db, r->loan_id, out);
-    if (*out || !is_loan_record_kind(bytes_str(r->kind))) return GZ_OK;
-    const enum gz_err e = find_drawdown_with_same_note_no(bank, db, r);
+    if (!is_loan_record_kind(bytes_str(r->kind))) return GZ_OK;
+    const enum gz_err e = find_drawdown_with_same_note_no(bank, db, r, drawn);
     *out = e == GZ_MISSING;
     return *out ? GZ_OK : e;
 }
@@ -164,7 +231,13 @@ struct record_match_check_batch {
     /* The loan whose records were most recently checked all together. Its other records in this
      * batch need no further check. */
     int64_t                           last_checked_loan_id;
+    struct drawn_note_numbers         drawn; /* of the loan whose record was checked last */
 };
+
+static void record_match_check_batch_fini(struct record_match_check_batch *batch)
+{
+    wiped_buf_fini(&batch->drawn.lines);
+}
 
 static enum gz_err check_record_has_contract_and_note(const struct bank *bank, struct db *db,
                                                       struct record_match_check_batch *batch,
@@ -176,7 +249,7 @@ static enum gz_err check_record_has_contract_and_note(const struct bank *bank, s
     const enum gz_err                        e = search_contract(db, r->loan_id, &contract);
     batch->lacks_contract[index] = e == GZ_MISSING && is_loan_record_kind(bytes_str(r->kind));
     if (e != GZ_OK || r->loan_id == batch->last_checked_loan_id) return e;
-    TRY(can_new_record_change_matches(bank, db, r, &is_changed));
+    TRY(can_new_record_change_matches(bank, db, r, &batch->drawn, &is_changed));
     if (!is_changed) return GZ_OK;
     batch->last_checked_loan_id = r->loan_id;
     return update_loan_unmatched_records(bank, db, r->loan_id);
@@ -204,8 +277,8 @@ static enum gz_err store_record_match_check_batch(struct db                     
 enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
                                                int64_t until_ms, bool *did_work)
 {
-    struct record_match_check_batch batch = {0};
-    int64_t                         matter_id, record_id;
+    DEFER(record_match_check_batch_fini) struct record_match_check_batch batch = {0};
+    int64_t                                                              matter_id, record_id;
     enum gz_err e = contract_number_backfill_next_loan(db, &matter_id, &record_id);
     *did_work = false;
     if (e != GZ_MISSING) return e;

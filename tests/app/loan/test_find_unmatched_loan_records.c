@@ -69,6 +69,20 @@ static void a_repayment_waits_for_its_contract_and_drawdown(void **state)
     expect_strays(b, "R1:no_drawdown:JJ-2 R2:no_drawdown:JJ-2 R3:no_drawdown:JJ-2 ");
 }
 
+static void a_drawdown_counts_only_for_its_own_loan_and_whole_number(void **state)
+{
+    struct installed_bank *b = *state;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    ACCEPTED(send_contract(b, OF("HT-2", "C2"), LIN, "青棠支行"));
+    ACCEPTED(send_contract(b, OF("HT-3", "C3"), LIN, "青棠支行"));
+    ACCEPTED(send_drawdown(b, OF("HT-1", "D1"), "JJ-1"));
+    ACCEPTED(send_drawdown(b, OF("HT-3", "D3"), "JJ-12"));
+    ACCEPTED(send_repayment(b, OF("HT-1", "R1"), "JJ-1"));
+    ACCEPTED(send_repayment(b, OF("HT-2", "R2"), "JJ-1"));
+    ACCEPTED(send_repayment(b, OF("HT-3", "R3"), "JJ-1"));
+    expect_strays(b, "R2:no_drawdown: R3:no_drawdown:JJ-12 ");
+}
+
 /* entry: JSON with ' for ". */
 static enum gz_err enter_by_hand(struct installed_bank *b, const char *unit, const char *entry,
                                  const char *about)
@@ -214,6 +228,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_repayment_waits_for_its_contract_and_drawdown),
+        INSTALLED_TEST(a_drawdown_counts_only_for_its_own_loan_and_whole_number),
         INSTALLED_TEST(staff_see_the_likely_number_and_mend_it),
         INSTALLED_TEST(a_rate_is_added_to_a_loan_that_has_its_contract),
         INSTALLED_TEST(a_correction_comes_with_its_proof_or_not_at_all),
