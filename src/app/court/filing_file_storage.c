@@ -9,6 +9,7 @@
 #include "app/court/filing_status.h"
 #include "base/content_type.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/close_directory.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -68,12 +69,30 @@ static enum gz_err verify_and_store_blob(const struct court *c, const struct cou
     return blob_draft_place(d, c->records->identity, &filer->encryption_key, u->vault_file_name);
 }
 
+/* Stores a file of at most one segment, as most files of a filing are. A draft would need one more
+ * disk sync. The file is read back, unless blob_put has checked it for an object store. */
+static enum gz_err store_small_upload(struct vault *v, const struct vault_key *key,
+                                      struct bytes content, struct upload *u)
+{
+    DEFER(wiped_buf_fini) struct buf stored = {0};
+    if (!hash_eq(hash_of(SUITE_GM, content), u->sm3)) return GZ_MISMATCH;
+    u->sha256 = hash_of(SUITE_INTL, content);
+    u->received_bytes = u->size;
+    TRY(blob_put(v, key, content, u->vault_file_name));
+    if (vault_objects(v) != NULL) return GZ_OK;
+    const enum gz_err e = blob_get(v, key, u->vault_file_name, &stored);
+    if (e != GZ_OK) return e == GZ_MISMATCH ? GZ_CORRUPT : e;
+    return bytes_eq(buf_bytes(&stored), content) ? GZ_OK : GZ_CORRUPT;
+}
+
 static enum gz_err encrypt_upload_content(const struct court *c, const struct court_filer *filer,
                                           struct bytes content, struct upload *u)
 {
     DEFER(blob_draft_close) struct blob_draft *d = NULL;
-    TRY(blob_draft_open(c->records->identity, &d));
     (void)snprintf(u->media_type, sizeof u->media_type, "%s", content_type_of(content));
+    if (content.n <= BLOB_SEGMENT_SIZE)
+        return store_small_upload(c->records->identity, &filer->encryption_key, content, u);
+    TRY(blob_draft_open(c->records->identity, &d));
     TRY(blob_draft_add(d, content));
     TRY(blob_draft_end(d));
     return verify_and_store_blob(c, filer, d, u);
