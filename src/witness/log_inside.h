@@ -3,6 +3,7 @@
 #pragma once
 #include <pthread.h>
 
+#include "core/verify_cache.h"
 #include "host/http_pool.h"
 #include "host/worker.h"
 #include "witness/log_remote.h"
@@ -45,6 +46,7 @@ struct log_service {
     struct waiter           *first, **last;
     uint64_t                 conflicts;
     struct publish_times     times;
+    struct checked_note      verified; /* the checkpoint whose cosigners were last asked for */
     size_t                   members_n; /* of governance, as the next */
     struct gov_member        members[GOV_MEMBERS_MAX];
     uint64_t                 acknowledged;             /* by the node: entries that the chain has */

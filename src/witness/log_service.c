@@ -521,9 +521,13 @@ static void note_cosigners(struct log_service *s, const struct policy *policy,
     struct note                note;
     const char                *why = NULL;
     if (checkpoint_store_newest(s->store, &wire, NULL) != GZ_OK ||
-        note_decode(buf_bytes(&wire), &note) != GZ_OK ||
-        policy_check_note(policy, &note, &quorum, times, &why) != GZ_OK)
+        note_decode(buf_bytes(&wire), &note) != GZ_OK)
         return;
+    pthread_mutex_lock(&s->lock);
+    const enum gz_err e = verify_cache_check_note(NULL, &s->verified, policy, buf_bytes(&wire),
+                                                  &note, &quorum, times, &why);
+    pthread_mutex_unlock(&s->lock);
+    if (e != GZ_OK) return;
     for (size_t i = 0; i < out->witnesses_n; i++)
         if (times[i] != 0) out->witnesses[i].size = out->published_size;
 }
