@@ -10,6 +10,7 @@
 #include "core/base64.h"
 #include "core/json.h"
 #include "core/verify.h"
+#include "host/turn.h"
 #include "intake/kind_file.h"
 #include "intake/masked_text.h"
 #include "log/policies.h"
@@ -222,6 +223,7 @@ enum { STAMPED_WITHIN_S = 600 }; /* behind the first one: a stamp is worth so mu
 struct proved {
     struct buf           text, stamp; /* stamp: a token in base64, or empty */
     const struct policy *policy;
+    uint64_t             checkpoint_size;
     bool                 has_consistency;
     size_t               n;
     char                 hashes[MERKLE_DEPTH_MAX][HASH_TEXT];
@@ -286,6 +288,7 @@ static enum gz_err prove(const struct bank *bank, struct db *db, const struct re
     TRY(prefer_stamped(bank, db, r->index, &kept, &note, &out->stamp));
     TRY(chain_inclusion(log_service_chain(bank->log), r->index, kept.size, &path));
     TRY(add_consistency(bank, kept.size, out));
+    out->checkpoint_size = kept.size;
     return proof_encode(r->index, &path, buf_bytes(&note), &out->text);
 }
 
@@ -311,21 +314,35 @@ static enum gz_err encode(const struct bank *bank, const struct record *r,
     return certificate_encode(&c, &arena, out);
 }
 
+/* Checkpoints whose signatures have been verified, placed by their size. A loan's records lie under
+ * several checkpoints, which loans of the same import share, and each has four signatures. */
+enum { VERIFIED_CHECKPOINTS = 127 /* a prime, because batches have round sizes */ };
+static struct checked_note verified_checkpoints[VERIFIED_CHECKPOINTS];
+static pthread_mutex_t     verified_checkpoints_lock = PTHREAD_MUTEX_INITIALIZER;
+
+static void copy_verified_checkpoint(const struct checked_note *from, struct checked_note *to)
+{
+    TURN_TAKE(verified_checkpoints_lock);
+    *to = *from;
+}
+
 /* Whoever gets it must find it valid: only missing originals may be left open. */
-static enum gz_err check(const struct policy *policy, struct bytes wire,
+static enum gz_err check(const struct proved *proof, struct bytes wire,
                          const struct certificate_choice *choice)
 {
     DEFER(buf_fini) struct buf  memory = {0};
     struct verify_report        report;
-    const struct policy_version open = {.version = 1, .policy = policy};
+    const struct policy_version open = {.version = 1, .policy = proof->policy};
     const struct policy_history history = {.n = 1, .versions = &open};
     const size_t                room = verify_arena_size(wire.n);
     TRY(buf_reserve(&memory, room));
-    struct arena arena = {.p = memory.p, .cap = room};
-    /* A loan's records are mostly under a few checkpoints, and each has four signatures. */
-    static _Thread_local struct checked_note last;
-    const struct verify_given given = {&history, choice->files, choice->files_n, NULL, &last};
+    struct arena        arena = {.p = memory.p, .cap = room};
+    const size_t        slot = proof->checkpoint_size % VERIFIED_CHECKPOINTS;
+    struct checked_note own;
+    copy_verified_checkpoint(&verified_checkpoints[slot], &own);
+    const struct verify_given given = {&history, choice->files, choice->files_n, NULL, &own};
     TRY(verify_with(wire, &given, &arena, &report));
+    copy_verified_checkpoint(&own, &verified_checkpoints[slot]);
     const bool is_left_open = report.result == VERIFY_INCOMPLETE && choice->files_n == 0;
     return report.result == VERIFY_VALID || is_left_open ? GZ_OK : GZ_CORRUPT;
 }
@@ -363,7 +380,7 @@ enum gz_err issue_certificate(const struct bank *bank, struct db *db, struct byt
     TRY(find_correction(db, &r, out));
     TRY(encode(bank, &r, &s, &proof, &out->gzcert));
     out->policy = proof.policy;
-    return check(proof.policy, buf_bytes(&out->gzcert), choice);
+    return check(&proof, buf_bytes(&out->gzcert), choice);
 }
 
 enum gz_err issue_original(const struct bank *bank, struct db *db, struct bytes uuid, unsigned n,
