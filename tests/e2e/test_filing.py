@@ -74,11 +74,14 @@ class Uploads:
 def check_uploads(desk, check, reference):
     uploads = Uploads()
     desk.court.before_upload = uploads.admit
+    desk.court.upload_connections = 0
     desk.ask("yu", "file", reference)
     desk.wait_for_filing_state(reference, "filed")
     desk.court.before_upload = lambda digest: True
     check("files go up together, in half of the requests that the court allows",
           uploads.most == 3, uploads.most)
+    check("they reuse their connections, three before the refusal and three after it",
+          desk.court.upload_connections <= 6, desk.court.upload_connections)
     refused, piece = uploads.digests[9], desk.court.policy["limits"]["chunk_bytes"]
     again = {digest for digest, n in Counter(uploads.digests).items()
              if n > 1 and len(desk.court.files[digest]) <= piece}

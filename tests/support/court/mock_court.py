@@ -79,6 +79,7 @@ class MockCourt:
         self.check_refusal = ""
         # A hook that tests replace. If it returns False, the upload is refused with HTTP 429.
         self.before_upload = lambda digest: True
+        self.upload_connections = 0  # how many connections have carried an upload
         self.filer = filer
         self.receipt_key, self.http_key = (CourtSigningKey(program, folder, p)
                                            for p in ("receipt", "http"))
@@ -214,6 +215,8 @@ class MockCourtServer(ThreadingHTTPServer):
 
 class FilingApiHandler(BaseHTTPRequestHandler):
     protocol_version, court = "HTTP/1.1", None
+    disable_nagle_algorithm = True  # or each answer on a reused connection waits for an ACK
+    has_uploaded = False
 
     def log_message(self, *_):
         pass
@@ -279,6 +282,8 @@ class FilingApiHandler(BaseHTTPRequestHandler):
             self.send_problem(429, "too_many")
             return
         with self.court.lock:
+            self.court.upload_connections += not self.has_uploaded
+            self.has_uploaded = True
             have = self.court.files.get(digest, b"")
             offset = int(self.query.get("offset", 0))
             if offset <= len(have):

@@ -19,8 +19,9 @@ static bool should_keep_waiting_for_response(void *ctx, uint64_t received)
     return !c->is_stopping && clock_monotonic_ms() < c->deadline_ms;
 }
 
-/* Opens a new connection, as every request does. If the court's gateway had closed a reused
- * connection, the request would be lost, or sent twice with the same nonce. */
+/* Opens a new connection. If the court's gateway had closed a reused connection, the request would
+ * be lost, or sent twice with the same nonce. So only a client with a parent keeps its connection:
+ * it uploads one filing's files in quick succession, and an upload can safely be repeated. */
 static enum gz_err open_new_connection(struct court_client *c)
 {
     http_client_free(&c->http);
@@ -87,7 +88,7 @@ static enum gz_err send_signed_request(struct court_client *c, const char *metho
         return GZ_LIMIT;
     const unsigned timeout_ms = media_type == NULL ? COURT_ASK_MS : COURT_SEND_MS;
     TRY(http_signature_make(c->court->signer, &sign, &headers));
-    TRY(open_new_connection(c));
+    if (c->parent == NULL) TRY(open_new_connection(c));
     c->deadline_ms = clock_monotonic_ms() + timeout_ms;
     const struct http_client_request r = {.method = method,
                                           .url = url,

@@ -5,6 +5,7 @@
 #include "app/litigation/filing/upload_filing_files.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "host/request_pacer.h"
 #include "intake/original.h"
 
 enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
@@ -25,14 +26,17 @@ struct court_limits court_get_request_limits(const struct court_sync_state *f)
 {
     DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
     const json_t             *limits = json_object_get(rules, "limits");
-    /* Uploads use only half of the parallel requests that the court allows, leaving the rest for
-     * staff's queries. */
+    /* Uploads use only half of the parallel requests that the court allows, and nine tenths of the
+     * requests per second, leaving the rest for queries. */
     const json_int_t          parallel = json_member_int(limits, "parallel_requests");
+    const size_t              rate =
+        lower_of_court_and_bank_limit(limits, "requests_per_second", PACED_PER_SECOND_MAX);
     return (struct court_limits){
         .lines = lower_of_court_and_bank_limit(limits, "batch_lines", LINES),
         .batch = lower_of_court_and_bank_limit(limits, "batch_bytes", BATCH),
         .piece = lower_of_court_and_bank_limit(limits, "chunk_bytes", UPLOAD_PIECE_MAX),
-        .uploads = parallel < 2 ? 1 : (size_t)parallel / 2};
+        .uploads = parallel < 2 ? 1 : (size_t)parallel / 2,
+        .uploads_per_second = rate - rate / 10};
 }
 
 enum gz_err court_find_code_by_name(const struct court_sync_state *f, struct bytes name,

@@ -15,7 +15,8 @@ json_t *court_filing_rules_decode(const struct court_sync_state *f);
 struct court_limits {
     /* The most filings per batch, bytes per batch, and bytes per upload chunk. */
     size_t lines, batch, piece;
-    size_t uploads; /* How many uploads may run in parallel; at least 1. */
+    size_t uploads;            /* How many uploads may run in parallel; at least 1. */
+    size_t uploads_per_second; /* From 1 to PACED_PER_SECOND_MAX. */
 };
 struct court_limits court_get_request_limits(const struct court_sync_state *f);
 /* Finds the code, such as 鲁9902, of the court with this name. GZ_MISSING: that court accepts no

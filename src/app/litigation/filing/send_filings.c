@@ -164,10 +164,11 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
                                                  struct outgoing_filing_batch *b)
 {
     DEFER(court_answer_fini) struct court_answer answer = {0};
-    struct batched_filing line = {f->id, f->line, b->json_lines.n, 0, false, 0};
+    struct batched_filing        line = {f->id, f->line, b->json_lines.n, 0, false, 0};
+    const struct filing_uploader uploader = {s->bank, s->db, &s->client, s->limits,
+                                             &s->upload_pacer};
     TRY(hold_back_filing_if_outdated(s, f, &line.checked_record_seq));
-    TRY(upload_filing_files(&s->client, s->bank, s->db, f, s->limits, &answer,
-                            &line.are_files_uploaded));
+    TRY(upload_filing_files(&uploader, f, &answer, &line.are_files_uploaded));
     if (line.are_files_uploaded)
         TRY(lost_filing_upload_saved_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
                                             &line.are_files_uploaded));

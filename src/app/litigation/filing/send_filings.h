@@ -7,6 +7,7 @@
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/litigation_context_pool.h"
+#include "host/request_pacer.h"
 #include "store/litigation/filing.h"
 
 enum { SEND_TOGETHER_MAX = 1000 };
@@ -19,6 +20,7 @@ struct filing_sender {
     struct litigation_pool *litigation_pool;
     struct court_client     client;
     struct court_limits     limits;
+    struct request_pacer    upload_pacer;
     /* When to fetch the court's filing rules again (clock_monotonic_ms) */
     int64_t                 next_rules_fetch_ms;
     /* No requests are sent until this time, because the court is failing or refusing them. */

@@ -1,9 +1,12 @@
 #include "app/litigation/filing/upload_filing_files.h"
 
+#include <time.h>
+
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/loan/verify_evidence.h"
 #include "host/host.h"
 #include "host/parallel_work.h"
+#include "host/turn.h"
 
 enum { DAY_MS = 24 * 3600 * 1000, UPLOAD_GROUP = 128 };
 
@@ -39,10 +42,10 @@ static enum gz_err read_filing_file_content(const struct bank *bank, struct db *
 
 /* Files that are read, uploaded and marked as uploaded together. */
 struct file_upload_batch {
-    struct court_client *parent_client;
-    struct court_limits  limits;
-    _Atomic bool         is_stopped; /* a file was not accepted, so no further upload starts */
-    size_t               n;
+    const struct filing_uploader *uploader;
+    pthread_mutex_t               pacer_lock;
+    _Atomic bool is_stopped; /* a file was not accepted, so no further upload starts */
+    size_t       n;
     struct file_upload {
         struct filing_file  file;
         struct buf          content;
@@ -54,6 +57,7 @@ struct file_upload_batch {
         unsigned            unanswered_count;
         bool                is_started, is_accepted;
     } uploads[UPLOAD_GROUP];
+    struct court_client worker_clients[PARALLEL_THREADS_MAX];
 };
 
 static void file_upload_batch_fini(struct file_upload_batch *g)
@@ -63,41 +67,59 @@ static void file_upload_batch_fini(struct file_upload_batch *g)
         buf_fini(&u->content);
         court_answer_fini(&u->answer);
     }
+    for (size_t i = 0; i < COUNT_OF(g->worker_clients); i++)
+        court_client_close(&g->worker_clients[i]);
 }
 
 /* Reads the next files to upload. It stops once they reach UPLOAD_PIECE_MAX bytes, so memory holds
  * at most that much plus one file. */
-static enum gz_err read_next_upload_batch(const struct bank *bank, struct db *db,
-                                          const struct filing *f, int64_t uploaded_since_ms,
+static enum gz_err read_next_upload_batch(const struct filing *f, int64_t uploaded_since_ms,
                                           struct file_upload_batch *g)
 {
+    struct db *db = g->uploader->db;
     for (size_t size = 0; g->n < UPLOAD_GROUP && size < UPLOAD_PIECE_MAX; g->n++) {
         struct file_upload *u = &g->uploads[g->n];
         const int64_t       after_id = g->n == 0 ? 0 : g->uploads[g->n - 1].file.id;
         const enum gz_err   e =
             filing_file_next_to_upload(db, f->id, uploaded_since_ms, after_id, &u->file);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-        TRY(read_filing_file_content(bank, db, f, &u->file, &u->content));
+        TRY(read_filing_file_content(g->uploader->bank, db, f, &u->file, &u->content));
         size += u->content.n;
     }
     return GZ_OK;
 }
 
+static int64_t reserve_upload(struct file_upload_batch *g)
+{
+    TURN_TAKE(g->pacer_lock);
+    return request_pacer_reserve(g->uploader->pacer, g->uploader->limits.uploads_per_second,
+                                 clock_monotonic_ms());
+}
+
+/* Waits until the court's rate limit allows another upload. A refusal would cost more, because it
+ * pauses the sender for at least a second and makes it gather its batch of filings again. */
+static void wait_for_rate_limit(struct file_upload_batch *g)
+{
+    const int64_t ms = reserve_upload(g);
+    if (ms > 0) (void)nanosleep(&(struct timespec){ms / 1000, ms % 1000 * 1000000}, NULL);
+}
+
 static void upload_one_file_of_batch(void *ctx, size_t worker, size_t index)
 {
-    struct file_upload_batch *g = ctx;
-    struct file_upload       *u = &g->uploads[index];
-    (void)worker;
+    struct file_upload_batch  *g = ctx;
+    struct file_upload        *u = &g->uploads[index];
+    const struct court_client *parent = g->uploader->client;
+    struct court_client       *own = &g->worker_clients[worker];
     if (g->is_stopped) return;
-    DEFER(court_client_close)
-    struct court_client own = {.parent = g->parent_client,
-                               .unanswered_n = g->parent_client->unanswered_n};
+    wait_for_rate_limit(g);
+    own->parent = parent;
+    own->unanswered_n = parent->unanswered_n;
     u->is_started = true;
-    u->error = court_client_open(g->parent_client->court, &own);
+    if (own->http == NULL) u->error = court_client_open(parent->court, own);
     if (u->error == GZ_OK)
-        u->error = upload_file_in_chunks(&own, u->file.sm3, buf_bytes(&u->content), g->limits.piece,
-                                         &u->answer, &u->is_accepted);
-    u->unanswered_count = own.unanswered_n;
+        u->error = upload_file_in_chunks(own, u->file.sm3, buf_bytes(&u->content),
+                                         g->uploader->limits.piece, &u->answer, &u->is_accepted);
+    u->unanswered_count = own->unanswered_n;
     if (!u->is_accepted) g->is_stopped = true;
 }
 
@@ -106,13 +128,13 @@ static void upload_one_file_of_batch(void *ctx, size_t worker, size_t index)
 static enum gz_err upload_file_batch_in_parallel(struct file_upload_batch *g,
                                                  struct court_answer      *answer)
 {
-    const size_t workers = g->limits.uploads < g->n ? g->limits.uploads : g->n;
+    const size_t allowed = g->uploader->limits.uploads, workers = allowed < g->n ? allowed : g->n;
     parallel_work_run(&(struct parallel_work){g->n, g, upload_one_file_of_batch, NULL},
                       workers < PARALLEL_THREADS_MAX ? workers : PARALLEL_THREADS_MAX);
     for (struct file_upload *u = g->uploads; u < g->uploads + g->n; u++) {
         if (!u->is_started) continue;
         TRY(u->error);
-        g->parent_client->unanswered_n =
+        g->uploader->client->unanswered_n =
             u == g->uploads || u->unanswered_count == 0 ? u->unanswered_count : 1;
         court_answer_fini(answer);
         *answer = u->answer;
@@ -131,8 +153,7 @@ static enum gz_err mark_files_uploaded(struct db *db, const struct file_upload_b
     return db_commit(db);
 }
 
-enum gz_err upload_filing_files(struct court_client *c, const struct bank *bank, struct db *db,
-                                const struct filing *f, struct court_limits limits,
+enum gz_err upload_filing_files(const struct filing_uploader *uploader, const struct filing *f,
                                 struct court_answer *answer, bool *is_complete)
 {
     const int64_t now_ms = clock_now().s * 1000;
@@ -140,11 +161,12 @@ enum gz_err upload_filing_files(struct court_client *c, const struct bank *bank,
     *is_complete = true;
     while (*is_complete) {
         DEFER(file_upload_batch_fini)
-        struct file_upload_batch g = {.parent_client = c, .limits = limits};
-        TRY(read_next_upload_batch(bank, db, f, since_ms, &g));
+        struct file_upload_batch g = {.uploader = uploader,
+                                      .pacer_lock = PTHREAD_MUTEX_INITIALIZER};
+        TRY(read_next_upload_batch(f, since_ms, &g));
         if (g.n == 0) return GZ_OK;
         TRY(upload_file_batch_in_parallel(&g, answer));
-        TRY(mark_files_uploaded(db, &g, now_ms));
+        TRY(mark_files_uploaded(uploader->db, &g, now_ms));
         *is_complete = !g.is_stopped;
     }
     return GZ_OK;

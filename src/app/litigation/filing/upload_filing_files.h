@@ -4,12 +4,21 @@
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/litigation_context.h"
+#include "host/request_pacer.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_file.h"
 
 enum {
     UPLOAD_PIECE_MAX = 4 * 1024 * 1024,
     UPLOAD_KEPT_DAYS = 6 /* the court keeps unused uploads for 7 days */
+};
+
+struct filing_uploader {
+    const struct bank    *bank;
+    struct db            *db;
+    struct court_client  *client;
+    struct court_limits   limits;
+    struct request_pacer *pacer; /* remembers the uploads of earlier filings too */
 };
 
 /* Uploads one file in chunks. *is_complete is set if the court has the whole file; otherwise
@@ -20,6 +29,5 @@ enum gz_err upload_file_in_chunks(struct court_client *c, struct hash digest, st
  * Several files are sent in parallel, because the court writes each to disk before it responds. If
  * *is_complete is false, *answer is the response that stopped the upload. The outcome COURT_DONE
  * then means that the court responded but did not accept the file. */
-enum gz_err upload_filing_files(struct court_client *c, const struct bank *bank, struct db *db,
-                                const struct filing *f, struct court_limits limits,
+enum gz_err upload_filing_files(const struct filing_uploader *uploader, const struct filing *f,
                                 struct court_answer *answer, bool *is_complete);
