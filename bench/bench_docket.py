@@ -30,8 +30,8 @@ from support.suits.defendant_phone_checks import sign_in_officer
 
 from bench_looks import TODAY, due, life
 from bench_pages import wait_until
-from bench_province import CaseSystem, configure
-from earlier import NAME, compare, measure_earlier
+from bench_province import ROOT, CaseSystem, configure
+from earlier import IS_EARLIER, NAME, compare, measure_earlier
 from table import head
 
 SIZES, LOT = [10_000, 1], 100
@@ -49,6 +49,16 @@ def ask(chain: Any, side: str, sql: str) -> list[Any]:
 def processor_s(chain: Any, name: str) -> float:
     fields = Path(f"/proc/{chain.children[name].pid}/stat").read_text("ascii").split()
     return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
+
+
+def configure_case_system_without_files(chain: Any, pages_port: int) -> None:
+    """CaseSystem would take each uploaded file for a new case, and the peer uploads none."""
+    configure(chain, pages_port)
+    shipped, config = ROOT / "data/court/case-system-2020.json", chain.place / "platform.yaml"
+    mapping = json.loads(shipped.read_text("utf-8"))
+    del mapping["file_path"]
+    (chain.place / "mapping.json").write_text(json.dumps(mapping), "utf-8")
+    config.write_text(config.read_text("utf-8").replace(str(shipped), "mapping.json"), "utf-8")
 
 
 def push_loans(chain: Any, loans: int, contracts: bool) -> None:
@@ -153,7 +163,7 @@ def measure(entries: int, each: int) -> dict[str, float]:
     call_port = free_ports(3)
     with CourtPlatform(call_back=f"http://127.0.0.1:{call_port}/court-calls") as chain:
         desk, bank = CaseCommands(chain), SimpleNamespace(pages_port=call_port + 1)
-        configure(chain, call_port + 2)
+        configure_case_system_without_files(chain, call_port + 2)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
                          f"court_base: https://court.example\npages_port: {bank.pages_port}\n"
@@ -167,6 +177,9 @@ def measure(entries: int, each: int) -> dict[str, float]:
         suits = add_suits(chain, desk, entries // each)
         take_over(chain, [("N010", receipt, {"number": f"（2026）鲁9902民初{n}号", "fee": "50.00"})
                           for n, (_, receipt, _) in enumerate(suits, 1)])
+        if not IS_EARLIER:  # A case number makes the platform list the suit's files.
+            wait_until(lambda: not ask(chain, "court", "SELECT 1 FROM file_list"
+                                       " WHERE listed < changes LIMIT 1"), 1)
         staff = sign_in_officer(desk, bank)
         wait_until(partial(is_list_current, staff), 2)
         seconds = measure_morning(chain, staff, suits, each)
