@@ -16,6 +16,9 @@ struct voucher_record {
     struct bytes          corrected_name, corrected_label; /* of a correction: which field */
     struct bytes          source, event;                   /* who has sent it, under which number */
     bool                  is_unpublished;
+    /* How many of the next records neither correct nor are corrected, so that a search for
+     * corrections can skip them. 0 is always valid; a copy of only some records must reset it. */
+    uint32_t              uncorrected_after;
     uint64_t              seq, index; /* seq: in the loan */
     int64_t               matter_id;  /* of its entry, as the next: a loan may have several */
     uint64_t              entry_seq;

@@ -48,12 +48,17 @@ static bool corrects_field(const struct voucher_record *c, const struct voucher_
            bytes_eq(c->corrects, r->id);
 }
 
+static size_t skip_uncorrected(const struct voucher *v, size_t at)
+{
+    return at + 1 + v->records[at].uncorrected_after;
+}
+
 struct voucher_text voucher_value(const struct voucher *v, const struct voucher_record *r,
                                   const char *name)
 {
     struct voucher_text out = {.text = text_of(r, name)};
     if (r == NULL || r->corrected_by.n == 0) return out;
-    for (size_t i = 0; i < v->records_n; i++) /* the last counts */
+    for (size_t i = 0; i < v->records_n; i = skip_uncorrected(v, i)) /* the last counts */
         if (corrects_field(&v->records[i], r, bytes_str(name))) out.by = &v->records[i];
     if (out.by == NULL) return out;
     out.original = out.text;
@@ -72,15 +77,28 @@ struct bytes voucher_label(const struct voucher *v, const struct voucher_record 
 void voucher_join_notes(struct voucher_record *records, size_t n)
 {
     const struct voucher v = {.records_n = n, .records = records};
+    uint32_t             skip = 0;
+    for (size_t i = n; i-- > 0;) {
+        records[i].uncorrected_after = skip;
+        skip = records[i].corrects.n > 0 || records[i].corrected_by.n > 0 ? 0 : skip + 1;
+    }
     for (size_t i = 0; i < n; i++) {
         const struct voucher_record *by = voucher_value(&v, &records[i], "note_no").by;
         if (by != NULL) records[i].note = by->note;
     }
 }
 
+const struct voucher_record *voucher_corrected_record(const struct voucher        *v,
+                                                      const struct voucher_record *correction)
+{
+    for (size_t i = 0; i < v->records_n; i = skip_uncorrected(v, i))
+        if (bytes_eq(v->records[i].id, correction->corrects)) return &v->records[i];
+    return NULL;
+}
+
 bool voucher_is_replaced(const struct voucher *v, const struct voucher_record *r)
 {
-    for (size_t i = 0; r->corrected_by.n > 0 && i < v->records_n; i++)
+    for (size_t i = 0; r->corrected_by.n > 0 && i < v->records_n; i = skip_uncorrected(v, i))
         if (bytes_eq(v->records[i].corrects, r->id) && bytes_eq(v->records[i].kind, r->kind))
             return true;
     return false;

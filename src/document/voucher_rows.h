@@ -16,7 +16,11 @@ struct voucher_text voucher_value(const struct voucher *v, const struct voucher_
 struct bytes        voucher_recorded(const struct voucher_record *r, struct bytes name_or_label);
 struct bytes        voucher_label(const struct voucher *v, const struct voucher_record *r,
                                   const char *name);
-/* For whoever has read the records: one whose note's number was corrected goes to that note. */
+/* Returns the record that `correction` corrects or replaces, or NULL. */
+const struct voucher_record *voucher_corrected_record(const struct voucher        *v,
+                                                      const struct voucher_record *correction);
+/* For whoever has read the records: one whose note's number was corrected goes to that note.
+ * It also sets `uncorrected_after`. */
 void                voucher_join_notes(struct voucher_record *records, size_t n);
 /* Does a later record of the same kind stand in its place? A correction of one value replaces none.
  */

@@ -11,10 +11,9 @@ static struct fixing event_and_cosigning_dates(const struct bank *bank, const st
                                                const struct voucher_record *r)
 {
     const bool is_correction = bytes_eq(r->kind, BYTES_LIT("evidence.correction"));
-    const struct voucher_record *event =
-        is_correction ? loan_record_by_evidence_number(f, r->corrects) : r;
-    struct fixing          days = {0};
-    struct kept_checkpoint kept;
+    const struct voucher_record *event = is_correction ? voucher_corrected_record(&f->rows, r) : r;
+    struct fixing                days = {0};
+    struct kept_checkpoint       kept;
     if (log_service_checkpoint_covering(bank->log, r->index, NULL, &kept) == GZ_OK)
         days.fixed = date_in_beijing((struct time){(int64_t)kept.quorum_time, 0});
     if (loan_parse_beijing_date(voucher_recorded(event, BYTES_LIT("occurred_at")),

@@ -123,10 +123,9 @@ bool defendant_had_id_before_correction(const struct loan_facts *f, const json_t
 static bool corrects_robot_collected_data(const struct loan_facts     *f,
                                           const struct voucher_record *correction)
 {
-    for (size_t i = 0; correction->corrected_name.n > 0 && i < f->rows.records_n; i++)
-        if (bytes_eq(f->rows.records[i].id, correction->corrects))
-            return bytes_eq(f->rows.records[i].kind, BYTES_LIT(COLLECTION_KIND));
-    return false;
+    if (correction->corrected_name.n == 0) return false;
+    const struct voucher_record *corrected = voucher_corrected_record(&f->rows, correction);
+    return corrected != NULL && bytes_eq(corrected->kind, BYTES_LIT(COLLECTION_KIND));
 }
 
 static bool defendant_has_or_had_id(const struct loan_facts *f, const json_t *defendant,
