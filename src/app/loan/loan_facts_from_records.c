@@ -192,6 +192,16 @@ enum gz_err loan_facts_read_searchable_records(const struct bank *bank, struct d
     return read_loan_records(bank, db, &q, out, &why);
 }
 
+enum gz_err loan_facts_read_for_calculation(const struct bank *bank, struct db *db,
+                                            struct bytes loan_handle, struct loan_facts *out)
+{
+    const char *kinds[LOAN_KINDS + 1] = {0}, *why;
+    for (size_t i = 0; i < LOAN_KINDS; i++) kinds[i] = loan_kinds[i].name;
+    const struct voucher_query q = {
+        .value = loan_handle, .every_kind = true, .until_seq = UINT64_MAX, .kinds = kinds};
+    return read_loan_records(bank, db, &q, out, &why);
+}
+
 enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db,
                                           struct bytes loan_handle, struct loan_facts *out)
 {

@@ -48,6 +48,9 @@ enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, boo
  * the names and numbers by which a loan can be searched for. */
 enum gz_err loan_facts_read_searchable_records(const struct bank *bank, struct db *db,
                                                struct bytes handle, struct loan_facts *out);
+/* Reads only the kinds of records that the calculation of the debt uses, published or not. */
+enum gz_err loan_facts_read_for_calculation(const struct bank *bank, struct db *db,
+                                            struct bytes loan_handle, struct loan_facts *out);
 /* Reads only the published party records, plus the contract and all corrections, which can change a
  * party's values. */
 enum gz_err loan_facts_read_party_records(const struct bank *bank, struct db *db,

@@ -172,7 +172,7 @@ static enum gz_err build_loan_history(const struct litigation_context *l,
     return is_loan_data_error(e) ? GZ_OK : e;
 }
 
-/* Calculates only the loan's debt, which is cheap and suffices for most loans. Sets
+/* Calculates only the loan's debt, which needs fewer records and suffices for most loans. Sets
  * *needs_screening if the loan needs the full screening, because:
  * - it is in default;
  * - it is unclear whether it is in default, but a debtor was sent a notice; or
@@ -183,8 +183,7 @@ static enum gz_err prescreen_loan(const struct litigation_context *l, struct byt
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(loan_claim_fini) struct loan_claim c = {0};
-    const char                              *why;
-    enum gz_err e = loan_facts_read_with_unpublished(l->bank, l->db, false, handle, &f, &why);
+    enum gz_err e = loan_facts_read_for_calculation(l->bank, l->db, handle, &f);
     if (e == GZ_OK)
         e = loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f),
                                  date_in_beijing(clock_now()), &c);
@@ -200,7 +199,7 @@ static enum gz_err prescreen_loan(const struct litigation_context *l, struct byt
         loan_find_screening_result(&c.calculation, SCREENING_LOAN_NO_PLAN) != NULL ||
         loan_find_screening_result(&c.calculation, SCREENING_LOAN_RECORD) != NULL ||
         loan_has_manual_payment_entry(&f, &c.calculation) || loan_has_parties_with_same_name(&f);
-    return x->needs_history && !*needs_screening ? build_loan_history(l, &f, &c, x) : GZ_OK;
+    return GZ_OK;
 }
 
 /* Sets *next_ms to the time for screening the loan again while its records await the courts'
@@ -236,8 +235,9 @@ static enum gz_err screen_loan_for_defaulted_loans_list(const struct litigation_
     DEFER(buf_fini) struct buf                     why = {0};
     const struct date                              today = date_in_beijing(clock_now());
     struct matter                                  m;
-    bool                                           needs_screening = flags->has_list_entry;
     TRY(matter_get_id(l->db, x->overview.matter_id, &m));
+    /* Prescreening reads only some kinds of records, and could miss that a loan is too large. */
+    bool needs_screening = flags->has_list_entry || m.last_seq > VOUCHER_RECORDS_MAX;
     if (!needs_screening) TRY(prescreen_loan(l, bytes_str(m.handle), flags, &needs_screening, x));
     if (!needs_screening) return GZ_OK;
     x->needs_history = true;
