@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 """Suits a second: loans in default screened, calculated, drafted with their exhibits, and their
-papers drawn as PDF, by a running bank and three courts on this machine. There is no peer: other
-systems keep this to themselves.
+papers drawn as PDF, by a running bank and three courts on this machine. The peer for the first
+`case list` is the program of commit 413e2156.
 
-    GUZHENG=build/guzheng bench/bench_suits.py
+    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_suits.py
 """
 import http.client
 import json
@@ -16,6 +16,7 @@ from pathlib import Path
 
 from support.consortium import PROGRAM, Consortium
 
+from earlier import NAME, compare, measure_earlier
 from table import head, row
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -66,14 +67,27 @@ def draft_chosen(chain: Consortium, loans: list[str]) -> float:
     return len(loans) / (time.monotonic() - begin)
 
 
+def list_after_import(chain: Consortium) -> dict[str, float]:
+    """The command first screens the imported loans. bench_looks.py times it without that."""
+    set_up(chain)
+    begin = time.monotonic()
+    listed = len(json.loads(typed("case", "list", "--user", "yu", "--socket", chain.socket,
+                                  "--json"))["loans"])
+    return {"listed": listed, "rate": listed / (time.monotonic() - begin)}
+
+
+def measure_list() -> dict[str, float]:
+    with Consortium() as chain:
+        return list_after_import(chain)
+
+
 def main() -> None:
     tempfile.tempdir = sys.argv[1] if len(sys.argv) > 1 else None
-    head("suits", "")
+    head("suits", NAME)
+    earlier = measure_earlier(measure_list)
     with Consortium() as chain:
-        set_up(chain)
+        ours = list_after_import(chain)
         ask = ["--user", "yu", "--socket", chain.socket, "--json"]
-        begin = time.monotonic()
-        listed = len(json.loads(typed("case", "list", *ask))["loans"])
         screened = time.monotonic()
         drafts = json.loads(typed("case", "draft", "--all", *ask))["drafts"]
         drafted = time.monotonic()
@@ -85,9 +99,9 @@ def main() -> None:
         written = time.monotonic()
         if len(list(chain.folder.glob("papers/*/complaint.pdf"))) != len(references):
             sys.exit("not all papers were written")
-        print(f"{listed} loans in default, {len(references)} suits", file=sys.stderr)
-        # The command first screens all that were imported. bench_looks.py times it without that.
-        row("loans listed a second, just after import", listed / (screened - begin))
+        print(f"{ours['listed']} loans in default, {len(references)} suits", file=sys.stderr)
+        compare("loans listed a second, just after import", ours["rate"], earlier.get("rate"),
+                "4 x")
         row("suits drafted a second, of all in default",
             f"{len(references) / (drafted - screened):.1f}", 0, "10")
         chosen = [d["id"] for d in drafts if d["outcome"] == "drafted"]
