@@ -64,7 +64,8 @@ bool        cached_case_task_read_next(struct bytes *tasks, struct cached_case_t
 /* Sets *out to the suit's next steps, which stay valid until the next use of `l`. */
 enum gz_err listed_suit_read_next_steps(struct suit_list_context     *l,
                                         const struct filing_list_row *r, struct bytes *out);
-/* Caches suits' list rows in advance, so that no clerk has to wait. Each call handles a few changed
- * suits and advances *change_position, but not past `until`. GZ_MISSING: none is left. */
+/* Builds and caches suits' list rows for today and tomorrow, so that no clerk has to wait, even at
+ * midnight. Handles some of the suits that changed after *change_position and up to `until`, and
+ * advances *change_position. GZ_MISSING: none is left. */
 enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64_t until,
                                     uint64_t *change_position);

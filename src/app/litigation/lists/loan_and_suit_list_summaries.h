@@ -30,6 +30,26 @@ enum gz_err list_summaries_rebuild_for_stale_suits(const struct litigation_conte
 /* Rebuilds the outdated list summaries of one loan's suits. */
 enum gz_err list_summaries_rebuild_for_loan(const struct litigation_context *l, int64_t loan_id);
 
+/* The last suit whose summary was built, still decrypted, so that the loan's history can be built
+ * without loading it again. {0} holds no suit. */
+struct last_loaded_suit {
+    struct suit        row;
+    struct loaded_suit loaded; /* refers to `row` */
+};
+void last_loaded_suit_fini(struct last_loaded_suit *s); /* Use with DEFER. */
+
+/* Suit summaries that are built but not stored yet. {0} is an empty list. */
+struct unstored_list_summaries {
+    struct buf entries; /* array of struct cached_list_entry */
+};
+void        unstored_list_summaries_fini(struct unstored_list_summaries *o); /* Use with DEFER. */
+/* The two steps of list_summaries_rebuild_for_loan, for callers that handle many loans. The first
+ * appends to `out`. The second requires a transaction. */
+enum gz_err list_summaries_build_for_loan(const struct litigation_context *l, int64_t loan_id,
+                                          struct last_loaded_suit        *last,
+                                          struct unstored_list_summaries *out);
+enum gz_err list_summaries_store(struct db *db, struct unstored_list_summaries *o);
+
 /* Encrypts `row` and `detail`, which may be NULL, into o->encrypted_entry. The caller sets
  * o->matter_id and o->suit_id. GZ_ERASED: the loan's data was destroyed. */
 enum gz_err list_summary_encrypt(const struct bank *bank, struct db *db, const json_t *row,
