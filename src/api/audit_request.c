@@ -90,9 +90,9 @@ static void set_audit_event_name(const char *event_name, struct audit_entry *ent
         audit_copy_text(bytes_str(event_name), entry->body_action, sizeof entry->body_action);
 }
 
-/* Returns the ID or reference of the object that the request is about, for the audit log. For
- * customers and defendants it is taken only from the path. Otherwise they could flood the log by
- * adding a different reference to each read. */
+/* Returns the ID of the object that the request is about, for the audit log. For customers and
+ * defendants, only the URL path is used, so that they cannot flood the log by varying a query
+ * parameter. */
 static struct bytes requested_object_reference(const struct http_request *r, const json_t *body,
                                                const struct routed *matched_route)
 {
@@ -230,9 +230,8 @@ static void mark_audit_lines_committed(void)
 {
     struct audited_request *a = current_request;
     if (!must_write_audit_line_before_commit(a)) return;
-    /* Each object (such as a loan) that a request accesses gets one audit line. If the handler has
-     * listed no object yet, list the one whose line was just committed. Objects that the handler
-     * lists later then get their own lines. */
+    /* If the handler has noted no accessed object yet, note the one that the request itself names,
+     * whose audit line was just committed. Objects noted later then get their own lines. */
     if (a->note.objects.n == 0)
         audit_note_add_accessed_object(bytes_str(a->note.entry.object.number));
     a->committed_lines_n = count_audit_lines(a);
@@ -290,10 +289,8 @@ static uint64_t customer_refusal_dedup_key(const struct audit_entry *entry,
 }
 
 /* Returns a hash that is equal for repeats of a request, so that the audit log records them only
- * once an hour. Returns 0 if every repeat must be logged.
- * Only reads, saved drafts, and replies that ask the caller to retry or sign in are deduplicated.
- * For example, viewing a second page of the same file is a repeat, but a different search or
- * download is not. */
+ * once an hour. Returns 0 if every repeat must be logged. Only reads, draft saves and "retry" or
+ * "sign in" refusals are deduplicated. */
 static uint64_t repeated_request_dedup_key(const struct audited_request *a,
                                            const struct audit_entry     *entry,
                                            const struct http_request    *r,

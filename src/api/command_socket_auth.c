@@ -150,9 +150,8 @@ static enum gz_err check_command_access(const struct command_auth_middleware *g,
         if (people_are_named()) TRY(authorise_signed_in_person(g, found.route, call));
         else if (is_user_in_request_enrolled_in_2fa(g, body)) TRY(require_session(g, call));
     }
-    /* A route that needs no permission has no later check that tells the audit log that access was
-     * granted, so it is told here. A backup is exempt: its transaction must not write to the audit
-     * log. */
+    /* Note for the audit log that access is granted, since no permission check will follow. Backups
+     * are skipped, because their transaction must not write to the audit log. */
     if (found.route->asks == ASKS_NOTHING && act != ACT_BACKUP) audit_note_mark_access_granted();
     return GZ_OK;
 }

@@ -112,9 +112,8 @@ static enum gz_err replace_caption_with_legacy_wording(json_t                   
     return GZ_OK;
 }
 
-/* Removes the optional fields that were added to a form after the earlier release, because an older
- * client may find fields by position. A suffix such as ".2" (a party's number) on a field's key is
- * ignored. */
+/* Removes the newer optional fields from a form sent to an older client, because that client may
+ * locate fields by position. */
 static void drop_form_fields_added_since_release(json_t *fields, const char *key_member,
                                                  const char *const *new_field_names,
                                                  bool              *is_changed)

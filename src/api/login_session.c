@@ -101,8 +101,8 @@ static enum gz_err store_last_activity(struct db *db, int64_t id, struct time no
 
 void login_session_record_activity(struct db *db, const struct login_session *s, struct time now)
 {
-    /* While the database is busy, for example with importing a batch file, a session's activity is
-     * stored only if the last stored activity is at least this many seconds old. */
+    /* While the database is busy, a session's last-activity time is written at most once in this
+     * many seconds. */
     enum { PATIENT_S = 120 };
     const int64_t unseen_s = now.s - s->row.last_seen_s;
     if (unseen_s < PAGE_SEEN_EVERY_S || outage_is_on()) return;
@@ -123,8 +123,7 @@ enum gz_err login_session_end(struct db *db, struct bytes cookie)
 }
 
 /* Reads the user's security state, including when a one-time code was last entered in this session.
- * Returns GZ_MISSING if the session began without a one-time code but the account now needs one,
- * because the setting `people: named` (real-name staff accounts) was turned on. */
+ * GZ_MISSING: the account now requires a one-time code, but this session has never had one. */
 enum gz_err login_session_read_security_state(struct db *db, const struct login_session *s,
                                               const struct account       *who,
                                               struct user_security_state *out)

@@ -51,8 +51,8 @@ enum gz_err page_write_problem(struct http_reply *reply, int status, const char 
 }
 
 /* Replies with HTTP 503 for a database outage. Use it only if the request has changed nothing,
- * because the web UI retries on the error code "database_outage". A database that was restored to
- * an older state gets another code, because it does not recover by itself. */
+ * because the web UI retries automatically. If the database has lost committed data, the reply has
+ * a different error code, since waiting will not help. */
 static enum gz_err refuse_for_database_outage(struct http_reply *reply)
 {
     const char *sentence = outage_sentence();
@@ -202,9 +202,9 @@ static enum gz_err check_credentials(const struct page_site *s, struct page_call
     TRY(sign_in_limiter_admit_attempt(&pass, call->reply));
     enum gz_err e =
         s->authenticator.sign_in(s->authenticator.ctx, body, call->now, &call->who, &call->why);
-    /* An account that signs in too often is refused even with the right password. This counts as a
-     * failed attempt, so that the network is eventually blocked: each check costs a database
-     * write. */
+    /* Refuse an account that signs in too often, even with the right password, because every
+     * sign-in costs a database write. The refusal counts as a failed attempt from the client's
+     * network. */
     if (e == GZ_OK) e = rate_limit_sign_in_or_out(s, r, &call->who, call->reply);
     return sign_in_limiter_finish_attempt(&pass, e, call->reply);
 }

@@ -5,8 +5,8 @@
 #include "host/http_server.h"
 #include "store/db/db.h"
 
-/* Answers a command that asks whether the user may run it. If the request carries an order to
- * destroy a loan's data, also records the user as a signer of that order. */
+/* Handles the command line's query whether the signed-in user may perform an action. If the action
+ * is ordering a loan's data to be destroyed, also records that the user has signed the order. */
 enum gz_err permit_route_answer(struct db *db, const struct http_request *r,
                                 struct http_reply *reply);
 /* Checks the signers of an order to destroy a loan's data. If staff must use real-name accounts

@@ -159,9 +159,9 @@ static enum gz_err refresh_shared_response(struct response_cache *k, struct cach
     return GZ_OK;
 }
 
-/* Copies a cached response to *out. Pass NULL for `needs_personal_response` to get the response
- * cached for this account alone. Otherwise the response that accounts share is copied; if it does
- * not apply to this account, the flag is set instead. */
+/* Copies a cached response to *out: the user's personal response if `needs_personal_response` is
+ * NULL, otherwise the response shared by all users. If the shared response does not suit this user,
+ * sets *needs_personal_response instead. */
 static enum gz_err copy_cached_response(struct response_cache                *k,
                                         const struct cached_response_request *q,
                                         bool *needs_personal_response, struct buf *out,

@@ -24,9 +24,8 @@ enum { RESPONSE_BUILD_SHARE = 4, RESPONSE_BUILD_BURST_MS = 1000, RESPONSE_STALE_
 struct response_cache {
     pthread_mutex_t         lock;
     struct cached_response *first; /* The most recently used entry. */
-    /* Limits the time spent rebuilding cached responses. Each rebuild moves this timestamp forward.
-     * While it lies too far in the future, polling clients get outdated responses instead of a
-     * rebuild. */
+    /* Throttles rebuilds of cached responses. Each rebuild pushes this time further into the
+     * future. While it is too far ahead, polling clients get stale responses. */
     int64_t                 build_debt_until_ms;
 };
 void response_cache_init(struct response_cache *k);
@@ -47,9 +46,9 @@ struct cached_response_request {
      * runs before the response is built, so a change during the build causes another build and is
      * never missed. */
     enum gz_err (*read_version)(void *ctx, struct hasher *version);
-    /* Builds the response. If `excluded_accounts` is NULL, it builds one for the caller alone.
-     * Otherwise it builds one that accounts share, and adds to `excluded_accounts` each account
-     * that needs its own. */
+    /* Builds the response: a personal one for the caller if `excluded_accounts` is NULL, otherwise
+     * one shared by all users. Users who must not get the shared response are added to
+     * `excluded_accounts`. */
     enum gz_err (*build)(void *ctx, struct account_id_filter *excluded_accounts, struct buf *out);
 };
 /* Appends the cached or rebuilt response to *out and sets *digest to its hash. Thread-safe:

@@ -63,8 +63,7 @@ static enum gz_err build_pending_work_counts(void                     *access,
     struct robot_pending_work_counts  w = {0};
     struct robot_pending_work_counter c = {access, &w};
     struct db                        *db = c.access->db;
-    /* The counts never depend on the individual account, so none is excluded from the shared cache
-     * entry. */
+    /* These counts are never personal, so no user needs a separate cached response. */
     (void)excluded_accounts;
     TRY(robot_question_list_pending(db, count_unanswered_question, &c));
     TRY(scanned_document_list_in_state(db, SCANNED_OPEN, SCANS_MAX, count_unconfirmed_scan, &c));

@@ -20,7 +20,8 @@ bool loan_access_checker_may_see(struct loan_access_checker *v, int64_t matter_i
 struct robot_pending_work_counts {
     /* The numbers of unanswered robot questions, stopped robot tasks and unconfirmed OCR scans. */
     size_t  questions, stopped_tasks, scans;
-    /* When the oldest unanswered question, stopped task and unconfirmed scan began to wait. */
+    /* How long work has been pending: the times of the oldest unanswered robot question, stopped
+     * robot task and unconfirmed OCR scan. */
     int64_t oldest_question_ms, oldest_stopped_ms, oldest_scan_ms;
 };
 /* Returns the counts of pending robot work from the cache. They are recounted only if the robots'

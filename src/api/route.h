@@ -20,13 +20,12 @@ enum route_listener {
     AT_COURT_SOCKET = 1 << 8,
     AT_ROBOT_SOCKET = 1 << 9,
     AT_PARTY_PAGES = 1 << 10,
-    /* The API at which the court's identity service gets sign-in tickets. It shares the filing
-     * API's port. */
+    /* The API that issues one-time sign-in tickets for defendants. It shares the filing API's
+     * port. */
     AT_TICKET_API = 1 << 11,
 };
 
-/* The access check that the router applies to a route's callers. For backward compatibility, a
- * command from an earlier release still admits every role that it admitted then. */
+/* The access check that the router applies to a route's callers. */
 enum route_access_rule {
     /* The caller's role must have the route's permission. Other callers get the error code `role`
      * and a generic message. */
@@ -34,8 +33,8 @@ enum route_access_rule {
     /* The caller's role must have the route's permission. Other callers get GZ_DENIED with an error
      * message specific to the action. */
     ASKS_ROLE_WORDS,
-    /* The caller's role needs the route's permission, unless it is one of the roles of the
-     * product's first release. Those are always admitted, for backward compatibility. */
+    /* Admits roles that have the route's permission and, for backward compatibility, all roles that
+     * existed in the product's first release. */
     ASKS_NAME,
     ASKS_NOTHING /* No role is checked: anybody who can open the local socket is admitted. */
 };

@@ -22,8 +22,8 @@ enum {
 #define A_FILING "/api/filings/{organisation}/{reference}"
 #define A_CASE   "/api/cases/{organisation}/{reference}"
 
-/* Most rows omit their last member, the rate limit, because only routes for customers and anonymous
- * callers have one. */
+/* The table of routes. Only routes for customers and anonymous callers set the last column, the
+ * rate limit. */
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
 const struct route     route_table[] = {
         /* The routes that the bank's and the courts' web UIs share. */

@@ -6,12 +6,13 @@
 #include "app/people/assurance.h"
 #include "store/db/db_pool.h"
 
-/* Checks that the caller has the training, stated reason and one-time code that a sensitive action
- * requires. Only staff with real-name accounts (setting `people: named`) are checked. Uses the
- * call's request, body, permit, time and reply. GZ_DENIED: the refusal is already in the reply. */
+/* Checks that the caller has the valid training, stated reason and one-time code that a sensitive
+ * action requires. Only staff with real-name accounts are checked. GZ_DENIED: the error response is
+ * already in the reply. */
 enum gz_err sensitive_action_check_prerequisites(struct db_pool *pool, struct page_call *call,
                                                  struct user_security_state *security_state);
-/* Writes the HTTP error for a sensitive action that lacks a requirement, such as a reason or a
- * one-time code. `verdict` must be VERDICT_SAME_PERSON or a later value of its enum. */
+/* Writes the HTTP error for a sensitive action that lacks a requirement, such as a stated reason or
+ * a one-time code. `verdict` names the missing requirement, and must not precede
+ * VERDICT_SAME_PERSON in its enum. */
 enum gz_err sensitive_action_write_refusal(struct page_call *call, enum permission_verdict verdict,
                                            const char *detail);

@@ -14,15 +14,15 @@ enum {
     MINUTE_S = 60,
     CROWDED_RETRY_S = 3,
     KNOWN_NETWORKS_MAX = 1024,
-    /* After a wrong password, the next sign-in waits this long. The pause frees the processor for
-     * other work. It also keeps the response time from revealing whether an account was updated. */
+    /* The pause after a wrong password. It leaves processor time for other work, and hides timing
+     * differences that could reveal an account's state. */
     REFUSAL_MS = 150,
 };
 
 struct sign_in_method_limits {
-    /* The longest sign-in queue that a new request may join. The second limit applies to IP
-     * networks from which somebody has signed in before. 0: this method checks no password and has
-     * no queue. */
+    /* The longest queue of sign-in attempts that a new attempt may join. known_network_queue_max
+     * applies to IP networks with an earlier successful sign-in. Both are 0 for sign-in methods
+     * without a password, which need no queue. */
     unsigned             queue_max, known_network_queue_max;
     struct failure_limit failure_limit;
     /* True if the user signs in with a ticket (a random token) instead of a password. Tickets

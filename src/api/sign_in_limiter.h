@@ -10,7 +10,7 @@
 #include "base/time.h"
 
 enum sign_in_method {
-    /* Staff sign-in under the setting `people: open`, which does not demand real-name accounts. */
+    /* Staff sign-in when real-name accounts are not required (setting `people: open`). */
     SIGN_IN_STAFF,
     /* Staff sign-in under the setting `people: named`, which demands real-name accounts with a
      * second factor. It includes activating an invited account. */

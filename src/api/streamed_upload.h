@@ -16,7 +16,8 @@ struct streamed_upload_endpoint {
     enum gz_err (*add_chunk)(void *state, struct bytes piece, struct buf *why);
     /* Called when the upload's body is complete, to build the JSON response. */
     enum gz_err (*end)(void *state, json_t **answer, struct buf *why);
-    /* Replaces the callback `end` for an endpoint whose response is a file instead of JSON. */
+    /* Writes the response of an endpoint that returns a file. It is called when the upload is
+     * complete, instead of the callback that builds a JSON response. */
     enum gz_err (*reply)(void *state, struct http_reply *reply, struct buf *why);
     /* Frees the upload's state. It is called even after an error, provided that the state was
      * created. */

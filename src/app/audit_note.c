@@ -33,8 +33,8 @@ void audit_note_mark_access_granted(void)
     if (current_note != NULL) current_note->is_access_granted = true;
 }
 
-/* Returns whether a and b are the same audited object. A suit or filing ID that only one of them
- * has is ignored. */
+/* Returns whether a and b identify the same object in the audit log. Their suit references and
+ * filing IDs are compared only if both have them. */
 static bool is_same_audit_object(const struct audit_object *a, const struct audit_object *b)
 {
     return a->matter_id == b->matter_id && strcmp(a->number, b->number) == 0 &&

@@ -8,16 +8,16 @@ void audit_note_set_account(const struct account *who);
 /* Notes the account of a sign-in attempt, before the caller has proved to own it. */
 void audit_note_set_account_before_sign_in(const struct account *claimed);
 void audit_note_program(const char *name, enum role role);
-/* Notes that the request has passed all access checks. The request's next database transaction is
- * assumed to perform its action, so the audit log lines are written in that transaction. */
+/* Notes that the request has passed all access checks. Its audit log lines will then be written as
+ * part of its next database transaction. */
 void audit_note_mark_access_granted(void);
 
-/* Records an object that the request accesses. Each object gets its own audit log line. A request
- * that only lists loans does not record them. */
+/* Notes an object, such as a loan, that the current request accesses. Each noted object gets its
+ * own audit log line. */
 void audit_note_add_accessed_object(struct bytes number);
 void audit_note_loan(int64_t matter_id);
-/* Sets the suit reference for the audit log line of the loan that this request is about to open.
- * Call this before loan_check_user_access_and_audit. */
+/* Notes which suit the request concerns, so that the audit log line for the next loan access names
+ * that suit. Call this before loan_check_user_access_and_audit. */
 void audit_note_set_suit_for_next_loan(struct bytes reference);
 /* Records, for the audit log, that the request accesses a filing at a court. The ID is needed
  * because two filers may use the same reference. */
@@ -25,12 +25,11 @@ void audit_note_add_accessed_filing(const char *reference, int64_t id);
 /* Records in the audit log that a certificate was issued for this loan, but only if the user asked
  * for certificates. Certificates that other actions issue internally are not logged. */
 void audit_note_certificate(int64_t matter_id);
-/* Notes for the audit log that the request was refused for the object noted last, while its other
- * objects are unaffected. `error_code` must be a static string. */
+/* For a request on several loans or filings, marks the most recently noted one as refused in the
+ * audit log. `error_code` must be a static string. */
 void audit_note_mark_last_object_refused(const char *error_code);
-/* Clears the list of objects that the current request will write to the audit log. A bulk request
- * calls this after checking access to all its objects and before its first transaction. It then
- * adds each object again as it processes or refuses it. */
+/* Clears the list of loans or filings noted for the current request's audit log lines. A bulk
+ * request calls this after its access checks, and then notes each item again when processing it. */
 void audit_note_clear_accessed_objects(void);
 /* Sets the `reason` field of the current request's audit log lines. `remark` is text written by the
  * program, not by the user. */
@@ -46,7 +45,8 @@ struct request_details_for_audit_log {
     /* The request's audit log entry. entry.object is the object that the request itself names. */
     struct audit_entry entry;
     struct buf         objects; /* array of struct audit_object */
-    /* The 1-based position in `objects` of the object that was noted last. */
+    /* The 1-based index in `objects` of the accessed object, such as a loan, that was added most
+     * recently. */
     size_t             latest;
     char               next_suit[AUDIT_REFERENCE_SIZE];
     bool               is_access_granted, is_list, wants_certificates;

@@ -7,7 +7,7 @@
 struct charged_fee {
     /* True if the court has sent a fee notice. Otherwise the other members are empty. */
     bool         is_charged;
-    /* True if the court reports a paid amount of 0.00. An unreadable amount does not count. */
+    /* True if the court reports that nothing of the fee has been paid. */
     bool         is_unpaid;
     struct money amount, paid;
     struct date  due_by;
@@ -55,7 +55,7 @@ struct court_status {
     {                                                                                              \
         .court = "", .case_number = "", .receipt = "", .state_name = "", .fee.payment_code = ""    \
     }
-void court_status_fini(struct court_status *s); /* Frees the contents; for use with DEFER. */
+void court_status_fini(struct court_status *s);
 
 /* Decodes a status from the JSON `stored`, which may be NULL, and takes its own reference to it.
  * `roster` lists the participants, and may be NULL too. The only error is GZ_MEMORY. */

@@ -82,9 +82,10 @@ static const char *docket_entry_event_time(const json_t *stored)
     return json_member_str(stored, json_object_get(stored, "when") != NULL ? "when" : "at");
 }
 
-/* Marks as cancelled the docket entry that the entry at `index` cancels. The match uses both the
- * time of entry (`at`) and the time of the event (`when`), because `at` is not unique and changes
- * if an entry is retyped after a database restore. Of equal matches, the newest wins. */
+/* The docket entry at `index` cancels an earlier entry; this finds that entry and marks it as
+ * cancelled. Entries are matched by both entry time and event time, because the entry time is not
+ * unique and can change after a database restore. If several match equally, the newest is
+ * chosen. */
 static void mark_cancelled_docket_entry(const json_t *list, struct docket_entry *all, size_t index)
 {
     const struct docket_entry *strike = &all[index];
@@ -275,9 +276,8 @@ enum gz_err docket_remove_cancelled(json_t *status)
     return GZ_OK;
 }
 
-/* Returns whether two docket entries describe the same event. This includes an entry that a clerk
- * typed in again after a database restore: it has a new entry time `at`, and keeps its old time in
- * `when`. */
+/* Returns whether two docket entries describe the same event, even if a clerk re-entered one of
+ * them after a database restore. */
 static bool is_same_docket_entry(const json_t *a, const json_t *b)
 {
     static const char *const times[] = {"at", "when"};

@@ -1,6 +1,6 @@
-/* Decodes the docket of a filing's status (litigation/case_docket.h). Entries are never deleted.
- * The court cancels a wrong entry by adding a `struck` entry, which holds the wrong entry's code in
- * `result` and its time in `strikes`. */
+/* Decodes the docket from a filing's status JSON (litigation/case_docket.h). Entries are never
+ * deleted: the court cancels a wrong entry by adding a `struck` entry that names its code
+ * (`result`) and time (`strikes`). */
 #pragma once
 #include <jansson.h>
 
@@ -10,7 +10,7 @@
  * is NULL or has no docket gives an empty docket, and unreadable fields count as absent, so the
  * only error is GZ_MEMORY. The strings are borrowed from `status`. */
 enum gz_err         docket_decode(const json_t *status, struct docket *out);
-void                docket_fini(struct docket *d); /* Frees the contents; for use with DEFER. */
+void                docket_fini(struct docket *d);
 /* Decodes a single docket entry without the rest of its docket. The result's index is 0. */
 struct docket_entry docket_entry_decode(const json_t *stored);
 /* Returns the JSON of an entry that was decoded from this status. Borrowed; NULL if `e` is NULL. */
@@ -25,7 +25,6 @@ enum case_party_role case_role_decode(const json_t *participant);
  * NULL. Fails only with GZ_MEMORY. */
 enum gz_err          court_progress_decode(const json_t *status, const json_t *roster,
                                            struct court_case_progress *out);
-/* Frees the contents; for use with DEFER. */
 void                 court_progress_fini(struct court_case_progress *c);
 /* Encodes a suit's stage for display as a new JSON object {"code", "label", "tone"}, where "tone"
  * is the label's colour. */

@@ -74,8 +74,8 @@ static enum gz_err append_docket_entry_details(const struct docket_entry *e,
                                                const char *party_label, const json_t *set_aside,
                                                struct buf *out)
 {
-    /* Use the stored text result_name, because e->result may have been inferred by this program. In
-     * an entry that cancels another, result_name is the cancelled entry's code. */
+    /* Show the result as the court stated it, not the one inferred in e->result. For a
+     * cancellation, show the kind of entry that it cancels. */
     const char *result = e->code == DOCKET_STRUCK
                              ? docket_code_label(docket_code_from_name(e->result_name))
                              : docket_outcome_label(docket_outcome_from_name(e->result_name));

@@ -1,7 +1,6 @@
-/* The format, shared by bank and court, of evidence that a customer deposits before any suit. The
- * file is encrypted to the court (sm2_encrypted_file.h) and recorded under the kind KEPT_KIND. The
- * plaintext begins with a hash of the owner's identity, so a copy recorded under another person's
- * name is rejected. */
+/* The format of evidence that a customer saves in the bank's app before any suit. The file is
+ * encrypted with the court's public key (sm2_encrypted_file.h). Its plaintext begins with a hash of
+ * the owner's identity, so that nobody else can claim a copy. */
 #pragma once
 #include "base/text.h"
 #include "core/crypto/hash.h"

@@ -3,8 +3,8 @@
 #include "host/host.h"
 #include "store/evidence/record.h"
 
-/* Failures this soon after an outage still count as part of it, because a writer that queued behind
- * a blocked commit may time out only then. */
+/* Failures within this time after a database outage are still blamed on the outage, because blocked
+ * writes may time out late. */
 enum { AFTERMATH_MS = 3000 };
 
 static _Atomic int64_t aftermath_until_ms;

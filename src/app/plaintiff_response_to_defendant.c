@@ -76,9 +76,8 @@ struct defendant_document_ref defendant_document_ref_from_docket(
     return defendant_document_ref_decode(docket_entry_stored_json(f.status, f.entry));
 }
 
-/* The plaintiff cannot respond to a docket entry that the court's server made automatically. Such
- * an entry forwards no new document, only the evidence certificate of an exhibit that was submitted
- * earlier. */
+/* Docket entries that the platform made automatically contain no new document from a defendant, so
+ * they allow no response. */
 enum plaintiff_response_kind plaintiff_response_kind_for_document(
     struct defendant_document_docket_entry f)
 {
@@ -89,8 +88,9 @@ enum plaintiff_response_kind plaintiff_response_kind_for_document(
     return f.entry->code == DOCKET_JURISDICTION_OBJECTION ? RESPONSE_REPLY : RESPONSE_KINDS;
 }
 
-/* Whether a later docket entry makes a response to the defendant's document unnecessary: it is that
- * response, ends the case, or drops that defendant. */
+/* Returns whether a later docket entry relieves the plaintiff of responding to a defendant's
+ * document. That is so if the entry records the response, ends the case, or drops that
+ * defendant. */
 static bool later_entry_makes_response_unnecessary(struct defendant_document_docket_entry document,
                                                    const struct docket_entry             *later)
 {

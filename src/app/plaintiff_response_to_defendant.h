@@ -50,15 +50,16 @@ json_t                       *defendant_document_ref_json(struct defendant_docum
  * NULL. The result is borrowed. */
 json_t *defendant_document_ref_find(const json_t *list, struct defendant_document_ref key);
 
-/* A docket entry, with its case's status JSON and decoded docket. It is examined to see whether it
- * forwards a defendant's document to the plaintiff. */
+/* A docket entry that may forward a defendant's document to the plaintiff, together with its case's
+ * status JSON and docket. */
 struct defendant_document_docket_entry {
     const json_t              *status;
     const struct docket       *docket;
     const struct docket_entry *entry;
 };
-/* Returns the kind of response that the entry's document allows. RESPONSE_KINDS: it allows none, or
- * the entry forwards no document. */
+/* Returns how the plaintiff may respond to the defendant's document in this docket entry: with an
+ * opinion on evidence, or a reply to a jurisdiction objection. Returns RESPONSE_KINDS if no
+ * response is possible. */
 enum plaintiff_response_kind plaintiff_response_kind_for_document(
     struct defendant_document_docket_entry f);
 struct defendant_document_ref defendant_document_ref_from_docket(

@@ -38,8 +38,8 @@ struct reminder_retry_backoff {
     int64_t next_attempt_ms, wait_ms;
 };
 
-/* Whether a failed send needs no alarm yet. Chat services are often briefly busy on the hour, when
- * digests are sent, so only a second failure raises one. Call before reminder_retry_postpone. */
+/* Returns true for a first failure due to a rate limit. It raises no alarm, because chat services
+ * are often briefly busy. Call before reminder_retry_postpone. */
 static inline bool reminder_failure_needs_no_alarm(const struct reminder_retry_backoff *r,
                                                    enum gz_err                          e)
 {

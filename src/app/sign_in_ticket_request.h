@@ -10,13 +10,13 @@
 
 enum { TICKET_TEXT_SIZE = 44 /* with the NUL */, TICKET_FIRMS_MAX = 100 };
 
-/* Validates a request for a sign-in ticket: {"number", "firms", "checked_at", "about"?}. Returns an
- * error message, or NULL if valid. */
+/* Validates a request for a one-time sign-in ticket, which gives the person's identity number,
+ * firms and time of identity check. Returns an error message, or NULL if the request is valid. */
 const char *sign_in_ticket_validate_request(const json_t *body, struct time now);
 void        sign_in_ticket_generate(char ticket[TICKET_TEXT_SIZE]);
 /* Returns the hash of a sign-in ticket. Only this hash is stored, never the ticket. */
 struct hash sign_in_ticket_hash(struct bytes ticket);
-/* Appends the JSON response. `customer` is the name by which messages to the bank's app address the
- * customer, or NULL. */
+/* Appends the JSON response that carries a sign-in ticket. `customer` is the customer's ID in
+ * notifications to the bank's app, or NULL. */
 enum gz_err sign_in_ticket_write_response(const char *ticket, const char *customer,
                                           struct buf *out);

@@ -2,7 +2,8 @@
 #pragma once
 #include "base/bytes.h"
 
-/* Some report servers write bytes before "%PDF-", and viewers skip up to 1,024 of them. */
+/* How many leading bytes are needed to detect a file's type. A PDF may have up to 1,024 bytes of
+ * junk before "%PDF-", which some report servers write and viewers skip. */
 enum { CONTENT_SNIFF_SIZE = 1024 + 5 };
 
 /* Returns "application/pdf", "image/jpeg", "image/png", or "" for any other type. Reads at most

@@ -5,12 +5,12 @@
 #include "base/arena.h"
 #include "base/err.h"
 
-/* Returns the usual character for a look-alike: a radical (Equivalent_Unified_Ideograph of Unicode
- * 14), a compatibility ideograph (NFC) or an obsolete code point (old_character.h).
- * A dot between two Chinese characters becomes the middle dot (·) of names, and a soft hyphen
- * becomes 0. Anything else is unchanged. `before` and `after` are the neighbouring characters, or
- * 0. */
+/* Replaces a look-alike Unicode character by the usual one. This covers CJK radicals (Unicode 14),
+ * compatibility ideographs and obsolete code points. A dot between two Chinese characters becomes
+ * the middle dot (·) of names, and a soft hyphen becomes 0. `before` and `after` are the
+ * neighbouring characters, or 0. */
 uint32_t    lookalike_to_usual_character(uint32_t before, uint32_t code_point, uint32_t after);
-/* Replaces the look-alikes in *text, which must be well-formed UTF-8. A copy, if needed, takes 4/3
- * of the text's size plus 8 bytes from the arena. GZ_MEMORY: the arena is full. */
+/* Replaces look-alike Unicode characters in *text (valid UTF-8) by the usual ones. A changed text
+ * is allocated in the arena, and needs 4/3 of the original size plus 8 bytes. GZ_MEMORY: the arena
+ * is full. */
 enum gz_err twin_character_replace(struct bytes *text, struct arena *arena);

@@ -1,5 +1,5 @@
-/* Parses a URL given when an organisation is set up. Processes listen in plain HTTP on loopback, so
- * the URL's form determines which gateway is needed in front of them. */
+/* Parses a server's URL for the set-up commands. The server itself listens only in plain HTTP on
+ * loopback, so any other URL means that a gateway must run in front of it. */
 #pragma once
 #include <stdbool.h>
 

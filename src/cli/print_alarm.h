@@ -6,12 +6,10 @@ enum alarm_line_prefix {
     ALARM_PREFIX_PLAIN,         /* The line begins with "告警" (alarm). */
     ALARM_PREFIX_ACTION_NEEDED, /* The line begins with "!": the operator must act. */
 };
-/* Returns ALARM_PREFIX_ACTION_NEEDED if the operator must act now. The alarm must be orange or red,
- * and either be meant for the operator or be of a type that is always red. These never qualify:
- * - Due business tasks, which staff see in the web UI. They would make the command fail on most
- * days.
- * - Slowness, which is measured over minutes and would delay a script that waits for recovery.
- * - A data reconciliation that was missed because the process was stopped overnight. */
+/* Decides whether an alarm is printed as needing the operator's action, which makes the command
+ * fail. This applies to orange or red alarms for the operator, and to alarm types that are always
+ * red. Slowness is exempt, because its alarm lingers for minutes after recovery. So is a
+ * reconciliation that was missed while the server was stopped overnight. */
 enum alarm_line_prefix alarm_line_prefix_of(const struct alarm *a);
 /* Prints the alarm as one line, which ends with code=CODE. */
 void                   alarm_print_line(const struct alarm *a);

@@ -1,5 +1,5 @@
 /* Decides who gets a message about an alarm, and when (docs/ops/monitoring.md). Times are Unix
- * seconds, with 0 for never, and days are Beijing days. A set of roles is a bit mask. Pure. */
+ * seconds, and 0 means never. Days follow Beijing time. No I/O. */
 #pragma once
 #include "compliance/alarm_codes_and_levels.h"
 #include "compliance/user_roles.h"
@@ -19,26 +19,26 @@ struct alarm_escalation_state {
     bool             is_acknowledged;
     bool             is_at_court;
 };
-/* Returns the roles to notify of an alarm now. It starts with one role, and adds the next after
- * each escalation delay without an acknowledgement.
- * - At a bank: officer, reviewer, manager (chief); or operator, manager.
- * - At the court platform: operator, security administrator, supervisor. An alarm that is not meant
- * for the operator starts with the security administrator.
- * Roles that cannot get messages (not in `reachable_roles`) are skipped at once. If no role is
- * left, all of `reachable_roles` are notified. */
+/* Returns the roles to notify of an alarm now. One more role is added each time the escalation
+ * delay passes without an acknowledgement, in this order:
+ * - at a bank: officer, reviewer, manager; or operator, manager;
+ * - at a court: operator (if the alarm concerns operations), security administrator, supervisor.
+ * Roles outside `reachable_roles` are skipped. If none is left, all reachable roles are
+ * notified. */
 unsigned alarm_roles_to_notify(const struct alarm_escalation_state *w, unsigned reachable_roles,
                                int64_t now_s);
 
-/* A recipient of alarm messages, and when it was last notified of this alarm at its current level.
- * A mailbox has its owner's role, and the group chat has all roles. */
+/* A recipient of alarm messages, and when it was last notified of this alarm. The recipient is a
+ * person's email address, with that person's role, or the group chat, which counts for all
+ * roles. */
 struct alarm_recipient {
     unsigned roles;
     int64_t  notified_s;
     /* Which of the recipient's roles the last message was meant for (a bit mask). */
     unsigned notified_roles;
 };
-/* Returns whether to send the recipient a message about the alarm now. One is due whenever the
- * alarm reaches another of the recipient's roles. After that, one reminder is due each day,
+/* Returns whether to send the recipient a message about the alarm now. A message is due when the
+ * alarm first escalates to one of the recipient's roles. A reminder is then due every day,
  * `daily_reminder_minute` minutes after midnight. */
 bool alarm_is_message_due(const struct alarm_recipient *r, unsigned roles_to_notify, int64_t now_s,
                           int daily_reminder_minute);

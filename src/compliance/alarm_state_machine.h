@@ -45,8 +45,8 @@ struct alarm_event {
     enum alarm_level level;
     const char      *by;
     struct time      now;
-    /* now_ms is the monotonic time. quiet_ms is how long the alarm's cause must stay less severe
-     * before the alarm's level is lowered: ALARM_QUIET_MS, except in tests. */
+    /* now_ms is the monotonic time. quiet_ms is how long a problem must stay less severe before its
+     * alarm is lowered; only tests change it. */
     int64_t          now_ms, quiet_ms;
 };
 

@@ -53,8 +53,8 @@ void audit_mask_long_numbers(struct bytes text, size_t digits_min, char *out, si
     while (text.n > 0) {
         size_t       end = 0;
         struct bytes piece = BYTES_LIT("****");
-        /* Digits are also counted across separators, because people type telephone and card numbers
-         * in groups. */
+        /* Digits separated by spaces also count as one number, because people type telephone and
+         * card numbers in groups. */
         if (count_leading_digits(text, true, &end) < PHONE_DIGITS &&
             count_leading_digits(text, false, &end) < digits_min) {
             end = 0;

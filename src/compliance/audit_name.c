@@ -21,8 +21,8 @@ const char *audit_action_category_label(enum audit_action_category group)
     return labels[group];
 }
 
-/* A request's route, or a pattern (key) from the table of audit action names, split into its
- * parts. */
+/* The parts of an API request's route, or of a route pattern that gives requests their name in the
+ * audit log. */
 struct route_pattern_parts {
     struct bytes path, event, member;
     const char  *detail;

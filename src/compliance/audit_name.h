@@ -52,10 +52,10 @@ struct logged_action_key {
 const struct audit_action_display_name *audit_action_find_display_name(
     struct logged_action_key act);
 
-/* Some audit action names depend on a condition such as "what=waiver". Returns the first such
- * condition that the request meets, or "". The result is a static string, so no user input reaches
- * the audit log. value_of returns the request's value for a name such as "what", or bytes with a
- * NULL pointer if it has none. */
+/* The audit log names some actions by a request parameter, with a condition such as "what=waiver".
+ * Returns the first condition that this request meets, or "". The result is a static string, so no
+ * user input reaches the log. value_of looks up a request parameter, and returns a NULL pointer if
+ * it is absent. */
 const char *audit_find_condition_met_by_request(const char *route, const char *event,
                                                 struct bytes (*value_of)(void        *ctx,
                                                                          struct bytes source),

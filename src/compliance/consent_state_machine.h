@@ -6,8 +6,7 @@
 
 enum { CONSENT_SHOWN_S = 30 * 60 };
 
-/* The value of enum agreement that means the loan contract. The enum lists only consents, so its
- * "none" value is reused. */
+/* Stands for the loan contract in enum agreement, by reusing the enum's "none" value. */
 #define AGREEMENT_CONTRACT AGREEMENT_NONE
 /* The agreements' names, indexed by enum agreement; ends with NULL. */
 extern const char *const agreement_keys[];
@@ -75,7 +74,7 @@ struct customer_consents {
     bool                                is_contract_active;
     struct time                         last_event_at; /* time of the last accepted event */
     struct consent_grant_status         of[AGREEMENTS];
-    /* The caller sets this to the customer's data request that the next event is about. */
+    /* The personal data request that the next event concerns. The caller sets it. */
     struct personal_data_request_status request;
 };
 
@@ -85,9 +84,9 @@ enum consent_event_kind {
     /* Shows the customer an agreement's text (fields agreement, version, sm3). Refused if that
      * version is not in force (STEP_TEXT). */
     CONSENT_SHOW,
-    /* Gives consent to an agreement. Refused if that is the loan contract (STEP_CONTRACT), if its
-     * text was not just shown (STEP_NOT_SHOWN), if the chosen purposes (`items`) do not match it
-     * (STEP_ITEMS), or if `until` has passed (STEP_PAST). */
+    /* Gives consent to an agreement. Refused if:
+     * - the agreement is the loan contract (STEP_CONTRACT), or was not just shown (STEP_NOT_SHOWN);
+     * - the chosen purposes do not fit it (STEP_ITEMS), or the end date has passed (STEP_PAST). */
     CONSENT_GIVE,
     CONSENT_PREVIEW_WITHDRAWAL, /* Shows what withdrawing `agreement` would stop. */
     /* Withdraws consent (field agreement). Refused unless the customer was just shown the

@@ -33,7 +33,8 @@ enum defendant_document_kind {
     PARTY_PAPER_EVIDENCE,
     PARTY_PAPER_OFFER,
     PARTY_PAPER_REQUEST,
-    PARTY_PAPER_ADDRESS, /* Confirms an address for service; never sent to the plaintiff. */
+    /* The defendant's address for receiving court documents. It is never sent to the plaintiff. */
+    PARTY_PAPER_ADDRESS,
     /* A reply to a request for a court-mediated settlement; sent to the plaintiff at once. */
     PARTY_PAPER_SETTLEMENT,
     /* An appeal (上诉状); sent to the plaintiff at once or, if late, once the judge admits it. */
@@ -68,8 +69,7 @@ struct defendant_litigation_status {
 enum defendant_event_kind {
     PARTY_SERVE,  /* The defendant is served on `day`, at most PARTY_NOTICE_DAYS ahead. */
     PARTY_EXTEND, /* Extends the defendant's deadline for the defence or for evidence. */
-    /* The defendant agrees to one stage of the suit being online. Until served, only service itself
-     * can be agreed to. */
+    /* The defendant consents to an online stage. Before being served: online service only. */
     PARTY_AGREE,
     PARTY_DECLINE, /* The defendant refuses to attend a coming stage of the suit online. */
     /* The judge decides whether a stage of the suit is held online, which needs consent. */
@@ -77,25 +77,22 @@ enum defendant_event_kind {
     /* The clerk opens a stage, such as the hearing. Refused while the judge has yet to rule on
      * holding it online. */
     PARTY_BEGIN_STEP,
-    /* The events from PARTY_ANSWER to PARTY_APPEAL each submit a document of the defendant. If a
-     * clerk enters the document, the event's `day` must be the day it arrived. Otherwise `day` is
-     * unset. */
-    /* Submits a defence. If sent online, it replaces any that the plaintiff has not received
-     * yet. */
+    /* Each event from PARTY_ANSWER to PARTY_APPEAL submits one of the defendant's documents. The
+     * event's `day` is the arrival date if a clerk enters the document, and is unset otherwise. */
+    /* Submits a defence. If sent online, it replaces any defence not yet sent to the plaintiff. */
     PARTY_ANSWER,
     PARTY_CHALLENGE, /* Challenges the court's jurisdiction. Only one challenge is allowed. */
     /* Disputes the authenticity, legality or relevance of an item of the plaintiff's evidence. */
     PARTY_DISPUTE,
     PARTY_SUBMIT_EVIDENCE, /* Submits evidence. The same file cannot be submitted twice. */
-    /* Offers to settle. If sent online, it replaces offers that the plaintiff has not received
-     * yet. */
+    /* Offers to settle. An offer sent online replaces any not yet forwarded to the plaintiff. */
     PARTY_PROPOSE,
     PARTY_REQUEST,
     PARTY_ADDRESS, /* Gives a new address for serving documents. Earlier addresses stay on file. */
     /* The defendant replies to a request for a court-mediated settlement. This is allowed even in a
      * closed case. */
     PARTY_SETTLEMENT,
-    /* Appeals, even in a closed case. An appeal after `appeal_by` is marked late. */
+    /* The defendant appeals, even in a closed case. An appeal after the deadline is marked late. */
     PARTY_APPEAL,
     PARTY_ADMIT,  /* The judge admits or refuses a late appeal that has not been forwarded. */
     PARTY_DECIDE, /* The judge grants or refuses a request from the defendant. */

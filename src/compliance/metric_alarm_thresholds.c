@@ -122,8 +122,8 @@ enum alarm_level metric_window_alarm_level(const struct metric_window *w, enum m
     if (all.n < (uint64_t)row->observations_min) return ALARM_NONE;
     if (row->type != METRIC_HISTOGRAM)
         return metric_alarm_level_of(m, metric_window_value(w, m, now_ms));
-    /* Find the level of the 99th percentile. It exceeds a threshold if more than 1% of the samples
-     * exceed that threshold. */
+    /* The alarm level is based on the 99th percentile: a level applies if more than 1% of the
+     * samples exceed its threshold. */
     enum alarm_level level = ALARM_RED;
     while (level > ALARM_NONE && all.past_threshold[level] * PERCENT <= all.n) level--;
     return level;
@@ -137,7 +137,7 @@ enum alarm_level metric_record_gauge_and_get_alarm_level(struct metric_window *w
     const int64_t             slice_ms = window_ms / METRIC_SLICES;
     struct metric_time_slice *s = current_time_slice(w, m, now_ms);
     enum alarm_level          level = metric_alarm_level_of(m, value);
-    /* Credit the value with at most one time slice (slice_ms). A longer gap between measurements
+    /* Count the value as having lasted one time slice at most. A longer gap between measurements
      * means that the process was paused, and the value during the pause is unknown. */
     for (enum alarm_level l = ALARM_YELLOW; l <= level; l++)
         s->past_threshold[l] += (uint64_t)(for_ms < slice_ms ? for_ms : slice_ms);

@@ -36,8 +36,8 @@ enum alarm_level metric_disk_space_alarm_level(uint64_t free_bytes, uint64_t tot
 /* Returns part / whole in parts per million, rounded down, or 0 if `whole` is 0. */
 int64_t          metric_share_ppm(uint64_t part, uint64_t whole);
 
-/* A metric's observations in a sliding time window, which is divided into 60 slices. {0} is
- * empty. */
+/* A metric's recent values are counted in a sliding time window of this many slices. A zeroed
+ * window is empty. */
 enum { METRIC_SLICES = 60 };
 struct metric_window {
     struct metric_time_slice {

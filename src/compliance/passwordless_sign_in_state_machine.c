@@ -31,9 +31,9 @@ static bool ticket_is_for_person_or_firm(const struct party_sign_in_ticket *t,
     return bytes_eq(t->id_number, id_number);
 }
 
-/* Returns true if the new session may see the loan or case `matter`. An access code limits the
- * session to the case that the code was issued for. A sign-in that asks for one case limits it to
- * that case. */
+/* Returns true if the new session may see the loan or court case `matter`. A session is limited to
+ * one case if its access code was issued for that case, or if the sign-in asked for only that
+ * case. */
 static bool session_may_see_loan_or_case(const struct party_sign_in_ticket *t,
                                          const struct party_sign_in_event *e, struct bytes matter)
 {

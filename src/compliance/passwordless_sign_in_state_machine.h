@@ -1,7 +1,6 @@
-/* The state machine of signing in without a password. Customers and defendants use a one-time
- * ticket from an identity service, or an access code from the court's clerk. A party's agent can
- * sign in too. In this file, `matter` means a loan at the bank, or a case at the court. No I/O;
- * texts and lists point into the events. */
+/* The state machine for customers, defendants and their agents who sign in without a password. They
+ * use a one-time ticket from an identity service, or an access code from the court's clerk.
+ * `matter` means a loan at the bank, or a case at the court. No I/O. */
 #pragma once
 #include "compliance/state_machine_common.h"
 
@@ -51,22 +50,20 @@ struct party_sign_in_state {
     size_t                           parties_n, tickets_n, agents_n;
 };
 
-/* The events of signing in without a password. Each event's comment names the fields of
- * party_sign_in_event that it uses, and the STEP_ codes with which it may be refused. */
+/* The events of signing in without a password. The STEP_ codes in the comments are the reasons for
+ * which an event may be refused. */
 enum party_sign_in_event_kind {
-    /* Issues a one-time sign-in ticket (fields ticket, id_number, firm_codes, checked_at). Refused
-     * if the person's identity was checked too long ago (STEP_STALE). */
+    /* Issues a one-time sign-in ticket to a person whose identity was checked. Refused if that
+     * check was too long ago (STEP_STALE). */
     ENTRY_ISSUE_TICKET,
-    ENTRY_ISSUE_ACCESS_CODE, /* Issues an access code for one case (fields ticket, id_number,
-                                matter). */
-    /* Counts a sign-in attempt with a wrong access code. Uses the event's `ticket`. */
-    ENTRY_WRONG_CODE,
-    /* Signs in with a ticket or access code, optionally for only one loan or case. Refused if it
-     * has expired or its case is closed (STEP_LATE), or if the holder has nothing to see
+    ENTRY_ISSUE_ACCESS_CODE, /* Issues a code with which a person can sign in to one court case. */
+    ENTRY_WRONG_CODE,        /* Counts a failed sign-in attempt with a wrong access code. */
+    /* Signs in with a one-time ticket or an access code. Refused if the ticket or code has expired
+     * or its court case is closed (STEP_LATE), or if the person has no loan or case to view
      * (STEP_NOTHING). */
     ENTRY_OPEN_SESSION,
-    /* Appoints an agent (fields matter, id_number, principal, until, powers). Refused if the
-     * principal is not a party (STEP_NOT_PARTY), or if the end date has passed (STEP_PAST). */
+    /* Appoints an agent to act for a party. Refused if the appointing person is not a party
+     * (STEP_NOT_PARTY), or if the appointment's end date has passed (STEP_PAST). */
     ENTRY_APPOINT_AGENT,
     /* Approves an agent's appointment (fields matter, id_number). Refused for the person who
      * entered the appointment (STEP_SAME_PERSON). */
@@ -92,8 +89,8 @@ struct accessible_loan_or_case {
     const struct loan_or_case_party *party;
     const struct authorised_agent   *agent;
 };
-/* The result of a sign-in event. ENTRY_OPEN_SESSION lists the accessible loans or cases in the
- * array `accessible`, which the caller provides with space for every party and agent. */
+/* The result of a sign-in event. When a session is opened, `accessible` receives the loans or cases
+ * that it may see. The caller allocates one element per party and agent. */
 struct party_sign_in_result {
     enum sign_in_ticket_or_agent_state state; /* the new state of the event's ticket or agent */
     struct accessible_loan_or_case    *accessible;

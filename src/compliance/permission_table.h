@@ -6,9 +6,9 @@
 #include "compliance/permission_action_codes.h"
 #include "compliance/user_roles.h"
 
-/* An action's access scope: the objects that a user may apply it to. Users who work for the whole
- * branch can access all objects. An automated client can access only its own, except with
- * REACH_ANY. */
+/* Which objects, such as loans or cases, a user may apply an action to. Users who work for the
+ * whole branch can access all of them. Automated clients can access only their own, unless the
+ * scope is REACH_ANY. */
 enum access_scope {
     REACH_ANY,
     REACH_HOUSE, /* only users who work for the whole branch may act */
@@ -35,7 +35,7 @@ struct permission {
     enum one_time_code_rule       code;
     bool                          needs_reason;
     enum personal_data_visibility shows;
-    /* The message for a role that may not do the action; NULL selects PERMISSION_REFUSAL. */
+    /* The error message for a role that may not do the action; NULL for the default message. */
     const char                   *refusal;
 };
 #define PERMISSION_REFUSAL "当前角色无权办理此操作"
@@ -57,14 +57,15 @@ struct permission_request {
     enum role    role;
     int64_t      account;
     char         unit[PERMIT_UNIT_MAX + 1]; /* the user's sub-branch, or a court's code */
-    /* The full name of the bank branch where the user signed in. A user whose `unit` is the end of
-     * this name works for the whole branch. */
+    /* The full name of the bank branch where the user signed in. If this name ends with the user's
+     * `unit`, the user works for the whole branch and not for a sub-branch. */
     struct bytes head_branch;
     bool         is_branch_wide; /* The role covers the whole branch, whatever the user's unit. */
     const struct closed_sub_branches
         *closed; /* Closed sub-branches and their successors; may be NULL. */
 };
-/* The object of an action. If all fields are zero, only branch-wide users can access it. */
+/* The thing that a user wants to act on, such as a loan. If all fields are zero, only users who
+ * work for the whole branch can access it. */
 struct permission_target {
     /* The branch that owns the object, such as a loan's lender. Empty means the user's branch. */
     struct bytes head_branch;
@@ -76,9 +77,8 @@ struct permission_target {
     int64_t earlier_actor;
 };
 
-/* The result of a permission check: the first refusal that applies, in this order. permission_check
- * tests role, scope and separation of duties; compliance/sensitive_action_prerequisites.h tests the
- * rest. */
+/* The result of a permission check: either allowed, or the first reason for refusal. The reasons
+ * are checked in the order listed. */
 enum permission_verdict {
     VERDICT_ALLOWED,
     VERDICT_ROLE,
@@ -89,9 +89,8 @@ enum permission_verdict {
     VERDICT_CODE,
     VERDICT_LIMIT
 };
-/* Checks the user's role, access scope and separation of duties. `target` is NULL if the action has
- * no existing object, as in listing or creating. The scope then matters only for actions that are
- * reserved for users of the whole branch. */
+/* Checks the user's role, access scope and separation of duties. `target` is NULL if the action
+ * concerns no existing object, as in listing or creating. */
 enum permission_verdict permission_check(const struct permission_request *p,
                                          const struct permission_target  *target);
 /* Returns true if the object is within the user's access scope. Does not check the user's role,

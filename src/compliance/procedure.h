@@ -1,6 +1,5 @@
 /* The state machines for customer complaints, compensation, incidents and the service's shutdown
- * (`exit`); see docs/dev/procedures.md. Days are numbers from date_to_days, and 0 means none.
- * Account names are borrowed from the events. Pure. */
+ * (docs/dev/procedures.md). Dates are day numbers (date_to_days), and 0 means none. No I/O. */
 #pragma once
 #include "compliance/complaint_and_incident_enums.h"
 #include "compliance/state_machine_common.h"

@@ -3,11 +3,10 @@
 enum { MINUTE_S = 60, HOUR_S = 3600 };
 #define MB(n) ((int64_t)(n) << 20)
 
-/* The rate and size limits for each kind of request.
- * A defendant never reaches the daily quota BUDGET_PAPER, because the limits on the total number of
- * documents and files are lower.
- * One consent uses BUDGET_CHOICE twice: once to show its text or effects, and once to give or
- * withdraw it. */
+/* The rate and size limits for each kind of request. A defendant never reaches the daily quota
+ * BUDGET_PAPER, because the limits on the total number of documents and files are lower. One
+ * consent uses BUDGET_CHOICE twice: once to show its text or effects, and once to give or withdraw
+ * it. */
 static const struct budget budgets[BUDGET_KINDS] = {
     [BUDGET_NONE] = {.name = "none"},
     [BUDGET_STRANGER_READ] = {"stranger_read", "查询", MINUTE_S, 600, .requests_of_all = 6000},

@@ -3,8 +3,8 @@
 #include "base/beijing.h"
 #include "base/text.h"
 
-/* Returns true if the role needs staff training and the user's training is missing or expired. The
- * security administrator needs none, because that role records everybody's training. */
+/* Returns true if the user's role requires staff training and that training is missing or
+ * expired. */
 static bool lacks_required_training(enum role role, const struct sensitive_action_facts *f)
 {
     if (!role_is_bank_staff(role) && role != ROLE_AUDITOR) return false;

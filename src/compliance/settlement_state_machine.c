@@ -95,7 +95,8 @@ static enum event_refusal refuse_or_expire_offer(struct loan_settlement         
     return STEP_ACCEPTED;
 }
 
-/* An instalment that falls on a rest day may be paid on the next working day. */
+/* Returns true if less has been paid than the instalments due before today. An instalment due on a
+ * weekend or holiday may be paid on the next working day. */
 static bool is_in_arrears(const struct settlement_offer *offer, struct money paid, int64_t today)
 {
     int64_t due_fen = 0;

@@ -1,5 +1,5 @@
-/* The bank's state machine for settling one loan: an offer, the consent of both sides, and whether
- * the agreed plan is kept. A plan stays in force until both sides agree to another. Pure. */
+/* The state machine for settling an overdue loan with a repayment plan: the offer, its acceptance
+ * by bank and customer, and the plan's fulfilment or breach. No I/O. */
 #pragma once
 #include "base/money.h"
 #include "compliance/state_machine_common.h"
@@ -42,22 +42,21 @@ struct loan_settlement {
     struct settlement_offer newest_offer, plan_in_force;
 };
 
-/* The events of settling a loan. Each event's comment names the fields of settlement_event that it
- * uses, and the STEP_ codes with which it may be refused. */
+/* The events of settling a loan. The STEP_ codes in the comments are the reasons for which an event
+ * may be refused. */
 enum settlement_event_kind {
     /* Offers a repayment plan (fields plan, owed). Refused if the plan is empty, or has a zero
      * amount, a past date or dates out of order (STEP_PLAN). */
     SETTLEMENT_PROPOSE,
-    /* The bank or the customer accepts an offer (fields offer_number, suit). Refused if the offer
-     * is not the newest (STEP_CHANGED), or that side has already accepted (STEP_TWICE). Also
-     * refused if a reviewer accepts less than the full debt, which needs the manager (STEP_CHIEF),
-     * or while the lawsuit is being sent to the court (STEP_IN_FLIGHT). */
+    /* The bank or the customer accepts a settlement offer. Refused if:
+     * - a newer offer exists (STEP_CHANGED), or that side has already accepted (STEP_TWICE);
+     * - the offer is below the full debt and a reviewer, not the manager, accepts (STEP_CHIEF);
+     * - the lawsuit is being sent to the court (STEP_IN_FLIGHT). */
     SETTLEMENT_AGREE,
     /* Rejects the offer `offer_number`. Refused if it is not the newest offer (STEP_CHANGED). */
     SETTLEMENT_REFUSE,
-    /* Lets an offer expire. Refused (STEP_EARLY) unless the offer is more than
-     * SETTLEMENT_OFFER_DAYS old or the day of its first instalment has passed (field
-     * is_first_instalment_past). */
+    /* Lets a settlement offer expire. Refused (STEP_EARLY) unless the offer is more than
+     * SETTLEMENT_OFFER_DAYS old, or its first instalment is already past due. */
     SETTLEMENT_LAPSE,
     /* Marks the plan as fulfilled (field paid). Refused until it is paid in full (STEP_EARLY). */
     SETTLEMENT_FULFIL,

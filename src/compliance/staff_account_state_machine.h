@@ -39,13 +39,12 @@ enum account_event_kind {
      * if a branch-wide role would be placed in a sub-branch or single court (STEP_HOUSE). */
     ACCOUNT_INVITE,
     /* Requests another role or sub-branch for the account. Refused for one's own account
-     * (STEP_SELF), or if a branch-wide role would be placed in a sub-branch or single court
+     * (STEP_SELF), or if a role for the whole branch is assigned to one sub-branch or court
      * (STEP_HOUSE). */
     ACCOUNT_MOVE,
     ACCOUNT_RESET, /* Requests an account reset. Refused for one's own account (STEP_SELF). */
-    /* Resets an administrator's or the manager's account; refused for other roles (STEP_NEEDLESS).
-     * It needs approval by two other administrators or managers in different roles (else
-     * STEP_TWO). */
+    /* An emergency reset of an administrator's or manager's account (else STEP_NEEDLESS). Two other
+     * administrators or managers, in different roles, must approve it (else STEP_TWO). */
     ACCOUNT_EMERGENCY_RESET,
     /* Approves the pending account change. Refused if there is none (STEP_NOTHING), if the approver
      * requested it or owns the account (STEP_SAME_PERSON), or if an administrator role would be

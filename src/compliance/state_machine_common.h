@@ -77,8 +77,7 @@ struct event_actor {
 /* Returns the event's date in Beijing time, as a day number (date_to_days). */
 int64_t event_beijing_day_number(const struct event_actor *by);
 
-/* Converts a state or role number to its bit. The masks in struct state_machine_event_rule, which
- * say when and by whom an event is allowed, consist of these bits. */
+/* Converts the number of a state or role to its bit in a mask of allowed states or roles. */
 #define STEP_BIT(number) (1U << (number))
 struct state_machine_event_rule {
     const char *name;

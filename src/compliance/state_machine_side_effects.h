@@ -1,8 +1,6 @@
-/* The side effects that the state machines (state_machine_common.h) can request, such as notifying
- * a customer. Each has a text code, which `guzheng calc people` prints. An accepted event appends
- * its effects to a list, and the caller carries them out in order, in the transaction that stores
- * the new state. Callers use a switch without `default`, so that the compiler reports a forgotten
- * effect. */
+/* The side effects that a state machine can request, such as notifying a customer. The caller
+ * carries them out in order, in the transaction that stores the new state. Callers use a switch
+ * without `default`, so that the compiler reports a forgotten effect. */
 #pragma once
 #include <assert.h>
 #include <stddef.h>

@@ -32,8 +32,8 @@ struct engine_stall_observation {
     size_t   members_ahead; /* The number of other members that have a higher block. */
     size_t   members;       /* The number of members, including this node. */
 };
-/* Returns true if the consensus engine has stalled and must be stopped now, so that it restarts.
- * Other members must report higher blocks, and there must be more of them than the chain tolerates
- * as dishonest. */
+/* Returns true if the consensus engine has stalled and must be restarted. That requires at least a
+ * third of the members to report higher blocks, so that a few dishonest members cannot force a
+ * restart. */
 bool engine_stall_should_restart(struct engine_stall_detector          *s,
                                  const struct engine_stall_observation *v);

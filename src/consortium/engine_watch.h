@@ -14,7 +14,7 @@ enum {
 };
 
 struct engine_watch_options { /* Everything that the options point to must outlive the watcher. */
-    /* The chain's configurations of members and keys over time. The newest lists the nodes to
+    /* The history of the chain's members and their keys. The current members are the nodes to
      * poll. */
     struct policies    *policies;
     /* This node's own signing key, which identifies it among the chain's members. */

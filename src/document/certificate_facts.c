@@ -18,8 +18,8 @@ static const struct certificate_summary_field document_parts[] = {
     {"contract_no", "合同编号 ", "", PART_TEXT},
     {"note_no", "借据编号 ", "", PART_TEXT},
     {NULL, NULL, NULL, PART_TEXT}};
-/* The fields printed about who signed a contract. The borrower and the file's signer are listed
- * separately, because the file's electronic signature is often the bank's own seal. */
+/* The fields that a certificate's summary prints about a contract's signing. The borrower is listed
+ * apart from the electronic signature's owner, who is often the bank itself. */
 static const struct certificate_summary_field signer_parts[] = {
     {"borrower.name", "记录写明借款人是 ", "", PART_TEXT},
     {"method", "签署方式是", "", PART_TEXT},
@@ -109,9 +109,9 @@ static enum gz_err add_beijing_date_and_time(struct date day, struct time t, str
     return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
 }
 
-/* Writes when the event happened and when it was recorded as evidence, with a warning if the
- * recording was late. A timely recording gets no such remark, because the original document has not
- * been compared with the certificate yet. */
+/* Prints when the event happened and when it was recorded as evidence, with a warning if the
+ * recording was late. It never says "on time", because the original document has not been checked
+ * at this point. */
 static enum gz_err write_event_and_recording_times(struct writing                *w,
                                                    const struct certificate_page *page)
 {

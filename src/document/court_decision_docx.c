@@ -7,9 +7,9 @@
 #define SPACED(before, after, line)                                                                \
     "<w:spacing w:before='" #before "' w:after='" #after "' w:line='" #line "' "                   \
     "w:lineRule='exact'/>"
-/* Paragraph properties that stop Word from widening the gaps around every number. overflowPunct is
- * Word's default, but unless it is stated, LibreOffice 7.4 drops punctuation that hangs into the
- * margin. */
+/* Paragraph properties that stop Word from adding space between Chinese text and numbers.
+ * overflowPunct is set explicitly, because LibreOffice 7.4 otherwise drops punctuation that hangs
+ * into the margin. */
 #define TIGHT "<w:overflowPunct w:val='1'/><w:autoSpaceDE w:val='0'/><w:autoSpaceDN w:val='0'/>"
 #define INDENTED                                                                                   \
     "<w:widowControl/>" TIGHT SPACED(0, 0, 560) "<w:ind w:firstLineChars='200' "                   \

@@ -5,7 +5,7 @@
 #include "document/font.h"
 #include "litigation/court_document_rows.h"
 
-/* Appends the PDF of a court document to `out`. Page numbers restart for each letter, and for each
- * form with its own title row (key T1). Returns GZ_MALFORMED if a row has the wrong number of
- * cells, or if a form or letter has no rows. Returns GZ_LIMIT above GRID_PAGES_MAX pages. */
+/* Appends the PDF of a court document to `out`. Each letter or form in it has its own page numbers.
+ * Returns GZ_MALFORMED if a row has the wrong number of cells, or if a form or letter has no rows.
+ * Returns GZ_LIMIT above GRID_PAGES_MAX pages. */
 enum gz_err court_document_render_pdf(struct fonts *fonts, const struct paper *p, struct buf *out);

@@ -85,8 +85,8 @@ static enum gz_err write_form_label_cell(struct grid *g, struct bytes label)
 }
 
 /* On a defendant's answer form, leaves space for handwriting and then quotes the plaintiff's
- * complaint. A label marks the text as the complaint's, because the ticks in its checkboxes are the
- * plaintiff's. */
+ * complaint. The quote is labelled, so that its ticked boxes are not mistaken for the defendant's
+ * answers. */
 static enum gz_err write_quoted_complaint_text(struct grid *g, struct bytes text)
 {
     const struct paragraph who = {
@@ -145,8 +145,8 @@ static enum gz_err write_form_closing_lines(struct grid *g, const struct court_d
     return court_pdf_write_closing_lines(g, buf_bytes(&lines), LINE_TEXT);
 }
 
-/* Returns how many rows from `first_row` on are written as one group. Heading, closing and annex
- * rows form groups; any other row counts as 1. */
+/* Returns how many of the court form's rows, starting at `first_row`, are laid out together. That
+ * is all rows of the heading, the closing or the annex, and otherwise a single row. */
 static size_t count_form_rows_written_together(const struct paper *p, size_t first_row)
 {
     const uint8_t key = form_row_section_code(&p->rows[first_row]);

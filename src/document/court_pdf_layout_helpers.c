@@ -108,8 +108,8 @@ bool court_pdf_is_reference_number_line(struct bytes line)
     return bytes_starts(line, BYTES_LIT("编号："));
 }
 
-/* Writes each field of a signature line on its own line. The name gets a separate line, so that the
- * seal can be stamped over it. */
+/* Splits a signature line into its parts, and prints each part on its own line. The signer's name
+ * stands alone, so that the seal can be stamped over it. */
 static enum gz_err write_signature_line(struct grid *g, struct bytes line)
 {
     struct paragraph p = {.style = LINE_LETTER};
@@ -151,10 +151,9 @@ static size_t find_formal_closing_line(struct bytes lines)
     return at;
 }
 
-/* Writes one line as a paragraph with a first-line indent. A line with several fields is indented
- * as a whole, and a letter's reference number is right-aligned. Small print and the addressee get
- * no indent. The addressee is the line after the reference number or after the formal closing 此致
- * ("respectfully submitted to"). */
+/* Writes one line of a letter as a paragraph, normally with a first-line indent. A reference number
+ * is right-aligned, and small print and the addressee are not indented. *is_addressee carries over
+ * between calls, and says whether the coming line is the addressee. */
 static enum gz_err write_indented_paragraph(struct grid *g, struct bytes line,
                                             enum text_style style, bool *is_addressee)
 {

@@ -5,8 +5,8 @@
 
 #define DOCX_MEDIA_TYPE OFFICE_MEDIA_TYPE "wordprocessingml.document"
 
-/* Properties of a paragraph. The schema requires this order: keep-with-next, spacing, indent,
- * alignment. */
+/* XML for paragraph properties. Word's schema requires them in this order: keep-with-next, spacing,
+ * indent, alignment. */
 #define DOCX_KEPT     "<w:keepNext/>"
 #define DOCX_CENTERED "<w:jc w:val='center'/>"
 #define DOCX_RIGHT    "<w:jc w:val='right'/>"

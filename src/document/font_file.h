@@ -1,6 +1,5 @@
-/* Font files shared by all threads of the process. Cairo keeps at most ten files open and may close
- * one just as another thread starts to use it. Cairo also hands out font faces without locking
- * them. To avoid both races, each file is opened here before any drawing and is never closed. */
+/* Font files shared by all threads of the process. Each is opened before any drawing and never
+ * closed, because Cairo's own opening and closing of font files is not thread-safe. */
 #pragma once
 #include "document/font.h"
 #include "document/glyph.h"

@@ -14,8 +14,8 @@ enum {
     BALLOT_BOX = 0x2610,
 };
 
-/* The FORM fonts are small subsets that cover nearly every document. They exist because rendering
- * time grows with the size of the font files that a page uses. */
+/* The font files. The three FORM fonts are small subsets with the characters that nearly every
+ * document needs. They are tried first, because smaller font files render faster. */
 enum { FORM, FORM_BOLD, FORM_HEI, SONG, SONG_BOLD, HEI, RARE };
 static const char *const files[] = {[FORM] = "form.otf",
                                     [FORM_BOLD] = "form-bold.otf",
@@ -28,8 +28,8 @@ static const char *const files[] = {[FORM] = "form.otf",
                                     "han-rest.ttf"};
 enum { FONTS = COUNT_OF(files), SYMBOLS = FONTS - 2 };
 
-/* The fonts to search for each typeface, in order. The entry RARE stands for all fonts of rare
- * characters, which are numbered from RARE upwards. */
+/* The fonts to search for each typeface, in order. RARE stands for all the fallback fonts that hold
+ * rare characters. */
 static const uint16_t order[TYPEFACES][5] = {
     [TYPEFACE_SONG] = {FORM, SONG, RARE},
     [TYPEFACE_SONG_BOLD] = {FORM_BOLD, SONG_BOLD, FORM, SONG, RARE},

@@ -30,8 +30,8 @@ struct paper_head {
     const json_t      *directory;
     /* The evidence record's hash. If NULL, no QR code is printed. */
     const struct hash *fingerprint;
-    /* The QR code's text if the court has no web page for verifying evidence. If empty, the
-     * record's hash is used. */
+    /* What the QR code contains when the court has no web page for verifying evidence. If this is
+     * empty, the code contains the record's hash. */
     struct bytes       locator;
 };
 /* Writes the document's heading. The text may be untrusted: unprintable characters are replaced, as

@@ -134,10 +134,11 @@ static int left_shift_of_punctuation_mark(const struct paragraph_characters *w, 
     return shares ? w->slots[i].advance / 2 : 0;
 }
 
-/* Returns the end of the line that starts at character `from` and may be `width` wide. The
- * preferred break is after an ideographic space, which separates the items of a form. Next comes
- * the last allowed break, and then the point where the line is full. The blank half of a closing
- * punctuation mark may exceed `width`. */
+/* Returns where to break the line that starts at character `from`, so that it fits `width`. In
+ * order of preference, it breaks:
+ * - after an ideographic space, which separates the items of a form;
+ * - at the last position where a break is allowed;
+ * - where the line is full. */
 static size_t find_end_of_line(const struct paragraph_characters *w, size_t from, int width)
 {
     size_t field = 0, best = 0;

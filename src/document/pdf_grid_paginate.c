@@ -69,8 +69,8 @@ static size_t next_cell_split_line(const struct grid *g, const struct grid_cell 
 }
 
 /* Works out how many lines of each cell of a table row fit in `height`, and stores each cell's end
- * line in to[i]. Returns false if an unfinished cell cannot fit any line, or if all cells are
- * finished. */
+ * line in to[i]. Returns false if no lines are left, or if a cell with lines left can fit none of
+ * them. */
 static bool fit_row_lines_in_height(const struct grid *g, const struct grid_row *row,
                                     const size_t from[], int height, enum row_split_point split_at,
                                     size_t to[])
@@ -158,8 +158,8 @@ static bool fit_row_slice_on_page(const struct pagination_cursor *c, const struc
 {
     const int  room = c->bottom - c->y, rest = remaining_row_height(c->g, row, slice->from);
     const bool is_too_long = c->y == c->top && rest > room;
-    /* The caller has decided to split this table row. If all of it would fit, offer one unit less
-     * than it needs, so that a part moves to the next page. */
+    /* The row must be split even if all of it would fit. In that case, allow slightly less height
+     * than it needs, so that its last part moves to the next page. */
     const int  part = rest <= room ? rest - 1 : room;
     if ((may_split_row(c, row) || is_too_long) &&
         fit_row_lines_in_height(c->g, row, slice->from, part, BETWEEN_PARAGRAPHS, slice->to))

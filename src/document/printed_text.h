@@ -14,7 +14,7 @@ enum line_end_printing_mode {
      * characters are shown as a placeholder. */
     PRINTED_RECORD,
 };
-/* A callback that reports whether the fonts in use have a character. */
+/* A callback that tells whether the fonts in use can print a given character. */
 struct repertoire {
     bool (*has_glyph)(void *fonts, uint32_t rune);
     void *fonts;

@@ -21,9 +21,9 @@ enum gz_err ocr_fields_encode(const json_t *fields, size_t characters_max, size_
 /* Parses OCR values that are stored as a JSON object. Returns NULL for any other text, which
  * callers show unchanged. */
 json_t *read_fields_rows(struct bytes text);
-/* Parses the OCR values in the evidence certificate's field `name`, whose value is `json`. Only two
- * fields can hold them: `read.fields`, and `value` in a record that corrects an earlier one.
- * Returns NULL for any other field. */
+/* If the certificate field `name` can hold a scan's OCR results, parses them from its value `json`.
+ * Such fields are `read.fields`, and `value` in a correction record. Returns NULL for any other
+ * field. */
 json_t *read_fields_disclosed(struct bytes kind, struct bytes name, struct bytes json);
 /* Parses OCR values that are stored as a JSON object or, in older records, as "name：value；…".
  * Returns NULL if out of memory. */

@@ -6,7 +6,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 
-/* Special values in the array of code points: a line end, and omitted punctuation. */
+/* Markers in a normalised text. LINE_END stands for a line break, and GAP for a punctuation mark
+ * that was removed. */
 enum { LINE_END, GAP };
 /* The most characters of the differing text that an error message quotes. */
 enum { SHOWN_MAX = 24 };
@@ -46,8 +47,8 @@ void comparable_text_fini(struct normalised_text_for_comparison *t)
     wiped_buf_fini(&t->changed_pairs);
 }
 
-/* Normalises a character for comparing OCR text. Look-alikes such as O and 0 become the same code
- * point, and punctuation becomes the marker GAP. */
+/* Normalises a character for comparing OCR text. Look-alikes such as O and 0 become the same
+ * character, and all punctuation becomes one placeholder (GAP). */
 static uint32_t fold_lookalike_rune(uint32_t rune)
 {
     if (rune == '\n') return LINE_END;
@@ -126,8 +127,8 @@ static bool contains_rune_sequence(const struct normalised_text_for_comparison *
 }
 
 /* Returns the first number in `t` that has at least `digits_min` digits and is missing from
- * `other`. A short number must match together with a neighbouring character, such as 日 ("day") in
- * 6日. Digits mixed with letters are skipped, except for an identity number that ends in X. */
+ * `other`. A short number counts as present only together with its neighbouring character. Codes
+ * that mix digits and letters are skipped, except identity numbers. */
 static struct code_point_span find_number_missing_from_other_text(
     const struct normalised_text_for_comparison *t,
     const struct normalised_text_for_comparison *other, size_t digits_min)
@@ -201,9 +202,9 @@ static uint32_t count_occurrences_of_character_pair(const struct normalised_text
     return n;
 }
 
-/* Finds the pairs of adjacent characters that occur more often than in the document's previous
- * draft. Each is stored in printed->changed_pairs as three numbers: the two characters and their
- * earlier count. */
+/* Finds the text that is new since the document's previous draft, as the pairs of adjacent
+ * characters that now occur more often. Stores each pair and its earlier count in
+ * printed->changed_pairs. */
 enum gz_err mark_text_changed_since_previous_draft(
     struct normalised_text_for_comparison       *printed,
     const struct normalised_text_for_comparison *previous_version)

@@ -22,7 +22,8 @@ struct normalised_text_for_comparison {
     struct buf with_markers;    /* The text, with markers for line ends and omitted characters. */
     struct buf without_markers; /* The text without markers for line ends or omissions. */
     struct buf character_pairs; /* The pairs of adjacent characters within lines, sorted. */
-    /* The pairs of adjacent characters that the document's previous draft did not have. */
+    /* The pairs of adjacent characters that are new in this version of the document, compared with
+     * the previous version. */
     struct buf changed_pairs;
 };
 void comparable_text_fini(
@@ -37,12 +38,13 @@ bool        comparable_text_is_blank(const struct normalised_text_for_comparison
 enum gz_err mark_text_changed_since_previous_draft(
     struct normalised_text_for_comparison       *printed,
     const struct normalised_text_for_comparison *previous_version);
-/* Returns the share of character pairs that both texts have, from 0 to SHEET_SAME. */
+/* Returns how similar two texts are, from 0 to SHEET_SAME (identical). The score is the share of
+ * adjacent character pairs that both texts have. */
 unsigned    comparable_text_similarity(const struct normalised_text_for_comparison *a,
                                        const struct normalised_text_for_comparison *b);
-/* Compares a page's printed text with `n` OCR results for its scan. Text counts as missing only if
- * all results lack it, and as added only if every result has some extra text. On GZ_MISMATCH, a
- * Chinese description of the first difference is appended to `difference`. */
+/* Compares a page's printed text with `n` alternative OCR readings of its scan. A difference counts
+ * only if every reading shows one. On GZ_MISMATCH, a Chinese description of the first difference is
+ * appended to `difference`. */
 enum gz_err scan_compare_with_printed_text(const struct normalised_text_for_comparison *printed,
                                            const struct normalised_text_for_comparison *ocr_texts,
                                            size_t n, struct buf *difference);

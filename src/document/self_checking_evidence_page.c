@@ -24,8 +24,8 @@ void self_checking_page_fini(struct self_checking_page *s)
     buf_fini(&s->cover_text);
 }
 
-/* Appends text with HTML escapes. Even '>' is escaped. The verifier finds the embedded ZIP by
- * searching for the end of its opening tag, and text must not imitate that. */
+/* Appends text with '<', '>' and '&' escaped, so that it cannot imitate the HTML tag by which the
+ * verifier finds the evidence embedded in the page. */
 static enum gz_err add_html_text(struct buf *out, struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++) {

@@ -24,8 +24,8 @@ void self_checking_page_fini(struct self_checking_page *s); /* Frees the page. U
 enum gz_err self_checking_page_add_cover_section(struct self_checking_page *s, const char *heading,
                                                  struct bytes text);
 
-/* The folder (`group`) and file name of an evidence certificate embedded in the HTML page:
- * GROUP/NAME.gzcert. Characters that a file name cannot have are replaced. */
+/* The path, GROUP/NAME.gzcert, under which an evidence certificate is embedded in the HTML page.
+ * Characters that are invalid in file names are replaced. */
 struct embedded_certificate_path {
     const char *group, *name;
 };
@@ -46,6 +46,6 @@ enum gz_err self_checking_page_embed_unverified_file(struct self_checking_page *
 enum gz_err self_checking_page_add_org_names(struct self_checking_page *s, struct bytes json);
 
 /* Appends the finished HTML page to `out`; call it only once. Returns GZ_MALFORMED if two embedded
- * files have the same name, or if `html_template` is not the content of SELF_CHECKING_TEMPLATE. */
+ * files have the same name, or if `html_template` lacks the expected placeholders. */
 enum gz_err self_checking_page_write_html(struct self_checking_page *s, struct bytes html_template,
                                           struct bytes policy, struct buf *out);

@@ -50,7 +50,8 @@ static bool is_exact_as_excel_number(const char *text)
            digits[whole + (fraction > 0) + fraction] == 0;
 }
 
-/* Excel decodes _x0041_ as the character with that hexadecimal code. */
+/* Returns true if the text starts with a sequence such as _x0041_, which Excel would decode as an
+ * escaped character. */
 static bool starts_excel_escape(struct bytes text)
 {
     return text.n >= strlen("_x0041_") && bytes_starts(text, BYTES_LIT("_x")) && text.p[6] == '_' &&
@@ -166,7 +167,8 @@ enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells
     return write_cells(s, s->row + 1, cells);
 }
 
-/* Adds the autofilter. libxlsxwriter accepts a range only before any later row is written. */
+/* Adds Excel's filter buttons to the header row. libxlsxwriter requires this before any row below
+ * the filtered range is written. */
 static enum gz_err add_autofilter(const struct spreadsheet *s)
 {
     return convert_xlsx_error(

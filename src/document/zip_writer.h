@@ -1,9 +1,8 @@
-/* Writes a ZIP front to back, so that it can be sent while its files are read. Its size is known
- * beforehand, because nothing is compressed. Names are marked as UTF-8, and an archive over 4 GiB
- * or 65,534 files gets the ZIP64 records (PKWARE APPNOTE 6.3, 4.3.14 and 4.5.3).
- *
- * Each file is a Deflate stream of stored blocks. Its CRC can only follow its bytes, and some
- * readers, such as Java's ZipInputStream, accept that only for Deflate. */
+/* Writes a ZIP as a stream, so that it can be sent while its files are read. Nothing is compressed,
+ * so its size is known beforehand. An archive over 4 GiB or 65,534 files uses ZIP64 (PKWARE APPNOTE
+ * 6.3, 4.3.14 and 4.5.3).
+ * The files are still wrapped in uncompressed Deflate blocks, because Java's ZipInputStream accepts
+ * a CRC after a file's data only for Deflate. */
 #pragma once
 #include "base/buf.h"
 #include "base/time.h"

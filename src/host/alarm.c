@@ -29,8 +29,8 @@ static struct {
      * calls the save callback. */
     bool        needs_save;
     void (*save)(void);
-    /* The alarm state has no initialiser: all zero is a valid unlocked mutex, and the executable
-     * stays half a megabyte smaller. */
+    /* The alarm state is left all zero, which is valid even for its mutex. An initialiser would add
+     * half a megabyte to the executable. */
 } state;
 
 static void lock_alarm_state(void)
@@ -46,8 +46,9 @@ static void unlock_alarm_state(void)
     if (save != NULL) save();
 }
 
-/* Copies an alarm's subject (the court, file or key concerned) as a single UTF-8 word that is safe
- * in logs, metric labels and messages. A subject that looks like a secret becomes "others". */
+/* Copies an alarm's subject, such as a court's or file's name, and replaces the characters that are
+ * unsafe in logs and metric labels. A subject that looks like a secret is replaced by the word
+ * "others". */
 static void sanitise_alarm_subject(const char *subject, char out[ALARM_SUBJECT_SIZE])
 {
     const bool is_secret = tripwire_text(bytes_str(subject)) != TRIPWIRE_NONE;
@@ -132,9 +133,9 @@ static enum alarm_transition set_severity_of_alarm_cause(struct alarm *a, enum a
     return apply_alarm_event(a, (struct alarm_event){.kind = ALARM_CAUSE, .level = level});
 }
 
-/* Activates the alarm. For a momentary event, the cause is at once marked as gone, unless the alarm
- * survives restarts. The catch-all subject "others" counts as momentary, because no caller ever
- * clears it. */
+/* Activates the alarm. An alarm about a momentary event is at once marked as having no current
+ * cause, unless it is a kind that survives restarts. So is the overflow alarm with the subject
+ * "others", which nothing would ever clear. */
 static enum alarm_transition activate_alarm_at_level(struct alarm *a, enum alarm_level level,
                                                      bool is_momentary)
 {

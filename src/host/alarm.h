@@ -14,13 +14,12 @@ enum {
 
 /* --- Raising and clearing alarms -------------------------------------------------------------- */
 
-/* Raises an alarm that lasts until alarm_clear. Each call logs a line, as log_line does: `alarm
- * COMPONENT TEXT subject=… code=CODE`. The severity is the one defined for the alarm's code, or
- * orange if the code has no fixed severity. */
+/* Raises an alarm that lasts until alarm_clear, and logs the message on every call. The alarm gets
+ * the severity defined for its code, or else the level "orange". */
 [[gnu::format(printf, 4, 5)]] void alarm_raise(enum alarm_code code, const char *subject,
                                                const char *component, const char *format, ...);
-/* Raises and logs an alarm for a momentary event. Unless the event recurs, the alarm ends after a
- * minute. Alarms that survive a restart do not end this way. */
+/* Raises and logs an alarm for a momentary event. The alarm ends after a minute, unless the event
+ * recurs or the alarm is of a kind that is saved across restarts. */
 [[gnu::format(printf, 4, 5)]] void alarm_pulse(enum alarm_code code, const char *subject,
                                                const char *component, const char *format, ...);
 /* Reports that an alarm's cause is gone, for all subjects if `subject` is NULL. It costs one atomic
@@ -32,8 +31,8 @@ void alarm_set_level(enum alarm_code code, const char *subject, enum alarm_level
 /* Raises the alarm at its code's default level if `has_cause`, and otherwise reports that its cause
  * is gone. Only changes are logged. */
 void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause);
-/* Raises the alarm at its code's default level for the `n` subjects, and reports its cause as gone
- * for all other subjects. */
+/* Raises this alarm for exactly the given `subjects`, such as courts or files, at its default
+ * level. For all other subjects, the problem is reported as gone. */
 void alarm_raise_only_for_subjects(enum alarm_code code, const char *const *subjects, size_t n);
 
 /* --- Listing and counting the active alarms --------------------------------------------------- */
@@ -63,8 +62,8 @@ struct time alarm_time_of_last_expiry_check(void);
 enum gz_err alarm_mark_acknowledged(enum alarm_code code, const char *subject, const char *by);
 /* Reinstates an alarm that was saved before the restart. */
 void        alarm_restore(const struct alarm *saved);
-/* Imports the current alarms of the chain node or witness process that runs beside this server. An
- * alarm that was imported earlier but is missing from `peer_alarms` counts as resolved. */
+/* Imports the current alarms of the blockchain process that runs beside this server. An alarm that
+ * was imported earlier but is missing from `peer_alarms` counts as resolved. */
 void        alarm_import_from_chain_node_process(const struct alarm_list *peer_alarms);
 /* Marks each active alarm with this code as having supporting files in the `evidence` folder. */
 void        alarm_mark_as_having_supporting_files(enum alarm_code code);

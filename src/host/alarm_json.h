@@ -1,8 +1,7 @@
-/* Encodes alarms as JSON for `status --json`, the web UI, other processes and alarms.json. An alarm
- * is {"code","level","subject","since_ms","cause","who","ends","sentence","remedy"}. An
- * acknowledged alarm adds "noted_at_ms" and "noted_by". An alarm imported from another process adds
- * "relayed":true. "cause" is the problem's current severity, or "none" if the problem is gone and
- * the alarm is about to end. */
+/* Encodes alarms as JSON for `status --json`, the web UI, other processes and alarms.json. An
+ * acknowledged alarm also has "noted_at_ms" and "noted_by", and an alarm imported from another
+ * process has "relayed":true. The field "cause" is the problem's current severity, or "none" if the
+ * problem is gone. */
 #pragma once
 #include <jansson.h>
 

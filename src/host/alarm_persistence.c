@@ -150,9 +150,8 @@ enum gz_err alarm_acknowledge_with_note(const struct alarm_operator_note *note)
     for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++) {
         if (a->code != note->code) continue;
         if (note->subject != NULL && strcmp(a->subject, note->subject) != 0) continue;
-        /* If the note cannot be stored, the alarm is still acknowledged, so that an operator can
-         * acknowledge a full disk. The exception is an alarm that ends when acknowledged: it needs
-         * its note. */
+        /* Acknowledge the alarm even if its note cannot be saved, as on a full disk. But if
+         * acknowledging would end the alarm, the note must be saved first. */
         const enum gz_err e = save_alarm_note(a, note);
         if (e != GZ_OK && alarm_ends_when_acknowledged(a)) return e;
         noted += alarm_mark_acknowledged(a->code, a->subject, note->operator_name) == GZ_OK;

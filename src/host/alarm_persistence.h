@@ -1,6 +1,5 @@
-/* Saves alarms in files, because some processes (the courts' witness servers) have no database.
- * alarms.json holds the alarms that survive a restart, and alarm-notes.jsonl the operators'
- * notes. */
+/* Saves alarms in files, because some server processes have no database. alarms.json holds the
+ * alarms that survive a restart, and alarm-notes.jsonl the operators' notes. */
 #pragma once
 #include <jansson.h>
 

@@ -17,9 +17,9 @@ struct chat_webhook_signature {
     char timestamp[STAMP_SIZE], text[SIGN_TEXT_SIZE];
 };
 
-/* Computes the webhook's HMAC-SHA256 signature from the timestamp and the secret, joined by a
- * newline. DingTalk uses that string as the message, the secret as the key, and milliseconds.
- * Feishu uses that string as the key, an empty message, and seconds. */
+/* Signs a chat webhook request with HMAC-SHA256, based on the text "timestamp, newline, secret".
+ * DingTalk signs this text with the secret as the key. Feishu uses the text as the key for an empty
+ * message. Timestamps are in milliseconds for DingTalk and seconds for Feishu. */
 static enum gz_err sign_webhook_request(const struct chat_webhook     *h,
                                         struct chat_webhook_signature *out)
 {

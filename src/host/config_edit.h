@@ -1,6 +1,6 @@
-/* Functions that override settings of a loaded configuration, in memory only. Call them before any
- * code holds a pointer to the old value. They check no bounds and do not update config_source.
- * config.c implements them. */
+/* Overrides settings of a loaded configuration, in memory only. Call these functions before any
+ * code holds a pointer to the old value. They check no bounds, and do not update the record of
+ * where a setting came from. */
 #pragma once
 #include "host/config.h"
 

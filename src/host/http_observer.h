@@ -8,8 +8,8 @@ struct http_observer {
     enum gz_err (*enter)(void **state);
     void (*leave)(void);
     /* Called once per request, before the HTTP response is sent. If it returns an error, the client
-     * gets that error instead. It must not block for an upload that the server answers
-     * asynchronously. */
+     * gets that error instead. For uploads that are answered asynchronously, this callback must not
+     * block. */
     enum gz_err (*answered)(void *state, const struct http_request *r,
                             const struct http_reply *reply);
     void (*release)(void *state);

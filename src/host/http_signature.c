@@ -29,8 +29,8 @@ enum signature_component {
 static const char *const names[COMPONENTS] = {"@method",      "@target-uri", "content-digest",
                                               "content-type", "webhook-id",  "webhook-timestamp"};
 
-/* The request's value for each component that a signature covers, or NULL if the header is absent.
- * For the target URI only the path and query are stored, and the base URL is kept separately. */
+/* The parts of an HTTP request that its signature covers. An absent header is NULL. The URL is
+ * split into `base_url` and a value with the path and query. */
 struct signed_components {
     const char *base_url, *value[COMPONENTS];
 };

@@ -26,8 +26,8 @@ const char *http_signature_format_keyid(const struct key *k, char out[HTTP_KEYID
 
 struct http_to_sign {
     const char  *method; /* Such as "GET". POST and PUT always have a body, possibly empty. */
-    /* The base URL that both sides agreed on. It is signed even if the request is sent
-     * elsewhere. */
+    /* The base URL agreed with the server. The signature covers this URL even if the request goes
+     * to another address, such as a gateway. */
     const char  *base;
     const char  *target;       /* The path and query, exactly as on the request line. */
     const char  *content_type; /* NULL if the request has no Content-Type. */
@@ -38,10 +38,10 @@ struct http_to_sign {
     int64_t      created_s; /* The current time, in Unix seconds. */
     const char  *nonce;     /* If NULL, a fresh nonce is generated. Each attempt needs a new one. */
 };
-/* Appends the request's header lines, each ending in CRLF, for http_client_send. They include
- * Content-Type and Webhook-*, so that the sent values equal the signed ones. s must be a KEY_HTTP
- * signer. GZ_MALFORMED: a value is not printable ASCII, a POST or PUT has no content_type, or the
- * nonce or the key's name is malformed. */
+/* Signs an HTTP request and appends its header lines, each ending in CRLF. They include the signed
+ * headers Content-Type and Webhook-*. `s` must hold a key for signing HTTP requests. GZ_MALFORMED:
+ * a value is not printable ASCII, a POST or PUT has no content_type, or the nonce or the key's name
+ * is malformed. */
 enum gz_err http_signature_make(struct signer *s, const struct http_to_sign *r,
                                 struct buf *headers);
 

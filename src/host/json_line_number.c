@@ -14,9 +14,9 @@ static const struct json_node *find_json_child_by_key_or_index(const struct json
     return node;
 }
 
-/* Returns the line number of a JSON node, or 0. It is computed from the address of the node's key,
- * which points into `text` unless the key has escapes. An array element has no key, so the key of
- * its first field is used. */
+/* Returns the line number of a JSON node, or 0 if it is unknown. The parser leaves keys without
+ * escapes pointing into `text`, so a key's address gives the line. An array element is located by
+ * the key of its first field. */
 static unsigned line_number_of_json_node(struct bytes text, const struct json_node *node)
 {
     const uintptr_t name =

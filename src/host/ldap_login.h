@@ -6,9 +6,9 @@
 
 enum { LDAP_HOST_SIZE = 256, LDAP_PORT_SIZE = 8 };
 
-/* The settings for LDAP sign-in. The strings are borrowed, and "" if they are not set. A user is
- * identified either by `bind_name_pattern` or by the four search_* settings. In that pattern and in
- * `search_filter`, each %s stands for the login name. */
+/* The settings for LDAP sign-in. The strings are borrowed, and "" if unset. Set either
+ * `bind_name_pattern`, or the search_* settings to look the user up in the directory. In the
+ * pattern and in the search filter, %s stands for the login name. */
 struct ldap_settings {
     const char *root_certs_file; /* A PEM file of the trusted root certificates. */
     const char *bind_name_pattern;

@@ -9,9 +9,9 @@
 enum { MACHINE_QUOTAS_MAX = 8 };
 
 struct machine_load {
-    /* Memory use under the tightest limit: the highest used share (parts per million) and the
-     * fewest free bytes; -1 if unknown. The file cache counts as free, because a backup fills it
-     * and the kernel releases it on demand. */
+    /* The used share of memory (parts per million) and the free bytes, each under the tightest
+     * machine or cgroup limit; -1 if unknown. The file cache counts as free, because the kernel
+     * releases it on demand. */
     int64_t  memory_used_ppm, memory_available_bytes;
     /* This process's resident memory; -1 if unknown. */
     int64_t  resident_bytes;

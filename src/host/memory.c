@@ -4,9 +4,9 @@
 #include <string.h>
 #include <sys/mman.h>
 
-/* malloc uses mmap for blocks above OWN_MAPPING, and releases a heap's free end above FREE_END_MAX.
- * Both exceed the 2.3 MB font that Cairo copies twice per PDF, so that this memory is reused.
- * Otherwise, mapping it would take an eighth of the time for generating a suit's documents. */
+/* malloc's mmap and trim thresholds. Both exceed the size of the 2.3 MB font that Cairo copies for
+ * every PDF, so that this memory is reused. Mapping it anew would take an eighth of the time for
+ * generating documents. */
 enum { OWN_MAPPING = 3 * 1024 * 1024, FREE_END_MAX = 4 * 1024 * 1024 };
 
 /* Sets malloc's mmap and trim thresholds to constant values. Otherwise glibc raises them, up to 32

@@ -19,8 +19,8 @@ struct metric_series {
     char                  labels[2][LABEL_SIZE];
     int64_t               value; /* A gauge's value, or else the sum since start-up. */
     uint64_t              n, buckets[COUNT_OF(bounds)];
-    /* The recent values from which the alarm is decided, shared by all series with the same first
-     * label. NULL for a gauge. */
+    /* The recent values that are compared with the alarm thresholds. Series with the same first
+     * label share them. NULL for a gauge. */
     struct metric_window *window;
     bool                  owns_window;
 };
@@ -42,8 +42,7 @@ static void copy_sanitised_label_value(const char *label, char out[LABEL_SIZE])
         if ((uint8_t)*c < ' ' || *c == '"' || *c == '\\') *c = '_';
 }
 
-/* Returns true if the registry keeps the metric's recent values, from which its alarm is decided.
- * It keeps none for display-only metrics (METRIC_FIGURE). */
+/* Returns true if the metric's recent values are kept, for comparison with its alarm thresholds. */
 static bool metric_keeps_sliding_window(enum metric m)
 {
     return metric_definition_of(m)->window_s > 0 && metric_definition_of(m)->type != METRIC_FIGURE;

@@ -1,7 +1,6 @@
-/* Remembers the nonces of signed requests, for a listener that cannot afford a database transaction
- * per request. Nonces are kept for at least NONCE_KEPT_S, in memory and in two alternating files.
- * The files are not synced: they survive a killed process, but a power failure may lose the last
- * seconds. The store is not thread-safe. */
+/* Remembers the nonces of signed HTTP requests without a database, to detect replays. Nonces are
+ * kept for at least NONCE_KEPT_S seconds, in memory and in two alternating files. The files are not
+ * synced, so a power failure may lose the last seconds. Not thread-safe. */
 #pragma once
 #include "host/http_signature.h"
 

@@ -11,7 +11,7 @@ struct parallel_work_state {
     pthread_mutex_t             lock; /* Protects the members below. */
     size_t                      pieces_begun, pieces_ended;
     size_t current_pieces[PARALLEL_THREADS_MAX]; /* Each thread's current piece, or SIZE_MAX. */
-    /* A thread is running the final step, which pieces of work must pass one at a time. */
+    /* True while a thread runs a piece's final step, which only one thread may do at a time. */
     bool   is_in_ordered_step;
 };
 struct worker_thread {
@@ -43,9 +43,9 @@ static void unlock_run_step_and_relock(const struct worker_thread *h, parallel_w
     pthread_mutex_lock(&h->shared->lock);
 }
 
-/* The loop of one worker thread. Each piece of work has a parallel step and an optional final step,
- * which must run in the pieces' order. If an earlier piece is unfinished, the thread moves on, and
- * the thread that finishes that piece runs the waiting final steps. */
+/* The loop of one worker thread. Pieces of work are processed in parallel, but their optional final
+ * steps must run in order. A final step that is not yet due is left to the thread that finishes the
+ * earlier piece. */
 static void *run_work_thread(void *ctx)
 {
     const struct worker_thread *h = ctx;

@@ -8,7 +8,6 @@ enum { PATH_TEXT_NAME_SIZE = 4 * 255 + 1 }; /* Enough for any converted file nam
 /* Writes the path into out as UTF-8 and returns out. A path component that is not UTF-8 is decoded
  * as GBK, and if that fails too, its invalid bytes become \xNN. The result is truncated to fit. */
 const char *path_text(const char *path, char *out, size_t size);
-/* Converts a UTF-8 file name to GBK, into out. Returns false if conversion fails. Also returns
- * false if the GBK bytes are valid UTF-8, because they would then name the same file or an
- * unrelated one. */
+/* Converts a UTF-8 file name to the Chinese encoding GBK. Returns false if that fails, or if the
+ * result is also valid UTF-8 and so could be another file's name. */
 bool        path_text_to_gbk(const char *name, char *out, size_t size);

@@ -13,8 +13,8 @@
 
 enum { STEP_MS = 100 };
 
-/* Returns whether fd is on a network share. NFS and SMB clients refuse a lease whenever they cannot
- * rule out a writer, so their refusal proves nothing. */
+/* Returns whether fd is on a network share (NFS or SMB). There, a refused file lease does not prove
+ * that another process is writing to the file. */
 static bool is_on_network_share(int fd)
 {
     struct statfs s;

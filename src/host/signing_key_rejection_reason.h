@@ -1,5 +1,5 @@
-/* The reasons for rejecting a registered key. The reason appears in the field `caller_state` of the
- * 401 response key_unknown, but only if the request's signature is valid. */
+/* The reasons why an API client's registered signing key may be refused. The 401 response
+ * (key_unknown) reveals the reason in `caller_state` only if the request was correctly signed. */
 #pragma once
 
 /* Each row is X(constant, the value of `caller_state` in the 401 response, the response's Chinese

@@ -158,10 +158,9 @@ static bool server_lacks_auth_mechanism(const struct smtp_session *x)
     return x->code == CURLE_LOGIN_DENIED && x->smtp_status == SMTP_OK;
 }
 
-/* libcurl tries only one authentication mechanism, and prefers those that need a Kerberos ticket or
- * a specially stored password. The first attempt therefore allows only PLAIN and LOGIN, which work
- * for every account and are protected by TLS. A rejected password is not retried, because that can
- * lock the account. */
+/* First tries PLAIN and LOGIN authentication, which work for every account and are protected by
+ * TLS. By itself, libcurl would try only one mechanism, and prefer those that need special setup. A
+ * rejected password is not retried, because that can lock the account. */
 enum gz_err mail_send(const struct mail_server *s, const struct mail_message *m, struct buf *why)
 {
     assert(mail_is_address(s->from) && mail_is_address(m->to));

@@ -5,9 +5,8 @@
 
 static struct build_version own = {.number = "0.0.0"};
 
-/* Parses the version that follows VERSION_MARK in an executable's bytes. This can fail, because
- * every executable also contains the bare marker, as the string that version_find_in_executable
- * searches for. */
+/* Parses the version text that follows a marker string in an executable file. Returns false if no
+ * version follows, as with the copy of the marker that this search code itself contains. */
 static bool parse_version_after_marker(struct bytes after_marker, struct build_version *out)
 {
     char                 text[sizeof *out] = "";

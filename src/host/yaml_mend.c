@@ -13,8 +13,8 @@ static const char page_blank[] = "此处有网页专用的空格：请改成英�
  * the user. */
 static const struct chinese_punctuation {
     const char     *typed, *ascii;
-    /* This character is replaced inside YAML brackets only if the caller asks for at least this
-     * level of repair. */
+    /* The least aggressive repair level at which this character is replaced inside YAML's { } and [
+     * ]. */
     enum yaml_marks min_repair_level;
     const char     *hint;
 } typed_marks[] = {
@@ -176,9 +176,9 @@ static size_t skip_quoted_string(struct bytes line, size_t at)
     return at + n + 2 < line.n ? at + n + 2 : line.n;
 }
 
-/* Finds the colon between a YAML line's key and value. A colon followed by a space makes the line a
- * map entry. Otherwise the first full-width colon, or colon without a space, marks a possibly
- * mistyped entry, unless the line looks like a sentence or a URL. */
+/* Finds the colon between a YAML line's key and value. If the line has no proper ": ", a full-width
+ * colon or a colon without a space is noted as a possible typo. Lines that look like a sentence or
+ * a URL are not treated as typos. */
 static void find_key_colon(struct yaml_source_line *l)
 {
     static const char *const ends[] = {"。", "，", "、", "；", "！", "？", "“"};
@@ -246,9 +246,8 @@ static void forget_lines_at_deeper_indents(struct last_yaml_line_kinds_by_indent
         siblings->members[i] = siblings->items[i] = LINE_OTHER;
 }
 
-/* Decides whether a line that looks like a mistyped "key: value" really is a YAML map entry, and
- * sets its `is_confirmed_entry`. It is one if it is at the top level, if its sibling lines are map
- * entries, or if it begins a list item whose sibling items are maps. */
+/* Decides from the neighbouring lines whether a line with a mistyped colon was meant as a YAML
+ * "key: value" entry. A line at the top level always counts as such an entry. */
 static void confirm_key_value_line_by_sibling_lines(struct last_yaml_line_kinds_by_indent *siblings,
                                                     struct yaml_source_line *l, bool is_upwards)
 {

@@ -6,8 +6,7 @@
 
 enum { BATCH_HINT_SIZE = 512 };
 
-/* Why a batch file was rejected: the line, the column, an error code and a hint, as in struct
- * intake_defect. The strings point into this struct or to static text. */
+/* Why and where a batch file was rejected. The strings point into this struct or to static text. */
 struct batch_refusal {
     unsigned     line;
     struct bytes column;

@@ -113,8 +113,8 @@ static bool is_two_line_header(const struct header_search        *s,
            batch_header_match(s->m, cells, n, &header).what == CELL_NONE;
 }
 
-/* Remembers a row as a candidate for the header row if it names the row ID column. Sets *is_found
- * if it also names another expected column. Otherwise the row is only a fallback. */
+/* Remembers a row as the possible header row if it contains the heading of the unique ID column.
+ * Sets *is_found if the row also contains another expected heading, which confirms the guess. */
 static void keep_row_if_header_candidate(struct header_search              *s,
                                          const struct header_candidate_row *row,
                                          struct batch_header_location       head,

@@ -20,8 +20,8 @@ struct batch_header_location {
     enum cell_defect defect;     /* The header's error; CELL_NONE if it is valid. */
     size_t           error_cell; /* The position of the header cell that has the error. */
     char             error_column[MAPPING_HEADER_MAX + 1]; /* The header that the error concerns. */
-    /* If a required column is missing (CELL_HEADER_MISSING): the first header that the column
-     * mapping does not know. May be empty. */
+    /* If a required column is missing, the first unrecognised header, which may be that column
+     * under another name. May be empty. */
     char             unknown_column[MAPPING_HEADER_MAX + 1];
 };
 enum gz_err batch_head_find_header_row(const struct mapping *m, struct bytes content,
@@ -30,8 +30,7 @@ enum gz_err batch_head_find_header_row(const struct mapping *m, struct bytes con
 enum gz_err batch_head_find_using_configured_delimiter(const struct mapping         *m,
                                                        struct bytes                  content,
                                                        struct batch_header_location *out);
-/* Removes the title rows above the header (m->titles of them) from the start of *rest, and advances
- * the line number *line. */
+/* Moves *rest past the title rows above the header row, and updates the line number *line. */
 void        batch_head_skip(const struct mapping *m, struct bytes *rest, unsigned *line);
 /* Merges a two-line header: each cell is the lower one, or the upper one if that is empty. Returns
  * the cell count. `out` may be the same array as `lower`. */

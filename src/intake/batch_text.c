@@ -25,8 +25,8 @@ void batch_text_fini(struct batch_text *t)
 
 /* --- rejecting files that are not tabular text ------------------------------------------------ */
 
-/* Rejects archives, PDFs and other binary files by their content. A complaint about their header or
- * charset would mislead the user. */
+/* Rejects archives, PDFs and other binary files as such. Otherwise the user would get a misleading
+ * error about the header row or the charset. */
 static enum gz_err reject_binary_file(const struct mapping *m, struct bytes content,
                                       struct batch_refusal *why)
 {
@@ -84,11 +84,9 @@ static enum gz_err reject_wrong_charset(const struct mapping *m, enum charset_si
         is[sign], wanted[m->charset], wanted[m->charset]);
 }
 
-/* Determines the file's charset and strips any byte order mark (BOM). A file in another charset
- * than the mapping's is normally rejected.
- * With `spreadsheet: true`, the file's own charset is accepted in two cases. One is a BOM, as Excel
- * writes for "CSV UTF-8". The other is a file with a header row, where a wrong guess is noticed
- * because no header is found. */
+/* Determines the file's charset and strips any byte order mark. A charset other than the configured
+ * one is rejected, unless the mapping has `spreadsheet: true`. Even then the file needs a byte
+ * order mark or a header row, which would expose a wrong guess. */
 static enum gz_err determine_file_charset(struct batch_text *t, struct batch_refusal *why)
 {
     enum charset_sign sign = SIGN_NONE;

@@ -1,6 +1,6 @@
-/* Converts a batch file to the text that the row readers parse. If the column mapping has
- * `spreadsheet: true`, the charset and delimiter found in the file override the configured ones.
- * Without that setting, a file that contradicts its mapping is rejected as a whole. */
+/* Prepares a batch file's text for parsing. A file whose charset or delimiter differs from the
+ * configured one is rejected, unless its column mapping has the lenient setting `spreadsheet:
+ * true`. */
 #pragma once
 #include "intake/saved_head.h"
 #include "intake/workbook.h"

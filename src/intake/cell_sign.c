@@ -125,9 +125,8 @@ static bool may_have_masking_character(struct bytes text)
     return false;
 }
 
-/* Returns true for text that is partly masked with the letter x, such as a name 周XX or a house
- * number 38xx号. The mask is at least two x, optionally after digits, and must not be the whole
- * text. */
+/* Returns true for text that is partly masked with two or more letters x, such as the name 周XX or
+ * the house number 38xx号. */
 static bool is_masked_with_x(struct bytes text)
 {
     for (size_t from = 0, to; from < text.n; from = to + 1) {

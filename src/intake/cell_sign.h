@@ -22,7 +22,8 @@ bool                       cell_sign_is_line(struct bytes text);
 enum masked_text {
     MASKED_NUMBER,
     MASKED_ADDRESS, /* An address, where XX路 ("XX Road") also counts as masked. */
-    MASKED_NAME     /* A person's name, which also counts as masked with 某 ("a certain"). */
+    /* A person's name. Here 某 ("so-and-so"), as in 周某, also counts as masking. */
+    MASKED_NAME
 };
 bool cell_sign_is_masked(struct bytes text, enum masked_text is);
 

@@ -24,10 +24,9 @@ enum {
      * Chinese text. */
     COST_FOREIGN = 30,
     COST_BROKEN = 100,
-    /* How much more plausible a text must be in UTF-8, or in GB 18030, before that charset
-     * overrules the declared one. The unit is the rarity score of its characters. A small margin
-     * suffices for UTF-8, which misreads as very rare characters. GB 18030 needs more, so that
-     * names such as José are not taken for Chinese. */
+    /* By how many points of character rarity a text must score better as UTF-8, or as GB 18030, to
+     * overrule its declared charset. The margin for GB 18030 is larger, so that UTF-8 names such as
+     * José are not taken for Chinese. */
     MARGIN_UTF8 = 7,
     MARGIN_GB18030 = 12,
     /* Text counts as ordinary Chinese if its characters' average rarity score (the COST_ values) is

@@ -12,8 +12,8 @@
 #include "intake/header_to_field_match_score.h"
 
 enum {
-    /* The draft mapping quotes a sample value only if it has at most this many bytes, which is too
-     * short for a person's name. */
+    /* The longest value, in bytes, that is copied from the sample file into the draft mapping file.
+     * The limit keeps people's names out of the draft. */
     CODE_MAX = 4,
     CODES_SHOWN = 12,
     SENTENCE_SIZE = 512
@@ -90,8 +90,8 @@ static bool is_amount_column(const struct guessed_column_mapping *g, size_t colu
     return g->columns[column].field != NULL && g->columns[column].field->type == FIELD_MONEY;
 }
 
-/* Returns true if an amount has decimals. A decimal comma, as in 1200,50, also counts: intake
- * rejects it, and it must not be mistaken for an amount in fen. */
+/* Returns true if an amount has a decimal point or a decimal comma, as in 1200,50. Such an amount
+ * cannot be in fen. */
 static bool has_decimal_places(struct bytes cell)
 {
     return bytes_find(cell, '.') < cell.n || (cell.n > 3 && cell.p[cell.n - 3] == ',');
@@ -101,8 +101,8 @@ static struct column_value_test_options choose_options_for_parsing_sample_cells(
     const struct mapping_draft_writer *d)
 {
     const struct sample             *s = d->s;
-    /* The draft mapping always sets `spreadsheet: true` (lenient parsing) for delimited text.
-     * However clean this sample is, a later file may have a title row or another column order. */
+    /* Drafted mappings always allow lenient parsing of delimited text, because later files may have
+     * a title row or another column order than this sample. */
     struct column_value_test_options how = {.now = d->o->now,
                                             .is_spreadsheet = is_delimited_sample(s),
                                             .amounts_may_be_fen = !s->is_saved};
@@ -138,9 +138,8 @@ static enum gz_err write_file_format_settings(struct mapping_draft_writer *d)
                      "spreadsheet: true   # 列的顺序不限，可有标题行，数字和日期可照表格软件的写法\n");
 }
 
-/* Returns the width of a column of zero-padded numbers, or 0 for any other column. The mapping must
- * state this width so that lost zeros can be restored. Otherwise a row whose leading zeros a
- * spreadsheet removed would get a different ID and be recorded twice. */
+/* Returns the width of a column of zero-padded numbers, or 0 for any other column. The import needs
+ * the width to restore leading zeros that a spreadsheet has dropped. */
 static size_t zero_padded_column_width(const struct sample *s, size_t column)
 {
     const size_t width = s->cells[0][column].n;

@@ -1,6 +1,6 @@
-/* Writes a draft mapping file from a sample export and its guessed columns. Anything that a person
- * must confirm or fill in goes into a comment that starts with DRAFT_MARK. Of the sample's data,
- * only short codes are copied. */
+/* Drafts the file that maps the columns of a bank's export to record fields, from a sample export.
+ * Anything that a person must confirm or fill in is marked by a comment that starts with 请核对
+ * ("please check"). Only short codes are copied from the sample's data. */
 #pragma once
 #include "intake/column_mapping_guess.h"
 

@@ -45,8 +45,8 @@ size_t mapping_guess_get_time_of_day_column(const struct guessed_column_mapping 
     return find_column_of_field(g, f, true);
 }
 
-/* Returns the date-only field that a record of kind `k` may have instead of the time field `f`, or
- * NULL if there is none. */
+/* Some record types accept a plain date in place of a timestamp. Returns the date field that can
+ * replace the timestamp field `f`, or NULL. */
 static const struct kind_field *find_date_only_variant_of_time_field(const struct kind       *k,
                                                                      const struct kind_field *f)
 {
@@ -76,9 +76,8 @@ static bool is_unassigned_column(const struct column_guess_context *t, size_t co
     return mapping_guess_is_column_unassigned(t->sample, t->guess, column);
 }
 
-/* Returns true if no column is assigned to the field yet and one should be. The date-only field
- * `occurred_on` is excluded: it is assigned later, if the column chosen for the timestamp
- * `occurred_at` turns out to hold only dates. */
+/* Returns true if the field still needs a column. The event's date (`occurred_on`) never does here,
+ * because it gets the event time's column later if that holds only dates. */
 static bool field_needs_column(const struct guessed_column_mapping *g, const struct kind_field *f)
 {
     return !f->derived && mapping_guess_get_column_of_field(g, f) == GUESS_NONE &&
@@ -172,10 +171,9 @@ static enum gz_err assign_first_valid_column_to_field(const struct column_guess_
     return GZ_OK;
 }
 
-/* Assigns columns to the required fields that still have none, judging by the columns' values.
- * Normally only easily recognised types, such as phone numbers, are assigned this way. In a file
- * without headers, dates, amounts and other types are assigned too, in column order. Text fields
- * come last, because any cell is valid text. */
+/* Fills the remaining required fields with columns whose values fit. Normally this is done only for
+ * distinctive types, such as phone numbers. A file without headers gets its other fields assigned
+ * this way too, with free text last. */
 static enum gz_err assign_columns_to_fields_by_values(const struct column_guess_context *t)
 {
     static const enum field_type order[] = {FIELD_DATE, FIELD_ACCOUNT, FIELD_MONEY, FIELD_RATE,
@@ -201,9 +199,8 @@ static enum gz_err holds_times_of_day(const struct column_guess_context *t, size
     return GZ_OK;
 }
 
-/* Looks for an unassigned column with the other half of a field's timestamp: the time of day for a
- * date column, or the date for a time column. The two headers must match each other, or both name
- * the field, because another event's time of day would produce a false timestamp. */
+/* Pairs a date column with the column that holds its time of day, or the reverse. The headers must
+ * show that both columns describe the same event, or the combined timestamp would be false. */
 static enum gz_err pair_date_and_time_columns(const struct column_guess_context *t, size_t column,
                                               bool is_date_column)
 {
@@ -232,9 +229,9 @@ static enum gz_err pair_date_and_time_columns(const struct column_guess_context 
     return GZ_OK;
 }
 
-/* If a timestamp field's column holds only dates or only times of day, looks for the column with
- * the other half. If the file has only the date, assigns the column to the record's date-only field
- * instead, if there is one. */
+/* Handles a timestamp field whose column holds only dates or only times of day, by looking for a
+ * second column with the rest. If the file has only dates, the column goes to the record's date
+ * field, if it has one. */
 static enum gz_err map_timestamp_field_to_date_and_time_columns(
     const struct column_guess_context *t, const struct kind_field *f)
 {
@@ -252,9 +249,9 @@ static enum gz_err map_timestamp_field_to_date_and_time_columns(
 
 /* --- finding other columns that could hold the same field ------------------------------------- */
 
-/* Returns true if `other_column` could also hold field `f`, which was assigned to `column`. That is
- * so if its header matches the field too. For an amount or a date, it is also so if only the other
- * header says "actual", as opposed to scheduled. */
+/* Returns true if `other_column` is a plausible alternative to `column` for field `f`. Either its
+ * header matches the field too, or it names an actual amount or date where `column` may hold a
+ * scheduled one. */
 static bool could_other_column_hold_same_field(const struct column_guess_context *t, size_t column,
                                                size_t other_column, const struct kind_field *f)
 {

@@ -10,12 +10,11 @@ struct guessed_column_mapping {
     struct guessed_row_id_columns {
         /* The columns that together identify a row; columns_n is 0 if none were found. */
         size_t columns_n, column_indexes[MAPPING_KEY_PARTS_MAX];
-        /* The mapping must write its row ID setting (`event_number`) as a YAML list, for example
-         * because the ID combines several columns. */
+        /* The columns that identify a row must be written as a YAML list in the mapping file, for
+         * example because there are several. */
         bool   needs_list_form;
-        bool is_named_by_header; /* The column's header names it as an event number (a row's unique
-                                    ID). */
-        bool is_unique;          /* No two rows of the sample have the same key. */
+        bool   is_named_by_header; /* The column's header says that it holds unique IDs. */
+        bool   is_unique;          /* No two rows of the sample have the same key. */
     } key;
     struct field_guess_for_column {
         const struct kind_field *field; /* NULL if the column matches no field. */
@@ -48,10 +47,9 @@ bool        mapping_guess_is_row_id_column(const struct guessed_column_mapping *
 bool        mapping_guess_is_column_unassigned(const struct sample                 *s,
                                                const struct guessed_column_mapping *g, size_t column);
 
-/* These two functions guess which columns hold each row's unique ID. guess_row_id_column_by_header
- * runs before columns are assigned to fields, and looks for a header that means an ID.
- * guess_fallback_row_id_columns runs afterwards, and tries a combination of columns or any suitable
- * unused column. */
+/* Guesses from the headers which column holds each row's unique ID. Call it before columns are
+ * assigned to fields. Afterwards, guess_fallback_row_id_columns can try unused columns and
+ * combinations of columns. */
 enum gz_err guess_row_id_column_by_header(const struct sample *s, struct time now,
                                           struct guessed_column_mapping *g);
 enum gz_err guess_fallback_row_id_columns(const struct sample *s, struct time now,

@@ -102,8 +102,8 @@ static void choose_date_format(struct best_cell_conversion_search *t, const char
         c.date = bytes_str(forms[i]);
         keep_conversion_if_more_cells_valid(t, c);
     }
-    /* The last format tried (`c`) is month-first. If day-first is the best format so far and
-     * month-first fits just as many cells, the order of day and month is ambiguous. */
+    /* If day-first dates fit the column best, but month-first dates (`c`) fit just as many cells,
+     * the order of day and month is ambiguous. */
     if (!bytes_eq(t->best.conversion.date, bytes_str(forms[n - 2])) ||
         count_valid_cells(t, c).valid_cells < t->best.valid_cells)
         return;

@@ -23,7 +23,7 @@ struct column_value_test_result {
 };
 struct column_value_test_options {
     struct time now;
-    /* Read cells as a mapping with `spreadsheet: true` does, tolerating hand-typed formats. */
+    /* The cells come from a spreadsheet, so hand-typed formats are tolerated. */
     bool        is_spreadsheet;
     bool        amounts_may_be_fen;
 };

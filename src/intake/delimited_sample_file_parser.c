@@ -11,7 +11,7 @@
 #include "intake/sheet_currency_unit.h"
 
 enum {
-    HEAD_ROWS = 20,   /* Intake looks for the header row within this many rows. */
+    HEAD_ROWS = 20,   /* The header row is sought within this many rows. */
     JUDGED_ROWS = 60, /* Rows examined to choose the delimiter. */
     VALUE_DIGITS = 4, /* This many consecutive digits mark a value, not a header. */
     NAME_SIZE = 16,
@@ -144,9 +144,8 @@ static void clear_currency_unit_cells(struct sample_line *line)
         if (sheet_unit_parse(line->cells[i]).says != UNIT_UNSAID) line->cells[i].n = 0;
 }
 
-/* Finds the sample's header row and moves *rest past it. The data starts at the first line with
- * several filled cells that look like values. The header is the line above it with the most column
- * names. Two adjacent lines of names are merged into one header. */
+/* Finds the sample file's header row and moves *rest past it. Among the lines above the first data
+ * row, it picks the one with the most column names. A two-line header is merged into one. */
 static enum gz_err find_sample_header_row(const struct mapping *m, struct sample *s,
                                           struct bytes *rest)
 {

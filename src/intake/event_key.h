@@ -12,8 +12,7 @@
 #pragma once
 #include "intake/catalog.h"
 
-/* Builds a row's unique ID (its event number) from the row's key cells in `parts`. There must be
- * m->key.parts_n cells, already converted, non-empty and free of control characters. *out is
- * allocated in the arena. */
+/* Builds a row's unique ID in the arena. `parts` holds the m->key.parts_n cells that identify the
+ * row. They must be already converted, non-empty and free of control characters. */
 enum gz_err event_key_make(const struct mapping *m, const struct bytes *parts, struct arena *arena,
                            struct bytes *out);

@@ -3,7 +3,8 @@
 #pragma once
 #include "intake/sheet_currency_unit.h"
 
-/* A header cell of more bytes than this is taken literally, without looking for remarks. */
+/* A column header longer than this, in bytes, is not searched for extras such as a currency
+ * unit. */
 enum { HEADER_TEXT_MAX = 512 };
 
 struct header_text {

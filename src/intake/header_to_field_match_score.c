@@ -149,7 +149,8 @@ static const char serial_names[] =
     "流水号 交易流水号 业务流水号 核心流水号 核心交易流水号 还款流水号 放款流水号 "
     "serialno transactionno transactionid transactionserialno sequenceno "
     "transactionsequence transactionsequenceno transactionserial";
-/* Parts of headers whose column identifies a person or a place, and never an event. */
+/* Words in a column header which show that the column identifies a customer, account or branch.
+ * Such a column cannot be a row's unique ID. */
 static const char party_terms[] =
     "客户 借款人 证件 身份证 账号 卡号 手机 电话 机构 柜员 customer client borrower cif kehu khh "
     "khbh khdm certificate idno idcard account card phone mobile branch teller";
@@ -337,10 +338,9 @@ bool header_names_actual_not_scheduled_value(struct bytes header)
     return false;
 }
 
-/* Scores how well a column header matches field `f`. A header that matches the record's date field
- * also counts for its timestamp field; the column's values later decide which it is. In a repayment
- * file, the header 实还本金 ("principal repaid") scores higher than 本金 ("principal"), which may
- * mean the amount due. */
+/* Scores how well a column header matches field `f`. A timestamp field also matches the headers of
+ * its date-only variant. In a repayment file, "principal repaid" scores higher than "principal",
+ * which may mean the amount due. */
 unsigned header_score_for_field(const struct kind *k, const struct kind_field *f,
                                 struct bytes header)
 {

@@ -6,9 +6,9 @@
 #include "host/host.h"
 #include "intake/kind_field.h"
 
-/* Maximum field lengths that earlier releases wrote into the record type definitions. They are too
- * short for values that the program itself records, so they are raised to the current built-in
- * limits. Any other length is the bank's own choice and is kept. */
+/* Field length limits that earlier releases set too low. A bank's record type that still has
+ * exactly these limits gets the current ones. Any other limit is the bank's own choice and is
+ * kept. */
 static const struct {
     const char *field;
     size_t      max;
@@ -56,9 +56,9 @@ static bool choice_list_contains(struct bytes choices, struct bytes choice)
     return false;
 }
 
-/* Handles a new allowed value of a field on which other fields' requirements depend. For example,
- * when "passport" becomes an allowed ID type, the ID number becomes required for passports too. No
- * record with the new value was accepted before, so existing submitters are unaffected. */
+/* Updates the conditionally required fields when a field gains an allowed value. For example, when
+ * "passport" becomes an ID type, the ID number becomes required for passports too. This rejects no
+ * record that was valid before. */
 static enum gz_err make_fields_required_for_new_enum_value(struct kind_file  *k,
                                                            const struct kind *built_in_kind,
                                                            int field, struct bytes new_choice)
@@ -147,9 +147,8 @@ static enum gz_err insert_field(struct kind_file *k, size_t at, const struct kin
     return GZ_OK;
 }
 
-/* Adds a field that the bank's record type `k` lacks, at its position in the built-in type
- * `built_in_kind`. The order thus stays the same if the bank later switches to the built-in
- * definition. */
+/* Adds a field from the built-in record type to the bank's own version of that type, at the same
+ * position. The field order thus stays the same if the bank later switches to the built-in type. */
 static enum gz_err add_missing_built_in_field(struct kind_file *k, const struct kind *built_in_kind,
                                               size_t index)
 {
@@ -168,9 +167,9 @@ static enum gz_err add_missing_built_in_field(struct kind_file *k, const struct 
         find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.not_before);
     field.document =
         find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.document);
-    /* Stored corrections may refer to a field by its label. So if the label is already taken, the
-     * new field gets its own name as label. This is skipped for the fields common to all record
-     * types (`built_in_kind` has no name), which come last. */
+    /* Labels must stay unique, because stored corrections may identify a field by its label. If the
+     * label is taken, use the field's name instead. The fields common to all record types are
+     * exempt. */
     if (built_in_kind->name.n > 0 && record_kind_has_field_labelled(&k->kind, field.label))
         field.label = field.name;
     return insert_field(k, before < 0 ? k->kind.fields_n : (size_t)before + 1, &field);

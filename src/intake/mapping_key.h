@@ -10,12 +10,11 @@
 #include "intake/mapping_file.h"
 #include "intake/yaml_form.h"
 
-/* Parses the mapping setting `event_number`, which names the column with each row's unique ID.
- * Stores that column's header in m->event_header and its conversion in m->event. If the setting
- * lists several columns, the first is stored. */
+/* Parses the mapping setting `event_number`, which names the column with each row's unique ID, into
+ * `m`. If it lists several columns, only the first is stored here. */
 enum gz_err mapping_key_read(struct yaml_form *f, const struct yaml_node *root, struct mapping *m);
-/* Resolves the columns that make up a row's unique ID (the setting `event_number`). Call it after
- * the mapping's other columns are read. ID columns that fill no record field are appended to
- * out->columns, which therefore needs room for MAPPING_KEY_PARTS_MAX more. */
+/* Reads from the mapping file which columns make up a row's unique ID (the setting `event_number`).
+ * Call it after reading the other columns. It may append up to MAPPING_KEY_PARTS_MAX columns to
+ * out->columns. */
 enum gz_err mapping_key_place(struct yaml_form *f, const struct yaml_node *root,
                               struct mapping_file *out);

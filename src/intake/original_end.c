@@ -38,8 +38,8 @@ static bool jpeg_has_end_marker(struct original_reader *r)
     return false;
 }
 
-/* Detects a text-mode transfer, which turns every LF into CR LF. In intact JPEG data, dozens of LF
- * bytes never all follow a CR by chance. */
+/* Detects damage by a text-mode transfer, which turns every LF into CR LF. If a stretch of JPEG
+ * data has many LF bytes and each follows a CR, that cannot be chance. */
 static bool jpeg_was_transferred_in_text_mode(struct original_reader *r)
 {
     const uint64_t               half = r->from.size / 2;
@@ -65,7 +65,7 @@ enum cell_defect png_end_check(struct original_reader *r)
     const uint64_t size = r->from.size;
     for (uint64_t at = PNG_BEGIN; size - at >= PNG_AROUND;) {
         const struct bytes head = original_bytes(r, at, 8);
-        /* A chunk type of zero means that the rest of the file was filled with zeros. */
+        /* A zero chunk type means that the PNG was truncated and padded with zeros. */
         if (head.n < 8 || head.p[4] == 0) break;
         const uint32_t n = read_be32(head.p);
         if (n > size - at - PNG_AROUND) break;

@@ -80,9 +80,9 @@ static bool find_stream_length(struct original_reader *r, uint64_t stream, uint6
     return parse_next_integer(&text, length);
 }
 
-/* Returns true if some stream does not end where its /Length says. After a text-mode transfer
- * nearly every stream is affected, so the first few suffice. A search budget limits the work on
- * crafted files. */
+/* Returns true if a PDF stream does not end where its /Length says, which is typical of a file
+ * damaged by a text-mode transfer. The search is limited, so that a crafted file cannot make it
+ * slow. */
 static bool has_wrong_stream_length(struct original_reader *r, uint64_t end_offset)
 {
     static const struct bytes word = BYTES_LIT("stream");
@@ -90,8 +90,8 @@ static bool has_wrong_stream_length(struct original_reader *r, uint64_t end_offs
     for (uint64_t from = 0;
          left > ORIGINAL_PIECE && original_file_find_bytes(r, from, end_offset, word, &at);
          from = at + word.n) {
-        /* Checking one stream may reload the read buffer. Charge a full buffer to `left`, the
-         * number of bytes that this search may still read. */
+        /* Count one full read buffer per PDF stream against the limit on bytes read, because
+         * checking the stream may reload the buffer. */
         left -= ORIGINAL_PIECE;
         const struct bytes around = original_bytes(r, at - 1, word.n + 3);
         if (around.n < word.n + 3 || around.p[0] == 'd') continue; /* Skip "endstream". */

@@ -75,8 +75,8 @@ static bool current_row_has_ditto_cell(const struct raw_batch_row_reader *r)
     return is_found;
 }
 
-/* Replaces cells that say 同上 ("same as above") with the values that they stand for. The user
- * corrects a rejected row without its neighbours, so 同上 would refer to the wrong row. */
+/* Replaces cells that say 同上 ("same as above") with the values that they stand for. This is
+ * needed because rejected rows are shown to the user without the rows above them. */
 static enum gz_err replace_ditto_cells_with_values(struct raw_batch_row_reader *r, unsigned line)
 {
     struct row_defect none = {0};

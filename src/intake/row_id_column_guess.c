@@ -73,8 +73,8 @@ static enum gz_err could_hold_row_ids(const struct sample *s, size_t column, str
         TRY(column_test_values_against_field(
             s, column, &field,
             (struct column_value_test_options){.now = now, .is_spreadsheet = true}, &fit));
-        /* Treat the column as identity numbers only if its values have the full length of one.
-         * Otherwise a serial number such as T20250001 would be mistaken for a passport number. */
+        /* A column of identity numbers cannot serve as the row ID. Only full-length values count as
+         * such, or a serial number like T20250001 would be taken for a passport number. */
         if (others[i] != FIELD_ID_NUMBER || first.n == ID_NUMBER_SIZE)
             *out = !column_values_mostly_fit_field(&fit);
     }
@@ -173,8 +173,8 @@ enum gz_err guess_fallback_row_id_columns(const struct sample *s, struct time no
     if (g->key.columns_n == 0) TRY(choose_unique_column_as_row_id(s, now, g));
     if (g->key.columns_n == 0) return GZ_OK;
     if (!g->key.needs_list_form) add_date_column_to_row_id(s, g);
-    /* A row ID with Chinese characters is accepted only if the mapping writes its row ID setting
-     * (`event_number`) as a YAML list. */
+    /* If the row IDs contain Chinese characters, the mapping file must give their column as a YAML
+     * list. Only that form allows such IDs. */
     for (size_t row = 0; row < s->rows_n; row++)
         g->key.needs_list_form |= !text_is_plain(s->cells[row][g->key.column_indexes[0]]);
     g->key.is_unique = are_row_ids_unique(s, &g->key);

@@ -25,11 +25,11 @@ static enum gz_err read_sample_workbook(struct bytes content, struct sample *s, 
     const struct workbook_read_options wish = {.mapping = &any};
     enum cell_defect                   defect = CELL_NONE;
     enum gz_err                        e = workbook_read(content, &wish, &s->text, &defect);
-    /* Prepare the retry below: "\x01" is a column header that no sheet has. */
+    /* For the retry below, expect a column header that no sheet can have, so that no header row is
+     * found. */
     any.event_header = BYTES_LIT("\x01");
-    /* A two-line header with merged cells can be mistaken for merged data rows, which are rejected.
-     * Read the workbook again without finding a header row, because merged cells are only checked
-     * below one. */
+    /* The workbook was rejected for merged cells, but they may just be part of a two-line header.
+     * Read it again without looking for a header, which also skips the check for merged cells. */
     if (e == GZ_MALFORMED && defect == CELL_WORKBOOK_MERGED)
         e = workbook_read(content, &wish, &s->text, &defect);
     s->is_saved = true;

@@ -131,8 +131,8 @@ enum gz_err spreadsheet_header_parse(const struct mapping *m, struct bytes rows,
 
 /* --- finding and applying the currency unit of the amounts ------------------------------------ */
 
-/* The unit of amounts that the file states, such as 万元 (10,000 yuan), and where. Error messages
- * give the row's number instead of quoting the row, because a title may name people. */
+/* The unit that a file states for its amounts, such as 万元 (10,000 yuan). Only the row's number is
+ * kept for error messages, because the row's text may contain names. */
 struct stated_currency_unit {
     struct sheet_unit unit;
     /* The first row that states the currency unit; 0 if the sheet's name does. */
@@ -159,8 +159,8 @@ static void find_currency_unit_in_text(struct stated_currency_unit *stated, stru
     if (one.says >= min_kind) combine_with_units_found_so_far(stated, one, text, row);
 }
 
-/* Finds a currency unit in a table's title, such as "March repayments (10,000 yuan)". A cell counts
- * as a title only if it is alone in its row; otherwise it may label an amount in the next cell. */
+/* Finds a currency unit in a table's title, such as "March repayments (10,000 yuan)". A title is a
+ * cell that is alone in its row. */
 static void find_currency_unit_in_title(struct stated_currency_unit *combined, struct bytes text,
                                         unsigned row)
 {
@@ -272,9 +272,8 @@ static bool is_amount_column_in_file(const struct mapping *m, const struct saved
     return mapping_field(m, column)->type == FIELD_MONEY && h->header.cell[column] != BATCH_NO_CELL;
 }
 
-/* Appends the table's currency unit to a column's header. Rejected rows are corrected and
- * resubmitted with these headers but without the table's title, so the unit would otherwise be
- * lost. */
+/* Appends the table's currency unit to a column header. Users correct rejected rows in a file that
+ * has the headers but not the table's title, so the unit would otherwise be lost. */
 static enum gz_err append_currency_unit_to_header(struct saved_head *h, size_t cell,
                                                   struct sheet_unit unit)
 {
@@ -318,9 +317,9 @@ static enum gz_err apply_currency_unit_to_column(const struct mapping *m, size_t
     return own.says == UNIT_UNSAID ? append_currency_unit_to_header(h, cell, unit) : GZ_OK;
 }
 
-/* Rejects the file if a currency unit written below or beside the table differs from the unit used
- * for its amounts. A unit in that position is never applied, because it is easily overlooked and
- * may belong to another table. */
+/* Rejects the file if a note below or beside the table states a currency unit other than the one
+ * used for its amounts. Amounts are never scaled by such a note, because it may belong to another
+ * table. */
 static enum gz_err check_footer_currency_unit_matches_columns(
     const struct mapping *m, const struct saved_head *h, const struct stated_currency_unit *below,
     const struct mapping_column *columns, struct batch_refusal *why)
@@ -389,8 +388,8 @@ enum gz_err spreadsheet_header_apply_currency_units(const struct mapping *m, str
         stated.unit.says = UNIT_UNSAID;
     if (stated.unit.says != UNIT_UNSAID && stated.unit.says != UNIT_YUAN)
         return reject_unusable_currency_unit(&stated, why);
-    /* A file that corrects earlier records holds each new value as text, so its amounts cannot be
-     * scaled by a unit such as 万元 (10,000 yuan). */
+    /* A file of corrections must give its amounts in yuan. Its new values are plain text, so a unit
+     * such as 万元 (10,000 yuan) cannot be applied to them. */
     if (m->corrects_field >= 0 && stated.unit.power != 0)
         return batch_refuse_with_hint(
             why, CELL_UNIT, "表格写明以%s为单位，而更正后的金额须以元写：请换算后删去该说明",

@@ -7,8 +7,8 @@
 #include "intake/sheet_currency_unit.h"
 
 enum {
-    /* How many rows at a table's start and end are searched for a currency unit that is stated
-     * below or beside the data. */
+    /* The number of rows at the top and at the bottom of a table that are searched for a note such
+     * as "unit: 10,000 yuan". */
     SAVED_EDGE_ROWS = 20
 };
 

@@ -154,8 +154,9 @@ enum gz_err sheet_scale_money(int power, struct bytes *text, struct arena *arena
     struct decimal_number n;
     struct money          plain;
     char                  made[MONEY_TEXT_SIZE];
-    /* Text that is not a number is left for the field's validation to reject. A valid amount must
-     * never pass through unscaled, so an amount that cannot be scaled gets an error. */
+    /* Text that is not a number is left for later validation to reject. An amount that cannot be
+     * converted to yuan is an error here, because it would otherwise be accepted in the wrong
+     * unit. */
     const bool            is_number = parse_decimal_number(*text, &n);
     if (!is_number && money_decode(*text, &plain) != GZ_OK) return GZ_OK;
     int places = is_number ? (int)n.decimal_places - power : MONEY_PLACES + 1;

@@ -24,22 +24,22 @@ enum sheet_cell {
     SHEET_DAY,
     SHEET_TIME
 };
-/* This text ("#format") is imported in place of a workbook number whose cell format displays
- * something other than the stored value. */
+/* The marker text ("#format") that replaces a workbook's number if the cell displays something
+ * other than the stored value. */
 #define SHEET_UNTOLD "#格式"
 enum rate_unit { RATE_PERCENT, RATE_FRACTION };
 
 /* Returns true for a zero in Excel's accounting format, which is shown as a dash: " - " or
  * "￥-". */
 bool        sheet_is_accounting_zero(struct bytes cell);
-/* Removes display-only wrapping: '00123 and ="00123" become 00123. Also removes quotation marks,
- * except from free text, and the currency symbol of a SHEET_MONEY cell. */
+/* Removes the marks that make Excel keep a number as text: '00123 and ="00123" become 00123. Also
+ * removes an amount's currency symbol, and quotation marks except in free text. */
 void        sheet_unwrap(enum sheet_cell form, struct bytes *text);
 /* Removes a trailing yuan unit, as in 1000元 or 1,000.00 元整. */
 void        sheet_cut_yuan(struct bytes *text);
-/* Formats the number in *text as an amount with two decimals. Like sheet_scale_money and
- * sheet_read_rate, it allocates the result in the arena (at most 80 bytes), leaves a text that is
- * not a number unchanged, and fails only with GZ_MEMORY. */
+/* Formats the number in *text as an amount with two decimals, using at most 80 bytes of the arena.
+ * Other text is left unchanged. Fails only with GZ_MEMORY. The same holds for sheet_scale_money and
+ * sheet_read_rate. */
 enum gz_err sheet_read_money(struct bytes *text, struct arena *arena);
 /* Converts a number in units of 10^power yuan to an amount. Sets *defect to CELL_UNIT_PLACES if the
  * result has fractions of a fen or is too large. */

@@ -31,8 +31,8 @@ static const struct currency_unit_term joints[] = {
     {"为", 0}, {"是", 0}, {"以", 0}, {"均", 0}, {NULL, 0}};
 static const struct currency_unit_term uses[] = {
     {"为单位", 0}, {"列示", 0}, {"计", 0}, {"整", 0}, {NULL, 0}};
-/* Words after which a currency unit applies to the whole table: words such as 金额 (amount), and
- * names for a table such as 明细 (statement). */
+/* A currency unit applies to the whole table if it follows one of these words, such as 金额
+ * (amount) or 明细 (statement). */
 static const struct currency_unit_term of_amounts[] = {
     {"金额", 0}, {"货币", 0}, {"计量", 0}, {"计价", 0}, {"记账", 0}, {"表", 0},
     {"明细", 0}, {"台账", 0}, {"清单", 0}, {"流水", 0}, {"统计", 0}, {"汇总", 0},
@@ -170,9 +170,8 @@ static struct sheet_unit consume_amount_unit(struct bytes *text, bool *has_curre
                                               (coin == NULL ? 0 : coin->power_of_ten)};
 }
 
-/* Returns true if the currency unit has a standard Chinese name, such as 万元 (10,000 yuan). Only
- * such units are accepted, because the name must be shown in the column headers of rejected
- * rows. */
+/* Returns true if the currency unit has a standard Chinese name, such as 万元 (10,000 yuan). Other
+ * units are refused, because they could not be named in the report of rejected rows. */
 static bool has_standard_unit_name(struct sheet_unit unit)
 {
     return unit.says != UNIT_YUAN || unit.power == 0 || strcmp(sheet_unit_name(unit), "元") != 0;
@@ -199,9 +198,9 @@ static struct bytes skip_separator_after_unit_label(struct bytes text)
     return text;
 }
 
-/* Returns the first word of the text if it looks like an amount or a currency, such as 新台币
- * (Taiwan dollar), or else an empty text. Only the word's last characters are tested, because the
- * characters for "yuan" and "10,000" also occur inside the names of bank branches. */
+/* Returns the text's first word if it ends like a currency or an amount, such as 新台币 (Taiwan
+ * dollar), or else an empty text. Only the ending counts, because the character for "yuan" also
+ * occurs within branch names. */
 static struct bytes find_leading_currency_word(struct bytes text)
 {
     static const struct currency_unit_term endings[] = {
@@ -210,12 +209,11 @@ static struct bytes find_leading_currency_word(struct bytes text)
         {"铢", 0}, {"镑", 0}, {"块", 0}, {"RMB", 0}, {"CNY", 0}, {NULL, 0}};
     size_t end = 0, letters = 0;
     for (size_t at = 0; at < text.n; end = at) {
-        /* Stop at another word for "unit" or "currency", so that the second word of a label such as
-         * 货币单位 ("currency unit") is not taken for the name of a currency. */
+        /* Stop at a word that means "unit" or "currency". It belongs to a label, such as 货币单位
+         * ("currency unit"), and is not a currency's name. */
         if (consume_word_for_unit_or_currency(&(struct bytes){text.p + at, text.n - at})) break;
         const uint32_t r = text_next_rune(text, &at);
-        /* A number may precede the currency word, as in 10⁴元. Its digits and symbols do not end
-         * the word. */
+        /* Keep a number that precedes the currency's name, as in 10⁴元 (10⁴ yuan). */
         const bool     is_in_number = letters == 0 && (is_numeral(r) || !is_alnum_or_chinese(r));
         if (!is_in_number && !is_alnum_or_chinese(r)) break;
         letters += !is_in_number;
@@ -274,10 +272,9 @@ struct bytes sheet_unit_find_unrecognised(struct bytes text)
     return (struct bytes){0};
 }
 
-/* Parses a currency unit, such as 万元 (10,000 yuan), that does not follow a label like "unit:". It
- * counts as the unit of the table's amounts in three cases: it is the whole text, it follows the
- * table's name after punctuation, or it is in a phrase like "in 10,000 yuan". Otherwise the result
- * is UNIT_UNCLEAR. */
+/* Parses a currency unit, such as 万元 (10,000 yuan), that has no label like "unit:" before it.
+ * Returns UNIT_UNCLEAR unless the context shows that the unit applies to the table, as in the
+ * phrase "in 10,000 yuan". */
 static struct sheet_unit parse_unlabelled_currency_unit(struct bytes before, struct bytes *text)
 {
     struct bytes            rest = *text;

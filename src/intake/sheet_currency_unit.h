@@ -4,8 +4,8 @@
 #pragma once
 #include "base/bytes.h"
 
-/* The ways in which a table can state the unit of its amounts are listed below. If several apply,
- * the one listed last wins. */
+/* The enum below classifies what a text says about the unit of a table's amounts. If several values
+ * apply, the one listed last wins. */
 enum { SHEET_UNIT_TEXT_MAX = 1024 /* bytes of a text that are searched for a unit */ };
 enum currency_unit_parse_status {
     UNIT_UNSAID,

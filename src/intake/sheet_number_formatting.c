@@ -12,7 +12,8 @@
 enum {
     DAY_S = 86400,
     SERIAL_MAX = 2958465, /* The spreadsheet day number of 9999-12-31. */
-    /* A number with more zeros after the decimal point is written with an exponent. */
+    /* A tiny number with more than this many zeros after the decimal point is written with an
+     * exponent. */
     PLACES_MAX = 30,
     EXPONENT_MAX = 400,
 };
@@ -214,10 +215,9 @@ static void strip_yuan_symbols(const char *literal, char *out)
     *out = 0;
 }
 
-/* Returns true if the literal text in an Excel number format does not change the number's meaning.
- * That holds for a yuan symbol, and for a multiplier word that only undoes the format's division by
- * 10^power. For example, 230000 shown as "23.0万" (万 is 10,000) is still 230000, but 23 shown as
- * "23万" is not 23. */
+/* Returns true if the literal text in an Excel number format leaves the number's meaning unchanged.
+ * For example, 230000 shown as "23.0万" (万 is 10,000) still means 230000, but 23 shown as "23万"
+ * does not mean 23. A yuan symbol changes nothing. */
 static bool format_literal_leaves_value_unchanged(const char *literal, unsigned power)
 {
     static const struct {
@@ -452,9 +452,8 @@ static void format_serial_date(int64_t serial, enum spreadsheet_date_epoch epoch
     }
 }
 
-/* Writes a date. If the cell's format hides part of the date, only the visible parts are written,
- * each followed by the Chinese character for year, month or day. Later checks thus recognise a date
- * that the spreadsheet may have made from an identifier such as 3-12. */
+/* Writes only the parts of a date that the cell's format shows, such as 3月12日 (March 12). Later
+ * checks use this form to detect an identifier such as 3-12 that Excel has turned into a date. */
 static int write_visible_date_parts(const char                        day[DATE_TEXT_SIZE],
                                     const struct sheet_number_format *f, char *out)
 {

@@ -9,8 +9,8 @@
 
 enum sheet_time { SHEET_TIME_DAY, SHEET_TIME_MOMENT };
 
-/* Normalises the date in *text to YYYY-MM-DD. For SHEET_TIME_MOMENT, hh:mm:ss and any non-zero
- * fraction follow. The result is in the arena (at most 80 bytes). Text that does not parse is left
+/* Normalises the date in *text to YYYY-MM-DD, followed by the time of day if `form` asks for a
+ * timestamp. The result is in the arena (at most 80 bytes). Text that does not parse is left
  * unchanged. Fails only with GZ_MEMORY. */
 enum gz_err      sheet_time_read(enum sheet_time form, struct bytes *text, struct arena *arena);
 /* Returns true if the cell has a valid time without seconds. */

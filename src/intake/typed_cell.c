@@ -57,7 +57,7 @@ static enum sheet_cell cell_type_of_field(const struct kind_field *f)
     case FIELD_ACCOUNT: return SHEET_ACCOUNT;
     case FIELD_FILE: break;
     }
-    return SHEET_CHOICE; /* A file name is cleaned up in the same way as an enum value. */
+    return SHEET_CHOICE; /* A file name is normalised like a choice from a fixed list. */
 }
 
 /* People often type full-width digits (１２３), so fields other than text, choices and file names
@@ -277,9 +277,8 @@ static bool is_chinese_character(uint32_t rune)
     return (rune >= 0x3400 && rune <= 0x9fff) || (rune >= 0x20000 && rune <= 0x3ffff);
 }
 
-/* Returns true for a Chinese name of at most four characters that is typed with spaces inside, such
- * as 周 梅. At least one character must stand alone, because two pairs of characters may be two
- * people's names. */
+/* Returns true for a short Chinese name that is typed with spaces inside, such as 周 梅. Two groups
+ * of two characters do not count, because they may be two people's names. */
 bool typed_cell_is_spread(struct bytes name)
 {
     enum { NAME_MAX_SPREAD = 4 };

@@ -4,7 +4,7 @@
 #pragma once
 #include "intake/catalog.h"
 
-/* Adds to `c` the settings with which conversion_apply reads hand-typed cells of field `f`. */
+/* Adjusts the cell conversion `c` so that it tolerates hand-typed values of field `f`. */
 void typed_cell_enable_lenient_parsing(const struct kind_field *f, struct conversion *c);
 /* Returns true for a field that holds an OCR result (its name starts with "read."). Such a value is
  * recorded exactly as the document has it. */
@@ -18,10 +18,9 @@ bool typed_cell_field_holds_identifier(const struct kind_field *f);
 /* Returns true for a short name with spaces between its characters, such as 周 梅. */
 bool typed_cell_is_spread(struct bytes name);
 
-/* Removes invisible characters and line breaks from a hand-typed cell, as the first step in
- * normalising it. Sets *defect to CELL_LINE_BREAK if the cell's lines may be separate values. A
- * changed *text is allocated in the arena (text->n bytes). Fails only with GZ_MEMORY.
- * conversion_apply calls this unless `form` is SHEET_NONE. */
+/* Removes invisible characters and line breaks from a hand-typed cell. Sets *defect to
+ * CELL_LINE_BREAK if the cell's lines may be separate values. A changed *text is allocated in the
+ * arena (text->n bytes). Fails only with GZ_MEMORY. */
 enum gz_err typed_cell_clean(enum sheet_cell form, struct bytes *text, struct arena *arena,
                              enum cell_defect *defect);
 /* Returns true if a trimmed, hand-typed cell is a placeholder for "no value", such as N/A. Sets

@@ -401,9 +401,8 @@ static enum gz_err visit_xml_nodes_if_part_exists(
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Reads the workbook's list of sheets, its styles and its shared strings. A part whose path the
- * workbook does not list is looked for at Excel's default path. If the workbook lists a styles
- * part, that part must exist, because without it 5.25% would be read as 0.0525 and dates as
+/* Reads the workbook's list of sheets, its styles and its shared strings. Missing styles that the
+ * workbook refers to are an error, because 5.25% would then be read as 0.0525 and dates as
  * numbers. */
 static enum gz_err read_sheet_list_and_styles(struct workbook_reader *w)
 {

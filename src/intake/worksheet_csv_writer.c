@@ -183,9 +183,8 @@ static uint64_t row_of_cell_reference(struct bytes reference)
     return row;
 }
 
-/* Marks the sheet for rejection if data cells are merged across rows: users see the value in every
- * row, but only the first row stores it. Merged titles are fine, and a sheet without a header row
- * is rejected for its missing header instead. */
+/* Marks the sheet for rejection if data cells are merged across rows. Users see the value in every
+ * row, but only the first row stores it. Merged cells above the data are allowed. */
 void worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, const char *range)
 {
     const struct bytes place = bytes_str(range);

@@ -2,8 +2,8 @@
 #pragma once
 #include "jobs/job.h"
 
-/* Reads the batch files that staff upload in the web UI, in the order that
- * batch_upload_import_next_file chooses. Wake it after an upload. */
+/* The job that imports the batch files that staff upload in the web UI. Wake the job after an
+ * upload. */
 extern const struct background_job_definition upload_job;
 struct upload_job_options {
     const char *root; /* The folder of uploaded files; created if missing. */

@@ -15,8 +15,8 @@ struct case_system_job_state {
     int64_t             next_backlog_check_ms;
 };
 
-/* Reads all events of the court's case management system before sending anything to that system,
- * because after a restore from backup a suit may already have a case there. */
+/* Fetches the events of the court's case management system before sending suits to it. After a
+ * restore from backup, this reveals suits that were already sent. */
 static enum gz_err sync_with_court_case_system(struct job *job, bool *did_work)
 {
     const struct case_system_job_options *o = job->options;
@@ -49,8 +49,8 @@ static int64_t sync_court_case_system_and_log_errors(struct job *job)
     return AGAIN_MS;
 }
 
-/* Creates the HTTP client. It also delays the first check for items that have waited too long, so
- * that items queued while the server was down can be sent before they raise an alarm. */
+/* Creates the HTTP client and postpones the first check for a sending backlog. Otherwise messages
+ * that were queued while the server was down would raise an alarm at once. */
 static enum gz_err open_case_system_client(struct job *job)
 {
     struct case_system_job_state *link = job->state;

@@ -7,7 +7,7 @@
 /* The job that notifies filers of status changes. Wake the job when a filing has changed. */
 extern const struct background_job_definition callback_job;
 struct callback_job_options {
-    /* Notifies filers of status changes. The job creates its HTTP client. */
+    /* Notifies filers of status changes. Leave its HTTP client unset; the job creates it. */
     struct callback_sender teller;
 };
 
@@ -33,9 +33,8 @@ struct case_system_job_options {
     const struct case_system_config *system;
 };
 
-/* The job that sends files and corrections to the courts' case management system, and fetches
- * documents that the system has announced but not delivered. If no such system is configured, the
- * job leaves everything to the clerks. */
+/* The job that uploads files and corrections to the courts' case management system, and downloads
+ * the documents that this system has announced. Without such a system, clerks do this work. */
 extern const struct background_job_definition case_upload_job;
 struct case_upload_job_options {
     const struct court              *court;

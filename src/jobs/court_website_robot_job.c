@@ -7,8 +7,8 @@
 
 enum { ROUND_MS = 2000, AGAIN_MS = 10 * 1000 };
 
-/* Updates a filing with the outcome of the robot task that handled it on the court's website. Once
- * the task is done, the task's copies of the documents are deleted; the filing keeps its own. */
+/* Updates a filing with the outcome of the robot task that handled it on the court's website. When
+ * the task is done, the robot's copies of the filing's documents are deleted. */
 static enum gz_err update_filing_from_robot_task(const struct court_website_job_options *o,
                                                  struct website_filing_row              *s)
 {
@@ -37,8 +37,8 @@ static enum gz_err update_next_filing_from_robot_task(const struct court_website
 
 /* --- ordering robots to check a filing's status on the court's website ------------------------ */
 
-/* Orders a robot to check a filing's status. The contract number comes from the filing's previous
- * task. */
+/* Orders a robot to check a filing's status on the court's website. The loan's contract number is
+ * copied from the filing's previous robot task. */
 static enum gz_err request_filing_status_check(const struct court_website_job_options *o,
                                                struct website_filing_row              *s)
 {

@@ -16,14 +16,14 @@ enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
 struct filing_maintenance_state {
     int64_t                               last_file_expiry_ms;
-    /* How many entries the court's copy of the chain had at the last search for evidence that
-     * filings cite but the chain still lacked. */
+    /* The size of the court's copy of the blockchain when filings with unconfirmed evidence were
+     * last rechecked. */
     uint64_t                              checked_log_size;
     /* Every change to a filing gets the next sequence number. Suits changed up to this number have
      * been checked against their evidence. */
     uint64_t                              compared_change_number;
-    /* Changes to filings are numbered in sequence. The clerks' suit lists are already cached for
-     * all suits changed up to this number. */
+    /* The sequence number of the last change to a filing that the court clerks' cached suit lists
+     * reflect. */
     uint64_t                              listed_change_number;
     int64_t                               listed_day;
     struct repayment_recheck_job_progress repayment_review;
@@ -92,9 +92,8 @@ static enum gz_err delete_expired_files_and_recheck_evidence(const struct court 
     return recheck_evidence_not_yet_on_chain(c, db, k);
 }
 
-/* Fills the cache of the suit lists that court clerks see. A suit's cached row is valid for one
- * day. It shows whether the suit agrees with its evidence, so a suit is cached only after that has
- * been checked. */
+/* Fills the cached lists of suits that court clerks see, and rebuilds them every day. A suit is
+ * added only after it has been compared with its evidence, because the list shows that result. */
 static enum gz_err cache_suit_lists_for_court_clerks(const struct court *c, struct db *db,
                                                      struct filing_maintenance_state *k)
 {
@@ -104,9 +103,8 @@ static enum gz_err cache_suit_lists_for_court_clerks(const struct court *c, stru
     return listed_suits_fill_cache(c, db, k->compared_change_number, &k->listed_change_number);
 }
 
-/* Runs one step of the court's background work on filings. Each call checks at most one suit
- * against its evidence, so that a large batch of suits does not delay rechecking the evidence that
- * still awaits confirmation on the chain. */
+/* Runs one step of the court's background work on filings. Only one suit is compared with its
+ * evidence per call, so that a large batch of suits does not hold up the job's other checks. */
 static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
 {
     const struct filing_upkeep_job_options *o = job->options;
@@ -136,8 +134,8 @@ enum { QUIET_MS = 400, HOLD_MS = 60 * 1000 };
 struct case_file_list_job_state {
     uint64_t
         change_number; /* The sequence number of the latest filing change that the job has seen. */
-    /* When the job saw the latest change to a filing, and the first change since the job was last
-     * idle (0 if there was none). */
+    /* When the job last saw a filing change, and when it first saw one after being idle (0: not
+     * yet). */
     int64_t last_change_ms, first_change_ms;
 };
 

@@ -5,10 +5,8 @@
 #include "app/loan/loan_access_scope.h"
 #include "host/host.h"
 
-/* The job polls for new records, because a record may be indexed only after the courts have
- * cosigned it, and nothing notifies the job of that. A poll is cheap: it reads one database row.
- * Indexing a loan takes some milliseconds, so the job pauses after each loan to leave CPU time for
- * importing records. */
+/* The job polls, because nothing notifies it when the courts have cosigned a record and so made it
+ * ready for indexing. It pauses after each loan to leave CPU time for importing records. */
 enum { PAUSE_MS = 20, POLL_MS = 1000, AGAIN_MS = 10 * 1000 };
 
 static int64_t index_loans_by_person_and_bank_branch(struct job *job)

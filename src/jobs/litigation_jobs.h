@@ -8,21 +8,19 @@
 #include "app/litigation/litigation_context.h"
 #include "jobs/job.h"
 
-/* The job that checks whether each loan can be sued on and whether each suit still matches the
- * loan's records (loan_screening_job.h). It keeps the cached lists of loans and suits up to date.
- * If new records make a submitted suit outdated, the job withholds its documents or notifies
- * staff. */
+/* The job that checks whether each loan can be sued on, and refreshes the cached lists of loans and
+ * suits. If a suit no longer matches its loan's records, the job withholds the suit's documents or
+ * notifies staff. */
 extern const struct background_job_definition screening_job;
 struct screening_job_options {
-    /* Leave the members `db` and `settings` NULL; the job sets them. */
+    /* Leave this struct's `db` and `settings` NULL; the job fills them in. */
     struct litigation_context litigation;
     /* The cached list of suits that the job refreshes; may be NULL. */
     struct suit_list_cache   *suit_list;
     struct deadline_cache    *days;
 };
 
-/* The job that maintains the index with which staff search for loans. After an upgrade it starts
- * from the oldest record. */
+/* The job that maintains the index with which staff search for loans. */
 extern const struct background_job_definition loan_index_job;
 
 /* Runs OCR on scanned documents, one page at a time and at a lower priority than all other work.

@@ -58,8 +58,8 @@ static enum gz_err measure_operating_metrics(struct job *job)
     return deadline_metrics_update(o->days, clock_now(), &m->deadline_codes);
 }
 
-/* Updates the metrics on the bank's operation. A metric that cannot be measured keeps its last
- * value. That raises no alarm here, because the code that detects damaged data raises its own. */
+/* Updates the bank's operating metrics. If measuring fails, a warning is logged and the metrics
+ * keep their last values. */
 static int64_t update_operating_metrics(struct job *job)
 {
     const enum gz_err e = measure_operating_metrics(job);

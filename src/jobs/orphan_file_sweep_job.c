@@ -15,8 +15,8 @@ struct orphan_file_sweep_state {
     bool            has_swept;
 };
 
-/* Sets *is_referenced if any database row refers to the stored file `name`. Waits during a database
- * outage, because an error would be reported as damage to the encrypted file store. */
+/* Sets *is_referenced if any database row refers to the stored file `name`. During a database
+ * outage it waits, because the caller would mistake an error for a damaged file store. */
 static enum gz_err check_blob_is_referenced(void *ctx, const char *name, bool *is_referenced)
 {
     const struct job                     *job = ctx;

@@ -34,13 +34,13 @@ struct pre_suit_screening_state {
     /* When all suits are next checked for outdated summaries, on the monotonic clock. */
     int64_t                          next_sweep_ms;
     int64_t next_settlement_check_ms; /* When the open settlement offers are next refreshed. */
-    /* When the job next looks for loans whose number of records must be recorded as evidence. */
+    /* When the job next records how many evidence records each loan has. The counts let a court
+     * detect missing records. */
     int64_t next_marker_check_ms;
 };
 
-/* Rebuilds the outdated cached summaries that the suit list shows. Checking all suits is costly, so
- * it happens only every SWEEP_MS, or when loan screening has finished and left summaries
- * outdated. */
+/* Rebuilds outdated summaries in the cached list of suits. Checking all suits is costly, so it runs
+ * only periodically, and after the check of changed loans has finished. */
 static enum gz_err rebuild_cached_suit_summaries_if_due(
     struct litigation_context *l, struct pre_suit_screening_state *s,
     const struct loan_screening_run_result *screened, size_t *suits_left)
@@ -64,9 +64,9 @@ static enum gz_err refresh_settlement_offers_if_due(struct litigation_context   
     return settlement_refresh_open_offers(l);
 }
 
-/* For one batch of loans, writes a record that states how many records the loan has, so that a
- * court can detect missing ones. Returns whether more loans may be due. A failure does not delay
- * the job's other work. */
+/* For a batch of loans, records how many evidence records each loan has, so that a court can detect
+ * missing ones. Returns whether more loans are waiting. A failure does not delay the job's other
+ * work. */
 static bool write_due_completeness_markers(const struct litigation_context *l,
                                            struct pre_suit_screening_state *s)
 {
@@ -104,8 +104,9 @@ static enum gz_err screen_loans_and_refresh_caches(struct screening_job_options 
     TRY(screen_next_batch_of_loans(l, s->settings_hashes, &r));
     TRY(rebuild_cached_suit_summaries_if_due(l, s, &r, &suits));
     TRY(deadline_cache_refresh(o->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
-    /* Each loan's number of records is recorded as evidence only after all new records have been
-     * checked, because a new record may show that the loan is no longer in default. */
+    /* For loans in default, the bank records how many records the loan has, so that a court can
+     * detect missing ones. This waits until all new records have been checked, because one of them
+     * may show that the default has ended. */
     const bool has_tallies = !r.has_more && write_due_completeness_markers(l, s);
     const bool has_work = r.loans_due_n + suits > 0 || has_days || has_tallies;
     *wait_ms = r.has_more || (has_work && r.new_records_n < STREAM_RECORDS) ? 0 : POLL_MS;

@@ -4,8 +4,8 @@
 #include "app/loan/find_unmatched_loan_records.h"
 #include "host/host.h"
 
-/* The job need not hurry, because records that match no loan are only reported the next morning.
- * While an import is running, it leaves records younger than BEHIND_MS for later. */
+/* The job reports records that match no loan. The report is not needed until the next morning, so
+ * during an import the job postpones records newer than BEHIND_MS. */
 enum { PAUSE_MS = 200, POLL_MS = 1000, AGAIN_MS = 30 * 1000, BEHIND_MS = 10 * 60 * 1000 };
 
 struct unknown_loan_records_job_state {

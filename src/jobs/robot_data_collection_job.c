@@ -57,8 +57,7 @@ static enum gz_err prepare_data_collection_job(struct job *job)
     struct robot_collect_job_options *o = job->options;
     DEFER(json_unref) json_t         *none = json_array(), *answer = NULL;
     o->office.db = job->db;
-    /* Validates the configured start time by making a request without loans, which starts no
-     * robot. */
+    /* A request with no loans starts no robot, but validates the configured start time. */
     const struct data_collection_request wish = {none, o->from};
     return robot_queue_data_collection(&o->office, &the_bank, &wish, clock_now(), &answer);
 }

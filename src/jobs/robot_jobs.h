@@ -5,9 +5,9 @@
 #include "app/robot/robot_task_control.h"
 #include "jobs/job.h"
 
-/* The job that orders RPA robots to collect the data that a lawsuit needs, once for each loan that
- * falls into default. The robots start at the time of day in the option `from`, when the legacy
- * systems are less busy. If that is not a valid time, starting the job fails with GZ_MALFORMED. */
+/* The job that orders RPA robots to collect the data for a lawsuit when a loan falls into default.
+ * The robots start at a configured time of day, when the legacy systems are less busy. An invalid
+ * time fails with GZ_MALFORMED when the job starts. */
 extern const struct background_job_definition robot_collect_job;
 struct robot_collect_job_options {
     struct robot_task_context office;
@@ -19,9 +19,10 @@ struct robot_collect_job_options {
  * ended. */
 extern const struct background_job_definition robot_results_job;
 struct robot_results_job_options {
-    /* The settings for merging the robots' results. The job itself sets the OCR reader in them. */
+    /* The settings for merging the robots' results. Leave their OCR reader unset; the job sets
+     * it. */
     struct robot_result_gathering_context gathering;
-    /* The OCR reader for scanned documents, which is passed in unopened. */
+    /* The OCR reader for scanned documents. The caller need not open it. */
     struct document_ocr_reader            reader;
 };
 

@@ -49,8 +49,8 @@ static enum gz_err open_ocr_engine_if_closed(const struct recognition_job_option
     return e;
 }
 
-/* Stores the reason why OCR has stalled, for display to staff. It raises no alarm, because clock,
- * disk and memory problems either go away or raise their own alarms. */
+/* Stores why OCR has stalled, for display to staff. No alarm is raised here, because a lasting
+ * problem with the clock, disk or memory has its own alarm. */
 static void store_ocr_stall_reason_for_staff(struct ocr_stall_reason *stall_reason, enum gz_err e,
                                              struct buf *why)
 {

@@ -12,7 +12,6 @@ struct record_delivery_job_options {
     /* How often the bank polls the court for the status of its filings. */
     int64_t                 read_every_ms;
     void                   *ctx;
-    /* Called when the job has stored new records, each stating how many records a loan has, which
-     * must now be put on the chain. */
+    /* Called when the job has stored new records that must be put on the blockchain. */
     void (*recorded)(void *ctx);
 };

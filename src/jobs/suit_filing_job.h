@@ -4,9 +4,8 @@
 #include "app/litigation/litigation_context_pool.h"
 #include "jobs/job.h"
 
-/* The job that files suits with the court. At start-up, filings that were being sent when the
- * server stopped are marked as having no reply yet. Wake the job when there is something new to
- * file. */
+/* The job that files suits with the court. Wake it when there is something new to file. At
+ * start-up, it marks filings that were interrupted by the shutdown as unanswered. */
 extern const struct background_job_definition filing_job;
 struct filing_job_options {
     const struct court     *court;
@@ -14,7 +13,6 @@ struct filing_job_options {
     int64_t                 read_every_ms; /* How often to read the court's list of filings. */
 };
 
-/* Makes the job fetch the court's complete list of this bank's filings now, and waits until the
- * filings unknown to the bank are imported. Returns GZ_BUSY if that takes longer than `ms`; the job
- * then still fetches the list as soon as the court answers. */
+/* Makes the job fetch all of this bank's filings from the court now, and waits until the missing
+ * ones are imported. Returns GZ_BUSY after `ms` milliseconds, but the job carries on. */
 enum gz_err filing_job_list(struct job *job, int64_t ms);

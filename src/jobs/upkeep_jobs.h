@@ -37,7 +37,7 @@ struct backup_probe_job_options {
  * too. */
 extern const struct background_job_definition sweep_job;
 struct sweep_job_options {
-    /* Sets *holds if a database row outside the evidence records refers to the stored file `blob`,
-     * which must then be kept. May be NULL. */
+    /* An optional callback that sets *holds if the stored file `blob` is still needed by something
+     * other than an evidence record. */
     enum gz_err (*other_holds)(struct db *db, const char *blob, bool *holds);
 };

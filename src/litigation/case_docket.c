@@ -73,9 +73,8 @@ const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64
     return NULL;
 }
 
-/* Picks the domicile entry with the latest recording time, not the last one in the docket. If a
- * court loses entries by restoring a backup, the bank appends them again, so an old entry can come
- * last. */
+/* Compares recording times instead of taking the docket's last entry. Old entries can come last,
+ * because they are appended again after a court has restored a backup. */
 const struct docket_entry *docket_newest_entry_on_party_domicile(const struct docket *d,
                                                                  int                  party_number)
 {
@@ -113,8 +112,8 @@ static void mark_entries_void(struct docket_entry *begin, const struct docket_en
     for (; begin < end; begin++) begin->is_void |= docket_entry_has_code(begin, code_mask);
 }
 
-/* An order to transfer the case voids only the hearings that were recorded before it and since the
- * previous transfer. The new court's hearings therefore survive an order that is entered late. */
+/* A transfer order voids only the hearings recorded between the previous transfer and the order
+ * itself. So an order that is entered late does not void the new court's hearings. */
 void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, size_t n)
 {
     struct docket_entry *first_here = entries;
@@ -137,8 +136,8 @@ static bool is_same_decision(const struct docket_entry *a, const struct docket_e
            (a->result == RESULT_MEDIATION) == (b->result == RESULT_MEDIATION);
 }
 
-/* Finds the judgment or settlement that currently stands. An appeal court's decision counts only if
- * a judgment or settlement precedes it; otherwise the appeal concerned a procedural ruling. */
+/* Finds the judgment or settlement that currently stands. Appeal decisions on mere procedural
+ * rulings are ignored. */
 struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d)
 {
     struct docket_entries_of_court_decision found = {0};
@@ -211,8 +210,8 @@ static bool is_entry_code_in_trial_step_set(const struct docket_entry *e, uint64
 }
 
 /* Returns true if the docket entry begins a new round of the proceedings: a second decision, a
- * second enforcement, or a hearing after a decision. earlier_codes is the set of the codes of all
- * earlier entries. */
+ * second enforcement, or a hearing after a decision. `earlier_codes` has a bit for each kind of
+ * entry seen before. */
 static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
                                                   uint64_t                   earlier_codes)
 {
@@ -221,10 +220,9 @@ static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
                                                   (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT)));
 }
 
-/* Returns true if the new docket entry `added` must be sorted before `existing`. `earlier_codes`
- * holds the kinds of step that precede `existing`.
- * On the same day, a hearing goes before a decision. Any other step stays last if a step of its
- * kind has already occurred. */
+/* Returns true if the new docket entry `added` belongs before `existing`, judging by their dates
+ * and the usual order of a trial. `earlier_codes` has a bit for each kind of entry that precedes
+ * `existing`. */
 static bool should_insert_entry_before(const struct docket_entry *existing,
                                        const struct docket_entry *added, uint64_t earlier_codes)
 {
@@ -243,9 +241,8 @@ static bool should_insert_entry_before(const struct docket_entry *existing,
      DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED))
 #define JURISDICTION_RULINGS (DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_RULED))
 #define INSTANCE_ENDS        (DOCKET_BIT(DECISION) | DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED))
-/* These docket codes imply that the court has decided the case, even if it has not reported the
- * decision. They prove nothing if the docket has a procedural ruling, because they may then concern
- * that ruling. */
+/* The kinds of docket entry that imply that the case was decided, even if the decision itself is
+ * missing. They are not trusted if the docket has a procedural ruling to which they could refer. */
 #define SIGNS_OF_AN_END (DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(CONCLUDED))
 
 static const struct docket_entry *find_earliest_docket_entry(const struct docket *d,
@@ -259,9 +256,9 @@ static const struct docket_entry *find_earliest_docket_entry(const struct docket
     return found;
 }
 
-/* Marks the docket entries that belong to an appeal against a ruling on jurisdiction. An appeal's
- * entry does not say which decision it attacks. But between a ruling on jurisdiction and the end of
- * the first instance, no other decision can be appealed. LAW 民事诉讼法#157 */
+/* Marks the docket entries of appeals against a ruling on jurisdiction. The docket does not say
+ * what an appeal is against, so this is inferred from its timing: after such a ruling and before
+ * the first instance ends, nothing else can be appealed. LAW 民事诉讼法#157 */
 static void mark_jurisdiction_appeals(const struct docket *d)
 {
     const struct docket_entry *ruling = find_earliest_docket_entry(d, JURISDICTION_RULINGS);
@@ -296,10 +293,9 @@ static void insert_entry_in_trial_order(struct docket *d, const struct docket_en
         const bool                 is_ranked = rank_in_usual_trial_order(other) != 0;
         if (is_ranked && should_insert_entry_before(other, e, before)) break;
         if (is_duplicate_decision_report(e, other)) continue;
-        /* `before` collects the kinds of step that precede the insertion point. When a decision is
-         * inserted, a procedural ruling of the same day also counts as an earlier decision.
-         * Otherwise that ruling's service would be taken for the new decision's service, and sorted
-         * after it. */
+        /* Collect in `before` the kinds of entry that precede the new one. A procedural ruling
+         * counts too if the new entry is a decision of the same day. Otherwise the entry for
+         * serving that ruling would be mistaken for serving the new decision. */
         if (is_ranked || (other->code == DOCKET_DECISION && e->code == DOCKET_DECISION &&
                           date_to_days(other->recorded_on) == date_to_days(e->recorded_on)))
             before |= UINT64_C(1) << entry_code_treating_dismissal_as_decision(other);

@@ -19,8 +19,8 @@ struct docket_entry {
     /* The Beijing dates on which the entry was recorded and on which its step happens. They are set
      * even if no time of day was stored. */
     struct date               recorded_on, occurs_on;
-    /* The day from which legal periods run. It is the earlier of `recorded_on` and `occurs_on`, as
-     * a court may postdate a step. It is absent if `recorded_on` is absent or implausibly late. */
+    /* The day from which legal deadlines count: the earlier of the entry's recording date and the
+     * date that it states. Absent if the recording date is missing or implausibly late. */
     struct date               on;
     struct date               until; /* a deadline that the court has set */
     /* The due date of a settlement's first instalment. `until` then holds that of the last one. */
@@ -64,20 +64,18 @@ struct docket {
          e = e + 1 < (docket)->entries + (docket)->n ? e + 1 : NULL)
 
 /* Inserts an entry into d->entries, which must have space for it. The entry normally goes last, but
- * a step that is reported late, such as a decision after its service, goes before the later
- * step. */
+ * a step that the court reports late is placed where it belongs in the order of a trial. */
 void docket_insert_entry(struct docket *d, const struct docket_entry *e);
-/* Sets is_void in the entries that a transfer to another court makes obsolete: the ruling that
- * orders the transfer voids this court's hearings, and the transfer itself voids the assignment of
- * its judge. Cancelled entries must already have is_struck set. */
+/* After a case is transferred to another court, marks the first court's hearings and its assignment
+ * of a judge as void. Cancelled entries must already have is_struck set. */
 void docket_void_entries_obsoleted_by_transfer(struct docket_entry *entries, size_t n);
 /* Whether docket entry `a` has an earlier date than `b`, or the same date and was recorded
  * first. */
 bool docket_entry_precedes(const struct docket_entry *a, const struct docket_entry *b);
-/* Whether the entry's code is in a mask made with DOCKET_BIT. False if e is NULL. */
+/* Whether the entry's kind is in `code_mask` (one bit per kind). False if e is NULL. */
 bool docket_entry_has_code(const struct docket_entry *e, uint64_t code_mask);
-/* Returns the newest entry that is not cancelled and has one of these codes, or NULL. Unless
- * `party_number` is 0, the entry must also name that party. */
+/* Returns the newest docket entry whose kind is in the bit set `code_mask`, or NULL. Cancelled
+ * entries are skipped. Unless `party_number` is 0, the entry must name that party. */
 const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64_t code_mask,
                                                   int party_number);
 /* Returns the most recently recorded entry about this party's domicile, or NULL if there is
@@ -85,8 +83,8 @@ const struct docket_entry *docket_find_last_entry(const struct docket *d, uint64
 const struct docket_entry *docket_newest_entry_on_party_domicile(const struct docket *d,
                                                                  int                  party_number);
 
-/* Whether the entry is a judgment of either instance or a settlement. A ruling, such as one on a
- * preservation, decides nothing about the claim. */
+/* Whether the entry is a judgment, at trial or on appeal, or a settlement. A procedural ruling,
+ * such as one that freezes assets, does not decide the claim. */
 bool        docket_entry_decides_claim(const struct docket_entry *e);
 /* Whether the entry is a ruling of either instance that sends the case to another court. False if e
  * is NULL. */
@@ -94,18 +92,18 @@ bool        docket_entry_orders_transfer(const struct docket_entry *e);
 /* Whether the entry shows that the court has registered an enforcement. The plaintiff's mere
  * application for one has the same code, and does not count. */
 bool        docket_entry_starts_enforcement(const struct docket_entry *e);
-/* Whether the hearing `later` reschedules `earlier`, because it was recorded on or before the
- * earlier hearing's day. */
+/* Whether hearing `later` replaces hearing `earlier`. It does if the court announced it on or
+ * before the day set for `earlier`. */
 bool        docket_hearing_reschedules_earlier(const struct docket_entry *later,
                                                const struct docket_entry *earlier);
 bool        docket_is_small_claim(const struct docket *d);
 /* Returns the hash of the entry's first file, or "" if it has none or `e` is NULL. */
 const char *docket_entry_file_hash(const struct docket_entry *e);
-/* Counts the entries that are not cancelled and have one of these codes. */
+/* Counts the entries of the kinds in the bit set `code_mask`, except cancelled ones. */
 size_t      docket_count_entries(const struct docket *d, uint64_t code_mask);
 
-/* The judgment or settlement that currently stands. Court staff and the case system may both have
- * reported it, so it can have several docket entries. */
+/* The judgment or settlement that currently stands. It has several docket entries if both court
+ * staff and the court's case management system reported it. */
 struct docket_entries_of_court_decision {
     /* The decision's newest entry; NULL: the claim is not decided. */
     const struct docket_entry *newest_entry;
@@ -116,8 +114,7 @@ struct docket_entries_of_court_decision {
 };
 struct docket_entries_of_court_decision docket_find_standing_court_decision(const struct docket *d);
 
-/* Returns the payment deadline stated in `in_force_entry`, the docket entry that declares a
- * decision final. Returns an unset date (year 0) if it states none, or if instalments or a payment
- * period recorded later replace that deadline. */
+/* Returns the payment deadline from the docket entry that declares a decision final. The date is
+ * unset (year 0) if the entry has none, or if instalments or a later payment period replace it. */
 struct date docket_stated_payment_deadline(const struct docket       *d,
                                            const struct docket_entry *in_force_entry);

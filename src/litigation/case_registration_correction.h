@@ -1,5 +1,5 @@
-/* The ways in which a court corrects a wrong case registration (登记更正). Each is a docket entry
- * `corrected`, with the type of correction as its `result` and the reason as its `text`. Pure. */
+/* The ways in which a court can correct a wrongly registered case (登记更正). Each correction is
+ * stored as a docket entry with its type and reason. Pure. */
 #pragma once
 
 #define CORRECTION_CODE     "corrected"

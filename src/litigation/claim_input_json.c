@@ -58,9 +58,8 @@ static bool is_valid_posting_day(int64_t v)
 
 #define PAYMENTS_HINT "最多 1000 笔：请合并同一天的还款"
 #define COSTS_HINT    "最多 100 笔：请合并同类费用"
-/* The JSON fields of a loan note. The first, "notes", is allowed only if the loan note is the whole
- * JSON document, and must then be null. For items of a list, the table is used from its second
- * entry on. */
+/* The JSON fields of a loan note. The first entry, "notes", lets a document that consists of a
+ * single loan note contain "notes": null. Loan notes inside a list skip that entry. */
 static const struct json_field_schema note_members[] = {
     {.name = "notes", .type = FORM_LIST},
     {MEMBER(claim_loan_note, principal), .type = FORM_MONEY, .required = true},

@@ -6,8 +6,8 @@ enum { NEVER = INT32_MAX, MONTHS_A_QUARTER = 3 };
 
 /* --- finding the days on which interest is posted --------------------------------------------- */
 
-/* Returns the day on which interest falls due in this month: the day after the note's posting day.
- * A month that is too short posts on its last day. */
+/* Returns the day on which interest falls due in this month, which is the day after the monthly
+ * interest posting. If the month is too short for the loan's posting day, its last day is used. */
 static int32_t interest_due_day_in_month(const struct claim_loan_note *note, int month)
 {
     const struct date first = {month / 12, month % 12 + 1, 1};
@@ -36,9 +36,8 @@ static int32_t next_periodic_interest_posting_day(struct claim_interest_account 
     return last > a->day ? last : NEVER;
 }
 
-/* Returns the next day on which interest is posted, from the loan note's explicit list of such
- * days. If that day is listed, *overdue_from receives the date from which its interest is
- * overdue. */
+/* For a loan note that lists its interest payment days, returns the next such day. *overdue_from
+ * receives the date, if one is listed, from which that day's interest is overdue. */
 static int32_t next_listed_interest_posting_day(struct claim_interest_account *a,
                                                 struct date                   *overdue_from)
 {
@@ -83,9 +82,8 @@ static bool is_contractual_posting_day(const struct claim_loan_note *note, int32
     return interest_due_day_in_month(note, month) == day;
 }
 
-/* Returns the unpaid interest that is not yet payable on the calculation's last day (the cutoff).
- * It includes the interest of the period that is still running then, unless the contract makes
- * interest payable on that very day. */
+/* Returns the interest that has accrued but is not yet payable on the last day of the
+ * calculation. */
 int64_t claim_account_interest_not_due(const struct claim_interest_account *a)
 {
     int64_t sum = 0;

@@ -1,30 +1,28 @@
-/* The running interest account of one loan note (借据). It jumps from event to event, such as
- * interest postings, rate changes and instalments. Every day in between accrues the same amount, so
- * the sums equal a day-by-day calculation. Amounts fit into 64 bits: the largest, compound
- * interest, is below 2 × 10¹⁸ fen. Pure. */
+/* Calculates the interest of one loan note (借据) over time. It skips from one event, such as a
+ * rate change or an instalment, to the next, with the same result as a day-by-day calculation. All
+ * amounts stay below 2 × 10¹⁸ fen, so they fit into 64 bits. Pure. */
 #pragma once
 #include "base/err.h"
 #include "litigation/loan_claim_calculation_input.h"
 #include "litigation/fen_amounts_and_rates.h"
 #include "litigation/value_timeline.h"
 
-/* Interest of one period, posted on its pay day (付息日). */
+/* The interest of one period, which is charged on the period's interest payment day. */
 struct claim_interest_period {
     int32_t from, pay_day; /* the period's first day, and the day after its last */
     int32_t due;           /* compound interest accrues from this day on */
     bool    is_due;        /* the interest has fallen due */
     int     year_days;     /* the days per year in the interest formula */
     int64_t interest;      /* the period's interest, rounded */
-    /* The period's interest less any prepaid part, and how much of that is unpaid */
+    /* `posted` is the period's interest minus any prepayment. `unpaid` is the part still owed. */
     int64_t posted, unpaid;
-    /* The account's `compound_rate_sum` when `unrounded_compound` was last updated. The difference
-     * gives the compound interest since then. */
+    /* The sum of all daily compound interest rates up to this period's last update. */
     int64_t rate_sum_at_update;
     exact   unrounded_compound; /* unrounded compound interest on this period's interest */
     /* The start index and count of this period's payments in the account's array period_payments */
     size_t  payments, payments_n;
 };
-/* The penalty interest of a span of days, rounded once at a payment or at the claim's cutoff. */
+/* The penalty interest for a span of days, rounded once for the whole span. */
 struct penalty_interest_for_date_range {
     int32_t from, to;
     int64_t amount;
@@ -107,7 +105,7 @@ enum claim_balance_kind {
 };
 /* Returns the interest accrued so far in the current period, rounded. */
 int64_t claim_account_accrued_interest(const struct claim_interest_account *a);
-/* Returns the unpaid interest that is not yet payable. The account must be at its cutoff day. */
+/* Returns the unpaid interest that is not yet payable on the calculation's last day. */
 int64_t claim_account_interest_not_due(const struct claim_interest_account *a);
 /* Splits the unpaid principal into overdue and not due. Call after a payment or a due date. */
 void    claim_account_update_overdue_principal(struct claim_interest_account *a);

@@ -49,8 +49,8 @@ struct payment_being_allocated {
     int64_t                          unallocated;
     bool has_paid_costs; /* the payment has already been applied to the costs */
 };
-/* How much of one payment goes to each balance of one loan note. `order` stays NULL until the
- * allocation gets to this note. */
+/* How much of one payment goes to each balance of one loan note. `order` is NULL until the payment
+ * is applied to this note. */
 struct payment_allocation_to_loan_note {
     struct claim_interest_account                *account;
     const struct order_of_paying_debt_components *order;
@@ -131,8 +131,8 @@ static bool has_repayment_priority_over(const struct claim_interest_account *a,
     return a->all_due_day < b->all_due_day;
 }
 
-/* Returns the account of the next loan note to which a payment for the whole loan is applied. Only
- * notes that were paid out by `day` count. Returns NULL if none is left. */
+/* When a payment is spread over a loan's notes, returns the account of the note to repay next, or
+ * NULL if none is left. Notes that were disbursed after `day` are skipped. */
 static struct claim_interest_account *next_account_to_repay(
     const struct claim_loan_note_accounts *b, int32_t day,
     const struct payment_allocation_to_loan_note *allocations)

@@ -8,9 +8,8 @@
 enum gz_err claim_calculate_from_json(struct bytes request_json, struct buf *memory,
                                       struct json_input_errors *refusals, struct claim_result *out);
 
-/* Writes a claim's result as JSON in pieces, because the rows of a long history can be a thousand
- * times as long as the request. Start with {.steps = {.result = …}}, and call
- * claim_json_write_next_chunk while it sets *more. */
+/* Writes a claim's result as JSON in chunks, because the result can be very large. Start with
+ * {.steps = {.result = …}}, and call claim_json_write_next_chunk while it sets *more. */
 struct claim_json_writer {
     struct claim_table_row_iterator steps;
     bool                            has_begun;

@@ -8,8 +8,8 @@
 #include "base/bytes.h"
 
 enum court_capability {
-    /* The court platform can check whether evidence was recorded long after the event, even if the
-     * record gives only the event's date and not its time. */
+    /* The court platform understands records that give only an event's date, without a time, when
+     * it checks whether evidence was recorded late. */
     COURT_CAN_READ_DAY_FIELDS,
     /* The court accepts filings that respond to the defendants' documents. */
     COURT_CAN_TAKE_RESPONSES,
@@ -24,9 +24,8 @@ struct court_capabilities {
 };
 
 const char *court_capability_api_name(enum court_capability c);
-/* Returns the Chinese warning that reviewers see while the court platform lacks this capability;
- * the bank then also raises the alarm court_outdated. Returns NULL if the capability is optional
- * and needs no warning. */
+/* Returns the Chinese warning to show if the court platform lacks this API feature, or NULL if none
+ * is needed. A missing feature with a warning also raises the alarm court_outdated. */
 const char *court_capability_missing_warning(enum court_capability c);
 
 bool court_capabilities_have(struct court_capabilities set, enum court_capability c);

@@ -96,7 +96,7 @@ struct document_build_state {
     struct bytes               previous_key;
     size_t                     row_number;
     struct buf                 rows, evidence_text;
-    /* The positions of the suit's values in the current row, as an array of struct
+    /* Where data from the suit appears in the text of the current row, as an array of struct
      * suit_value_location_in_cell. */
     struct buf                 spans;
 };

@@ -13,7 +13,7 @@ enum gz_err document_template_load(enum court_document_kind kind, struct bytes v
 /* Whether a built-in complaint template has this version. */
 bool        complaint_template_has_version(struct bytes version);
 enum gz_err complaint_template_append_version_list(struct buf *out);
-/* Checks that every name in the template resolves, for any suit. GZ_MALFORMED: see *error. */
+/* Checks that every placeholder in the template is known. GZ_MALFORMED: see *error. */
 enum gz_err document_template_check(const struct document_template *tmpl, struct arena *arena,
                                     struct template_error *error);
 
@@ -22,9 +22,8 @@ struct bytes built_in_template_text(const char *name);
 /* Returns the newest version of the complaint's template. */
 struct bytes complaint_template_newest_version(void);
 
-/* Generates a document from a template and any set of values, not only a suit's. Set out->kind
- * before the call. `evidence` is a list of suit_exhibit, from which each row's evidence numbers are
- * chosen. */
+/* Generates a document by filling a template with any set of values. Set out->kind before the call.
+ * `evidence` lists the exhibits that the document's rows may cite. */
 enum gz_err document_make_from_values(const struct document_template *tmpl,
                                       const struct template_scope    *values,
                                       struct suit_struct_array evidence, struct arena *arena,

@@ -48,7 +48,7 @@ struct court_document_row {
     /* The numbers of the exhibits that prove what the row states, separated by commas. */
     struct bytes                              evidence_numbers;
     size_t                                    value_origins_n;
-    /* Where the suit's values appear in the cells, in order */
+    /* The places in the cells' text that were filled in from the suit's data, in order */
     const struct suit_value_location_in_cell *value_origins;
 };
 struct paper {
@@ -66,6 +66,6 @@ struct paper {
 
 /* Appends the rows as lines, with `|` between cells and ⏎ for a line break within a cell. */
 enum gz_err court_document_to_plain_text(const struct paper *p, struct buf *out);
-/* Appends the document as JSON, with rows such as {"cells":[…],"sources":["/result/total"],
- * "evidence":[9],"marks":[{"cell":2,"from":0,"to":11,"sources":"/result/total"}]}. */
+/* Appends the document as JSON. Each row has its cells, the suit's fields that they come from
+ * ("sources", and by position in "marks"), and the numbers of its supporting exhibits. */
 enum gz_err court_document_to_json(const struct paper *p, struct buf *out);

@@ -74,8 +74,9 @@ struct filing_asset_to_freeze {
     size_t       list_index;
 };
 struct reply_to_missing_material_request {
-    struct bytes reason_code, text; /* the filer's answer to the court's request `reason_code` */
-    size_t       list_index;
+    struct bytes reason_code,
+        text; /* the filer's answer to the court's request for missing material */
+    size_t list_index;
 };
 enum opinion_on_opposing_evidence { FILING_ADMITTED = 1, FILING_DENIED, FILING_UNCONFIRMED };
 /* The plaintiff's response to a defendant's document that the court has forwarded. */

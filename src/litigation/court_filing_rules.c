@@ -201,9 +201,8 @@ static enum gz_err add_filing_field_error(struct filing_validation_errors *d,
     return filing_errors_add(d, &at, code, detail, BLOCKS_RECEIPT);
 }
 
-/* Reports each field of a filing's standard table of facts (要素) that the filing rules do not
- * list. With several loan notes or assets, fields are numbered (principal.2, principal.3 …), and
- * the rules list only the part before the dot. */
+/* Reports each fact in a filing's standard table of facts (要素) whose name the courts' rules do
+ * not list. A number appended to a name, as in principal.2, is ignored. */
 static enum gz_err report_facts_unknown_to_court_rules(const struct court_filing_rules *p,
                                                        const struct json_node          *elements,
                                                        const struct json_location      *parent,

@@ -1,6 +1,6 @@
-/* The courts' rules on which filings they accept (受理规则), as of one edition. Lawyers maintain
- * them as a JSON document in data/court/, which filers receive unchanged. Adding a kind of filing,
- * a court or a cause of action needs only a new row there. Pure. */
+/* The courts' rules on which filings they accept (受理规则). Lawyers maintain them as JSON in
+ * data/court/, and filers receive that JSON unchanged. A new kind of filing, court or cause of
+ * action needs no code change. Pure. */
 #pragma once
 #include "base/date.h"
 #include "litigation/court_filing_json.h"
@@ -39,8 +39,8 @@ bool        filing_rules_find_court(const struct court_filing_rules *p, struct b
 bool        filing_rules_find_high_court(const struct court_filing_rules *p,
                                          struct filing_rules_court       *out);
 
-/* Finds the court that hears appeals from the court `lower_court_code`. It is the court one level
- * higher whose code is the longest prefix of that code. Returns false if the rules name none. */
+/* Finds the court that hears appeals from the court `lower_court_code`. A higher court's code is a
+ * prefix of its lower courts' codes. Returns false if the rules name none. */
 bool filing_rules_find_appeal_court(const struct court_filing_rules *p,
                                     struct bytes lower_court_code, struct filing_rules_court *out);
 /* Whether the court accepts files of this media type. */

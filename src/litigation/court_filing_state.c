@@ -33,7 +33,8 @@ static const struct {
     {COURT_ACCEPTED, BY_JUDGE, COURT_WITHDRAWN},
     {COURT_ACCEPTED, BY_JUDGE, COURT_DEEMED_WITHDRAWN},
     {COURT_ACCEPTED, BY_CASE_SYSTEM, COURT_CONCLUDED},
-    /* A judge concludes the case by hand if the case system does not report its conclusion. */
+    /* A judge closes the case by hand if the court's case management system does not report its
+     * end. */
     {COURT_ACCEPTED, BY_JUDGE, COURT_CONCLUDED},
 };
 

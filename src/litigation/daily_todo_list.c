@@ -58,8 +58,8 @@ static void insert_or_merge_todo(struct daily_todo_list *l, const struct daily_t
 
 /* --- deriving the to-do tasks of one suit ----------------------------------------------------- */
 
-/* Maps each staff task that a court filing can create to its kind on the daily to-do list. Tasks
- * that only answer something a user just did are left out. */
+/* Maps the staff tasks that arise from court filings to the kinds of task on the daily to-do list.
+ * Mere feedback on a user's own action is not listed. */
 static const struct {
     enum filing_staff_task filing_task;
     enum daily_todo_kind   kind;
@@ -98,9 +98,9 @@ static uint64_t todo_kinds_from_filing_staff_tasks(uint32_t filing_task_mask)
     return found;
 }
 
-/* Returns the to-do tasks for a filed suit whose loan records have since changed. The responsible
- * officer must react, and reviewers get the task too once it is overdue. If somebody has given a
- * reason to leave the suit as it is, reviewers are asked to confirm that reason instead. */
+/* Returns the to-do tasks for a filed suit whose loan records have since changed. The officer who
+ * drafted the suit must respond. Reviewers get a task if that response is overdue, or if they must
+ * confirm a decision to continue the suit unchanged. */
 static uint64_t todo_kinds_for_records_changed_after_filing(const struct suit_todo_input *suit,
                                                             enum daily_todo_staff_role    role,
                                                             struct date                   today)
@@ -186,8 +186,8 @@ void daily_todo_add_loans_ready_to_sue(const struct loans_ready_to_sue_summary *
                                  .due = l->earliest_right_expiry};
     if (l->loans_n == 0) return;
     t.urgency = urgency_of_due_date(t.due, today);
-    /* A task to sue should not sink to the bottom just because its deadline is distant. It is
-     * listed with the undated tasks instead, which come before those due later. */
+    /* If the deadline to sue is distant, list the task among the undated ones, so that it does not
+     * sink to the bottom of the to-do list. */
     if (t.urgency == DAY_LATER) t.urgency = DAY_UNDATED;
     insert_or_merge_todo(out, &t);
 }

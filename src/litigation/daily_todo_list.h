@@ -19,8 +19,8 @@ struct suit_todo_input {
     /* A bit mask of the tasks for staff (enum filing_staff_task) that arose from this suit's court
      * filings. */
     uint32_t told;
-    /* Another user has given a reason to leave the suit as it is, although the loan's records have
-     * changed. */
+    /* The loan's records have changed, but another user has justified continuing the suit
+     * unchanged. */
     bool     has_reason_to_continue;
     struct date  drafted_on, approved_on, told_on;
     struct date  change_due;
@@ -46,8 +46,8 @@ struct daily_todo_group {
     enum daily_todo_kind    kind;
     enum daily_todo_urgency urgency;
     size_t                  tasks_n;
-    /* The earliest due date of this group's tasks and, for tasks without one, the day on which the
-     * oldest arose. */
+    /* `due` is the earliest due date of the group's tasks. `waiting_since` is the day on which its
+     * oldest undated task arose. */
     struct date             due, waiting_since;
     struct money            amount; /* the sum of the amounts of the tasks in this group */
     /* The reference number of the suit in this group that is due first or has waited longest. */
@@ -59,8 +59,8 @@ struct daily_todo_list {
         tasks[DAY_TASK_KINDS * DAY_GROUPS]; /* sorted by urgency, then by importance */
 };
 
-/* Returns the kinds of to-do task that the suit has for staff in this role, as a mask of
- * DAY_BIT. */
+/* Returns the kinds of to-do task that the suit has for staff in this role, with one bit per
+ * kind. */
 uint64_t daily_todo_kinds_of_suit(const struct suit_todo_input *suit,
                                   enum daily_todo_staff_role role, struct date today);
 

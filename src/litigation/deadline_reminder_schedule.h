@@ -24,8 +24,8 @@ struct reminder_deadline {
     /* The responsible user (or, if there is none, any user) has seen the deadline at its present
      * urgency level. */
     bool    is_seen_by_staff;
-    /* The Unix time since which the deadline has been waiting to be seen by staff. It is 0 if staff
-     * have seen the deadline, or if that was not checked yet. */
+    /* The Unix time since which staff have not looked at this deadline. It is 0 if they have seen
+     * it, or if that has not been checked yet. */
     int64_t unseen_since_s;
 };
 
@@ -47,9 +47,9 @@ enum reminder_reason {
 };
 enum reminder_reason reminder_reason_for_deadline(const struct reminder_deadline *d,
                                                   struct reminder_time_settings   times);
-/* Returns the Unix time since which the deadline has been waiting for staff to see it, or 0 if they
- * have. The caller stores this time even if no reminder could be sent, so that reviewers are still
- * alerted later. */
+/* Returns the Unix time since which staff have left the deadline unacknowledged, or 0 if they have
+ * seen it. Store it even if sending the reminder fails, so that the deadline is still escalated to
+ * reviewers. */
 int64_t              reminder_get_unseen_since_time(const struct reminder_deadline *d,
                                                     struct reminder_time_settings   times);
 

@@ -12,8 +12,8 @@ struct reminder_message_deadline {
     const char          *code, *label;
     struct date          due_on;
     enum reminder_reason reason;
-    /* The deadline could not be calculated. Today's date then stands in for it, and the loan's ID
-     * may be "". */
+    /* The deadline could not be calculated, so its due date is shown as today. The loan's ID may
+     * then be "". */
     bool                 is_uncalculated;
     const char          *advice; /* what to do, if the deadline's label does not say; may be NULL */
 };

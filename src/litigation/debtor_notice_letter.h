@@ -16,8 +16,8 @@ bool        debtor_letter_kind_from_name(struct bytes name, enum debtor_letter_k
 /* The values for a letter's template, which uses these field names. An unknown value is empty,
  * zero, or a date in the year 0. */
 struct debtor_letter_values {
-    /* Always empty. The template engine needs every struct of values to begin with a JSON pointer,
-     * but a letter's values come from no JSON document. */
+    /* Unused and always empty. The template engine requires this member at the start of every
+     * struct that it renders. */
     struct bytes at;
     struct bytes number;
     struct date  on;
@@ -64,8 +64,8 @@ struct debtor_letter_values {
 enum debtor_letter_part { NOTICE_ROW_LETTER, NOTICE_ROW_RECEIPT, NOTICE_ROW_MESSAGE, NOTICE_ROWS };
 enum { NOTICE_MEMORY = 256 * 1024 }; /* an arena size, in bytes, that fits any letter */
 
-/* Builds the letter in the arena, as a document with three rows: the letter, its receipt form and a
- * short message. GZ_MALFORMED: the template is invalid. */
+/* Builds the letter in the arena. The result has three parts: the letter, a form to acknowledge its
+ * receipt, and a short text message. GZ_MALFORMED: the template is invalid. */
 enum gz_err debtor_letter_make(enum debtor_letter_kind            kind,
                                const struct debtor_letter_values *values, struct arena *arena,
                                struct paper *out);

@@ -82,7 +82,7 @@ enum docket_entry_code {
  * DOCKET_BIT(HEARING). */
 #define DOCKET_BIT(constant) (UINT64_C(1) << DOCKET_##constant)
 
-/* Returns the DOCKET_BIT mask for a space-separated list of code names. */
+/* Converts space-separated names of docket entry kinds to a set with one bit per kind. */
 uint64_t               docket_code_mask_of_names(const char *names);
 enum docket_entry_code docket_code_from_name(const char *name);
 const char            *docket_code_name(enum docket_entry_code code);

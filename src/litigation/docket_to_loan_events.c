@@ -15,8 +15,8 @@ enum { KEY_MAX = 64, NAME_SIZE = 192, HOUR_AT = 11, HOUR_LENGTH = 5 };
     (DOCKET_BIT(RETURNED) | DOCKET_BIT(REFUSED) | DOCKET_BIT(WITHDRAWN) |                          \
      DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(DISMISSED))
 
-/* The docket codes of an appeal court's steps. If the appeal is against a ruling on jurisdiction,
- * these steps are ignored, because they do not concern a judgment. */
+/* The kinds of docket entry that record an appeal court's steps. They are ignored if the appeal
+ * concerns only jurisdiction and not a judgment. */
 #define SECOND_INSTANCE                                                                            \
     (DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED))
 
@@ -38,8 +38,8 @@ struct docket_conversion_state {
     /* True if the plaintiff has filed an amendment after the latest failed attempt to serve a
      * defendant. */
     bool                                        has_amended;
-    /* The current docket entry records a service without naming a party, so the party is
-     * inferred. */
+    /* The docket entry being read says that a document was served but not on whom, so the recipient
+     * was inferred. */
     bool                                        is_party_inferred;
     bool is_supplement_due, was_supplement_due, has_ended, has_fee_paid;
 };
@@ -57,8 +57,8 @@ static void add_loan_event_for_suit(struct docket_conversion_state *c, struct lo
 }
 #define ADD_EVENT(c, ...) add_loan_event_for_suit((c), (struct loan_event){.kind = __VA_ARGS__})
 
-/* Adds a loan event about a party, and removes that party from the list of defendants who could not
- * be served. An event about any defendant also removes the list's entries that name nobody. */
+/* Adds a loan event about a party, and removes the party from the list of defendants who could not
+ * be served. If the party is a defendant, unnamed entries are removed from that list too. */
 static void add_loan_event_for_party(struct docket_conversion_state *c, enum loan_event_kind kind,
                                      struct bytes party_id)
 {
@@ -110,10 +110,9 @@ static struct bytes party_id_of_docket_entry(const struct docket_conversion_stat
                                                                 : participant_ids.all[e->party - 1];
 }
 
-/* Adds loan events for a docket entry that records the service of a document but not its recipient.
- * Who counts as served depends on whether the bank's or a defendant's deadlines are being
- * calculated. For a decision, the bank is assumed to be served first, which gives it the earliest
- * deadline. */
+/* Adds loan events when the docket says that a document was served, but not on whom, so the
+ * recipient must be inferred. A decision is assumed to reach the bank first, so that the bank's
+ * deadline is never too late. */
 static void add_events_for_service_without_recipient(struct docket_conversion_state *c,
                                                      enum loan_event_kind            kind)
 {
@@ -179,9 +178,9 @@ static bool add_events_for_served_document(struct docket_conversion_state *c,
     return true;
 }
 
-/* Handles the docket entry for the service of a decision. Only a judgment has a 15-day appeal
- * period, after which it takes effect. So the service of a ruling adds no loan event, and the
- * service of a court-approved settlement (调解书) adds EVENT_SETTLEMENT_SERVED. */
+/* Adds loan events when a court's decision is served. Serving a judgment starts its 15-day appeal
+ * period. A court-approved settlement (调解书) gets a different event, and a procedural ruling gets
+ * none. */
 static bool add_events_for_served_decision(struct docket_conversion_state *c,
                                            enum loan_event_kind            kind)
 {
@@ -196,9 +195,8 @@ static bool add_events_for_served_decision(struct docket_conversion_state *c,
     return (has_other && !has_judgment) || add_events_for_served_document(c, kind);
 }
 
-/* Converts the service of an appeal court's decision to loan events. If a new first-instance
- * judgment follows, the case was sent back for retrial. In that case only the service on the bank
- * is converted, to end the appeal. */
+/* Adds loan events when an appeal court's decision is served. If the case was sent back for
+ * retrial, only its service on the bank adds an event, which ends the appeal. */
 static bool add_events_for_served_appeal_decision(struct docket_conversion_state *c,
                                                   enum loan_event_kind            kind)
 {
@@ -212,9 +210,9 @@ static bool add_events_for_served_appeal_decision(struct docket_conversion_state
     return add_events_for_served_document(c, kind);
 }
 
-/* Handles the service of a ruling on jurisdiction. It adds a loan event, which starts the appeal
- * period, only if the party may appeal. The deadline rules separately exclude appeals in small
- * claims cases. */
+/* When a ruling on jurisdiction is served on a party who may appeal it, adds the loan event that
+ * starts the appeal period. The ban on appeals in small claims cases is applied later, by the
+ * deadline rules. */
 static bool add_event_for_served_jurisdiction_ruling(struct docket_conversion_state *c,
                                                      enum loan_event_kind            kind)
 {
@@ -226,9 +224,8 @@ static bool add_event_for_served_jurisdiction_ruling(struct docket_conversion_st
     return !may_appeal || convert_entry_to_event_for_party(c, kind);
 }
 
-/* Handles a ruling on a challenge to jurisdiction. If the docket has no entry for the party's
- * challenge, the event for that challenge is added here, because a judge may rule on a challenge
- * that the clerk has not forwarded. */
+/* Adds a loan event for a party's challenge to jurisdiction when the docket shows only the ruling
+ * on it. A judge may rule on a challenge that the clerk has not entered. */
 static bool convert_jurisdiction_ruling_to_event(struct docket_conversion_state *c,
                                                  enum loan_event_kind            kind)
 {
@@ -239,9 +236,8 @@ static bool convert_jurisdiction_ruling_to_event(struct docket_conversion_state 
            convert_entry_to_event_for_defendant(c, kind);
 }
 
-/* Handles a docket entry that says whether a party is domiciled abroad. The domicile applies to the
- * whole suit, so the loan event is dated on the day of filing. The party stays in the list of
- * unserved defendants, because the entry does not show that the court has reached the party. */
+/* Converts a docket entry on whether a party lives abroad to a loan event. The event is dated on
+ * the day of filing, because the party's domicile applies to the whole suit. */
 static bool convert_domicile_entry_to_event(struct docket_conversion_state *c,
                                             enum loan_event_kind            kind)
 {
@@ -257,7 +253,8 @@ static bool convert_domicile_entry_to_event(struct docket_conversion_state *c,
     return true;
 }
 
-/* An appeal keeps the judgment from taking effect even if the appellant is unknown. */
+/* Adds the event even if the docket does not say who appealed, because any appeal keeps the
+ * judgment from taking effect. */
 static bool convert_appeal_entry_to_event(struct docket_conversion_state *c,
                                           enum loan_event_kind            kind)
 {
@@ -266,9 +263,9 @@ static bool convert_appeal_entry_to_event(struct docket_conversion_state *c,
     return true;
 }
 
-/* Handles an answer to an appeal. No loan event is added for a defendant's answer to an appeal on
- * jurisdiction. Such an event would end all of that defendant's periods for answering, including
- * the one for the complaint. */
+/* Converts a party's answer to an appeal to a loan event. A defendant's answer to an appeal on
+ * jurisdiction is skipped, because the event would wrongly also close that defendant's deadline for
+ * answering the complaint. */
 static bool convert_appeal_answer_to_event(struct docket_conversion_state *c,
                                            enum loan_event_kind            kind)
 {
@@ -276,9 +273,9 @@ static bool convert_appeal_answer_to_event(struct docket_conversion_state *c,
     return (c->entry->is_interlocutory && !is_bank) || convert_entry_to_event_for_party(c, kind);
 }
 
-/* Handles the service of an appeal on a party, which starts that party's period for answering. No
- * loan event is added if all other parties have withdrawn their appeals. If the court has entered
- * the party's answer before the service, the period ends at once. */
+/* When an appeal is served on a party, adds the loan event that starts the party's period for
+ * answering. Withdrawn appeals add no event. If the docket already has the answer, the period is
+ * closed at once. */
 static bool add_event_for_served_appeal(struct docket_conversion_state *c,
                                         enum loan_event_kind            kind)
 {
@@ -360,9 +357,9 @@ static bool suit_is_accepted_or_concluded(const struct suit_as_recorded_by_court
     return suit->state == DOCKET_ACCEPTED || suit->state == DOCKET_CONCLUDED;
 }
 
-/* Converts the court's acceptance of the suit to a loan event. The court may record the acceptance
- * again to change the type of procedure. That only updates the first event, because a second event
- * would make the complaint count as unserved again. */
+/* Converts the court's acceptance of the suit to a loan event. A repeated acceptance, which courts
+ * use to change the type of procedure, updates the existing event. A new event would make the
+ * complaint count as not yet served. */
 static bool convert_case_acceptance_to_events(struct docket_conversion_state *c,
                                               enum loan_event_kind            kind)
 {
@@ -456,9 +453,9 @@ static bool convert_judgment_in_force_to_event(struct docket_conversion_state *c
     return true;
 }
 
-/* Converts the end of an enforcement to a loan event. Older docket entries state the outcome only
- * in their free text. Without an outcome, the bank's application counts as withdrawn, so that the
- * deadline for applying again starts to run. */
+/* Converts the end of enforcement proceedings to a loan event. If the docket entry gives no
+ * outcome, even in its free text, the bank's application is treated as withdrawn. That starts the
+ * deadline for applying again. */
 static bool convert_enforcement_end_to_event(struct docket_conversion_state *c,
                                              enum loan_event_kind            kind)
 {
@@ -475,9 +472,8 @@ static bool convert_enforcement_end_to_event(struct docket_conversion_state *c,
     return true;
 }
 
-/* Writes the identifier that loan events use for the current entry's frozen asset. Each suit
- * numbers its assets from 1, so the identifier includes the suit's reference if that fits. Returns
- * false if even the number alone is too long. */
+/* Writes the ID of the frozen asset that the docket entry names, as "suit reference/asset number",
+ * or only the number if that is too long. Returns false if even the number does not fit. */
 static bool format_frozen_asset_id(const struct docket_conversion_state *c, char key[KEY_MAX + 1])
 {
     return snprintf(key, KEY_MAX + 1, "%s/%s", c->suit->reference, c->entry->asset_number) <=
@@ -539,9 +535,8 @@ static void record_failure_to_serve_defendant(struct docket_conversion_state *c)
     POOL_APPEND(c->pool, c->summary.unserved, &party);
 }
 
-/* Handles the docket entries that update the docket's summary but add no loan event. If the
- * plaintiff amends the suit, the only effect is to stop reminding staff of a failed service, since
- * the docket does not say what was amended. */
+/* Copies details such as the judge's name or the closing date from a docket entry to the docket's
+ * summary. Adds no loan event. */
 static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
                                              enum loan_event_kind            kind)
 {
@@ -602,9 +597,9 @@ static const struct docket_entry_converter {
 
 /* --- converting a whole docket to loan events ------------------------------------------------- */
 
-/* Sets the date for the next loan events to `d`, or returns false if `d` is unusable. A date before
- * the suit's filing or acceptance is moved up to that day, because an event cannot end a deadline
- * that has not begun. An asset freeze or release keeps its earlier date. */
+/* Sets the date of the next loan events to `d`, or returns false if `d` is invalid. A date before
+ * the suit was filed or accepted is replaced by that day, except for the freezing or release of an
+ * asset. */
 static bool set_date_for_next_loan_events(struct docket_conversion_state *c, struct date d,
                                           enum docket_entry_code code)
 {
@@ -617,8 +612,8 @@ static bool set_date_for_next_loan_events(struct docket_conversion_state *c, str
     return input_date_is_in_accepted_years(d);
 }
 
-/* Adds EVENT_FILED, and an event for each defendant that a later list of participants adds or
- * drops. */
+/* Adds the loan event "suit filed", and one event for each defendant who was later added to or
+ * dropped from the suit. */
 static void add_events_for_filing_and_party_changes(struct docket_conversion_state *c)
 {
     const struct suit_as_recorded_by_court *held = c->suit;
@@ -645,9 +640,9 @@ static void add_events_for_filing_and_party_changes(struct docket_conversion_sta
     }
 }
 
-/* Adds loan events for status changes and fee payments that the court shows only in the suit's
- * current status, as older platforms and court websites do. Each is dated on the day of the
- * docket's last entry. */
+/* Older court platforms and court websites report some steps and fee payments only as the suit's
+ * status, without a docket entry. Adds loan events for these, dated on the day of the docket's last
+ * entry. */
 static void add_events_implied_by_suit_status(struct docket_conversion_state *c)
 {
     const struct docket_entry state = {.code = c->suit->state};

@@ -13,14 +13,14 @@ enum {
     DOCKET_SUPPLEMENT_DAYS = 7
 };
 
-/* Whether deadlines are calculated for the bank or for a defendant. It matters because older court
- * platforms record a service without naming the party who was served. */
+/* Whether deadlines are calculated for the bank or for a defendant. The two differ when the court's
+ * docket says that documents were served, but not on whom. */
 enum side_that_deadlines_are_calculated_for {
-    /* For the bank's deadlines. If documents were served without a recorded recipient, all
-     * defendants count as served once there are as many such services as defendants. */
+    /* Calculates the bank's deadlines. If the docket does not say who was served, all defendants
+     * count as served once it has as many service entries as there are defendants. */
     VIEWPOINT_OF_BANK,
-    /* For a defendant's deadlines. A service whose recipient is not recorded counts only if the
-     * suit has one defendant, because it might otherwise concern a co-defendant. */
+    /* Calculates a defendant's deadlines. If the docket does not say who was served, the defendant
+     * counts as served only if there is no co-defendant. */
     VIEWPOINT_OF_PARTY,
 };
 
@@ -33,8 +33,8 @@ struct optional_amount {
 struct participant_list_snapshot {
     int64_t                valid_from_ms;
     struct date            valid_from_day;
-    /* One identifier per participant: the party's ID for a defendant, EVENT_BANK for the bank's
-     * side, or empty for anybody else. */
+    /* One identifier per participant in the suit. A defendant has their own ID, the bank's side has
+     * the constant EVENT_BANK, and anybody else has an empty one. */
     struct identifier_list party_ids;
 };
 /* A suit as the court has recorded it. A date in the year 0 is absent. */
@@ -85,13 +85,13 @@ struct docket_summary {
         struct unserved_party *all; /* the defendants on whom the latest service failed */
         size_t                 n;
     } unserved;
-    /* The day on which the court failed to serve the first defendant in `unserved`. It is unset
-     * once the bank has filed an amendment. */
+    /* The day on which the court failed to serve documents on the first defendant in the list
+     * `unserved`. Unset once the bank has amended its suit. */
     struct date unserved_on;
 };
 
-/* Converts a suit's docket to loan events and appends them, starting with EVENT_FILED. There are
- * none if the day of receipt is unknown. The result's texts and lists are allocated in `pool`. The
+/* Appends a loan event for the suit's filing and for each step in its docket. Appends nothing if
+ * the day on which the court received the suit is unknown. The summary is allocated in `pool`. The
  * caller must check `pool` and the event list for failed allocations. */
 struct docket_summary docket_to_loan_events(const struct suit_as_recorded_by_court     *suit,
                                             enum side_that_deadlines_are_calculated_for viewpoint,

@@ -118,8 +118,9 @@ static enum gz_err parse_snippet_definition(struct template_parser *r, struct by
     return join_continuation_lines(r, first_line, pop_indented_lines(r), &t->text);
 }
 
-/* Parses the first cell of a template row. It has up to two lists or conditions in square brackets,
- * then the row's key, and optionally the kinds of supporting evidence in parentheses. */
+/* Parses the first cell of a template row, which has the form "[list or condition] key (kinds of
+ * supporting evidence)". The square brackets may occur up to twice, and the parentheses are
+ * optional. */
 static enum gz_err parse_first_cell_of_row(struct template_parser *r, struct template_row *row)
 {
     struct bytes key = row->cells[0];

@@ -15,9 +15,9 @@ struct template_text_snippet {
 };
 struct template_row {
     struct template_row *next;
-    /* Each of these two names a list or a condition. The row is repeated for every item of a list,
-     * and omitted if a condition is false. The inner one is evaluated for each item of the outer
-     * one. If both are empty, the row appears once. */
+    /* The names of up to two nested lists or conditions that control this template row. The row is
+     * repeated for each item of a list, and omitted if a condition is false. If both names are
+     * empty, the row appears once. */
     struct bytes         outer_list_or_condition, inner_list_or_condition;
     struct bytes         evidence_kinds; /* the kinds of evidence that prove the row */
     size_t               cells_n, line_number;

@@ -10,8 +10,8 @@
  * citation are kept free for those ranges. */
 enum { PLACES_ROOM = 600 };
 
-/* Appends the evidence numbers of those source records of an exhibit that have no usable sequence
- * number (`seq` is 0), as long as they fit in `size_limit`. */
+/* Cites by evidence number the exhibit's source records that cannot be cited by sequence number
+ * (`seq` is 0). Stops when `size_limit` is reached. */
 static enum gz_err cite_records_lacking_sequence_number(const struct cited_record *records,
                                                         size_t n, size_t size_limit,
                                                         struct buf *out)

@@ -1,8 +1,8 @@
-/* A generated exhibit cites the loan records from which it was made, in its field `records`. This
- * file writes and searches that citation text.
- * A short citation lists evidence numbers, separated by the Chinese comma 、. A long one gives
- * ranges of sequence numbers, such as 3-200. Records from a different numbering sequence than the
- * exhibit's are cited by evidence number, before these ranges. Pure. */
+/* Writes and searches the text in which a generated exhibit cites the loan records that it was made
+ * from.
+ * A short citation lists evidence numbers, separated by the Chinese comma 、. A long citation gives
+ * ranges of sequence numbers, such as 3-200, preceded by the evidence numbers of any records
+ * outside that sequence. Pure. */
 #pragma once
 #include "base/buf.h"
 
@@ -15,8 +15,8 @@ enum {
 
 struct cited_record {
     struct bytes evidence_number;
-    /* The cited record's sequence number. It is 0 if the record is numbered in a different sequence
-     * from the exhibit that cites it. */
+    /* The record's sequence number among the loan's records; 0 if the record and the exhibit are
+     * numbered in different sequences. */
     uint64_t     seq;
 };
 /* Appends the text that lists an exhibit's source records. `records` must be in recording order.

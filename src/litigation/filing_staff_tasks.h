@@ -3,9 +3,8 @@
 #pragma once
 
 /* The tasks that a court filing can create for staff, each at most once per filing. Columns:
- * number, constant, name, lifetime, message. With the lifetime PASSES, the task closes when the
- * filing moves on. With STAYS, a person must close it. The numbers are stored, so only append
- * rows. */
+ * number, constant, name, lifetime, message. A task closes automatically as the filing progresses
+ * (PASSES) or only by hand (STAYS). The numbers are stored, so only append rows. */
 #define FILING_TASKS(X)                                                                            \
     X(1, CONFLICT, "conflict", STAYS, "法院在该编号下收有另一份内容：请与法院核对")                \
     X(2, DEFECTS, "defects", PASSES, "法院未收件：请按所列缺陷改正、复核后重新提交")               \

@@ -2,10 +2,9 @@
 
 #include "base/err.h"
 
-/* A state transition's condition on requests in flight. A request sent earlier may still take
- * effect at the court until an expiry time.
- * NONE_IN_FLIGHT: no expiry time is set. IN_FLIGHT: one is set.
- * UNEXPIRED: it lies in the future. EXPIRED: it has passed. */
+/* A condition for a state transition. It tests the stored time until which an earlier request may
+ * still take effect at the court: that time is unset (NONE_IN_FLIGHT), set (IN_FLIGHT), in the
+ * future (UNEXPIRED) or past (EXPIRED). */
 enum in_flight_request_condition { ANY, NONE_IN_FLIGHT, IN_FLIGHT, UNEXPIRED, EXPIRED };
 
 enum filing_transition_effect {

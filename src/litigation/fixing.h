@@ -1,6 +1,6 @@
-/* Calculates the delay between an event and its recording as evidence ("fixing" in some names).
- * Also words that delay in Chinese, identically for bank, court and borrower. The browser's copy is
- * web/src/common/recording-time.ts; tests/vectors/fixing.jsonl tests both. Pure. */
+/* Calculates the delay between an event and its recording as evidence, and describes the delay in
+ * Chinese. web/src/common/recording-time.ts does the same in the browser;
+ * tests/vectors/fixing.jsonl tests both. Pure. */
 #pragma once
 #include "base/buf.h"
 #include "base/date.h"

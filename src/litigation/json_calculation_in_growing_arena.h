@@ -2,8 +2,8 @@
 #pragma once
 #include "litigation/json_input_error.h"
 
-/* A calculation on the JSON input `question`. It lists the input's errors in `refusals`, and
- * allocates its result in that list's arena. GZ_MALFORMED: the input is invalid. */
+/* The type of a function that calculates a result from the JSON input `question`. The result is
+ * allocated in refusals->arena. GZ_MALFORMED: `refusals` lists the input's errors. */
 typedef enum gz_err json_calculation_fn(struct bytes question, struct json_input_errors *refusals,
                                         void *out);
 

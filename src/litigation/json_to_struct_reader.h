@@ -59,8 +59,8 @@ enum gz_err json_schema_check_struct(const struct json_struct_schema *schema, co
 enum gz_err json_schema_write_struct(const struct json_struct_schema *schema, const void *object,
                                      struct buf *out);
 
-/* The size limit of a JSON input, in bytes. json_input_parse_tree returns GZ_MALFORMED for larger
- * or invalid text, and GZ_MEMORY if errors->arena, which holds the parsed tree, is full. */
+/* The size limit of a JSON input, in bytes. Parsing larger or invalid text gives GZ_MALFORMED; a
+ * full arena gives GZ_MEMORY. */
 enum { FORM_DOCUMENT_MAX = 1024 * 1024 };
 enum gz_err json_input_parse_tree(struct bytes text, struct json_input_errors *errors,
                                   const struct json_node **root);

@@ -37,9 +37,9 @@ static bool party_numbers_are_equal_or_unknown(int a, int b)
     return a < 1 || b < 1 || a == b;
 }
 
-/* Returns the docket's complete entry for this ruling, or else `ruling` itself. A ruling can have
- * two entries, in either order: the court's case system reports it without its PDF, and the judge
- * enters it too. */
+/* The same ruling may be in the docket twice: once from the court's case system without a PDF, and
+ * once from the judge. Returns the entry that has the outcome and the PDF, or `ruling` if neither
+ * has. */
 static const struct docket_entry *find_ruling_entry_with_outcome_and_pdf(
     const struct docket *d, const struct docket_entry *ruling)
 {
@@ -53,9 +53,8 @@ static const struct docket_entry *find_ruling_entry_with_outcome_and_pdf(
     return ruling;
 }
 
-/* Returns the ruling on jurisdiction whose service the docket entry `service` records: the newest
- * ruling before that entry. If there is none, it returns the docket's first ruling, which may have
- * been entered late or postdated. */
+/* Finds the ruling on jurisdiction that a service entry refers to: the newest ruling before that
+ * entry. Falls back to the docket's first ruling, which may have been entered late or postdated. */
 static const struct docket_entry *find_ruling_for_service_entry(const struct docket       *d,
                                                                 const struct docket_entry *service)
 {
@@ -104,9 +103,9 @@ const struct docket_entry *jurisdiction_find_newest_ruling(const struct docket *
     return newest;
 }
 
-/* Finds the docket entry recording that the ruling was served on the party. The newest such entry
- * counts, because serving again restarts the appeal period. If there is none, the service of a
- * later ruling counts, because two rulings may be served together. */
+/* Finds the newest docket entry for the service of the ruling on the party, since serving again
+ * restarts the appeal period. If there is no such entry, the service of a later ruling is used,
+ * because two rulings may be served together. */
 const struct docket_entry *jurisdiction_find_ruling_service(const struct docket       *d,
                                                             const struct docket_entry *ruling,
                                                             int                        party_number)
@@ -145,9 +144,8 @@ bool case_was_transferred_after_ruling(const struct docket *d, const struct dock
     return false;
 }
 
-/* Whether the case went to a court that does not use this platform. A court cannot cancel its
- * notice of such a transfer, so the notice counts only while the newest ruling on jurisdiction
- * still orders a transfer. */
+/* Whether the case was transferred to a court that does not use this platform. A transfer notice
+ * cannot be cancelled, so the newest ruling on jurisdiction must also still order the transfer. */
 bool case_was_moved_to_off_platform_court(const struct docket *d)
 {
     DOCKET_EACH(e, d) {
@@ -169,9 +167,8 @@ struct jurisdiction_challenge jurisdiction_challenge_from_entry(
                                            objection->recorded_at, is_paper};
 }
 
-/* Whether the docket entry `e` ends this challenge to jurisdiction. A ruling that rejects one
- * party's challenge does not end another party's. A ruling also ends a written challenge that was
- * entered in the docket only after the ruling. */
+/* Whether the docket entry `e` ends this challenge to jurisdiction. Rejecting one party's challenge
+ * leaves other parties' challenges open. */
 static bool entry_resolves_challenge(const struct docket *d, const struct docket_entry *e,
                                      struct jurisdiction_challenge challenge)
 {

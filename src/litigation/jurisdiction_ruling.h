@@ -1,8 +1,7 @@
 /* Finds challenges to the court's jurisdiction (管辖权异议), and the rulings on them, in a docket.
- * A ruling has the docket code `jurisdiction_decided`, or `jurisdiction_final` on appeal. Its
- * delivery to a party has the code `jurisdiction_ruled`. If the docket shows deliveries but no
- * ruling, the first delivery stands for a ruling with an unknown outcome. Returned entries point
- * into the docket. Pure. */
+ * The docket code `jurisdiction_ruled` means that a ruling was served, not that it was made. If the
+ * ruling itself is missing, its first service stands in for it, with an unknown outcome. Returned
+ * entries point into the docket. Pure. */
 #pragma once
 #include "litigation/case_docket.h"
 

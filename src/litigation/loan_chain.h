@@ -29,12 +29,12 @@ struct newest_loan_record_id_and_hash {
     uint64_t    seq;
     struct hash fingerprint;
 };
-/* Appends a line `GROUP_ID SEQ FINGERPRINT_HEX` that identifies the newest record in one separately
- * numbered group of a loan's records. A line feed separates it from any earlier line. */
+/* Appends a line with a loan record's group id, sequence number and hash in hex. The record is the
+ * newest in its group. Lines are separated by line feeds. */
 enum gz_err append_newest_record_id_and_hash_as_line(const struct newest_loan_record_id_and_hash *m,
                                                      struct buf *lines);
-/* Parses and removes the first of `lines`, which identifies one of a loan's newest records.
- * GZ_MISSING: no line is left. GZ_MALFORMED: it is not `GROUP_ID SEQ FINGERPRINT_HEX`. */
+/* Removes the first line from `lines` and parses it as a loan record's group id, sequence number
+ * and hash. GZ_MISSING: no line is left. GZ_MALFORMED: the line has another format. */
 enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                          *lines,
                                                     struct newest_loan_record_id_and_hash *out);
 
@@ -43,8 +43,8 @@ enum gz_err pop_newest_record_id_and_hash_from_text(struct bytes                
 enum loan_records_completeness_verdict {
     CHAIN_NONE,         /* the bank has delivered none of the loan's records */
     CHAIN_CONTRADICTED, /* two of the loan's records contradict each other */
-    /* A record number is missing, or the bank never stated which of the loan's records are the
-     * newest. */
+    /* The numbering of the loan's records has a gap, or the bank never declared which record is the
+     * last. */
     CHAIN_GAP,
     /* A record hides a field that is needed to calculate the claim or to check completeness. */
     CHAIN_WITHHELD,
@@ -82,28 +82,28 @@ struct period_without_records {
 };
 struct loan_records_completeness {
     enum loan_records_completeness_verdict verdict;
-    /* The proven date of the bank's latest statement of which records are the loan's newest; year
-     * 0: none. */
+    /* The last date on which the bank provably declared which of the loan's records are the newest;
+     * year 0: never. */
     struct date                            as_of;
     size_t                                 entries_n;
     /* How many of the loan's records play no part in calculating the claim. */
     size_t                                 non_claim_entries_n;
-    /* The number of ranges of missing (CHAIN_GAP) or undisclosed (CHAIN_WITHHELD) record numbers.
-     * Only the first ranges are kept, but records_in_ranges_n counts all affected records. */
+    /* The number of ranges of missing or undisclosed record numbers. The array keeps only the first
+     * ranges; records_in_ranges_n counts the records in all of them. */
     size_t                                 ranges_n;
     struct record_number_range             affected_ranges[CHAIN_SPANS_MAX];
     uint64_t                               records_in_ranges_n;
     /* The borrower's date of default. The check looks for periods without records from this day on.
      * The year is 0 if it did not look for any. */
     struct date                            default_on;
-    /* The number of listed periods in which the loan has no records, so that some may have been
-     * omitted. If the array is too small, its last period also covers all later ones. */
+    /* The number of entries in periods_without_records. On overflow, the last entry is extended to
+     * cover all later periods. */
     size_t                                 periods_n;
     struct period_without_records          periods_without_records[CHAIN_PERIODS_MAX];
 };
-/* Moves the loan's date of default back to `default_on`. The days in between were never checked for
- * missing records. If there are more than eight, they are added to the list of periods for which
- * the bank may have omitted records. */
+/* Adjusts a completeness result for an earlier default date. The added days were never checked for
+ * missing records. If there are more than eight, they are listed as a period in which records may
+ * be missing. */
 void        extend_unverified_period_to_default_date(struct loan_records_completeness *s,
                                                      struct date                       default_on);
 /* Whether the court has all records, and there is no period in which some may have been omitted. */

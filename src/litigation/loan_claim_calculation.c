@@ -12,7 +12,8 @@ enum {
 /* Sums of interest and principal over all loan notes, used while a claim is calculated. */
 struct claim_interest_totals {
     fen   interest; /* all accrued interest, penalty and compound interest, paid or not */
-    /* Unpaid principal × years outstanding, summed, in units of 1/DAYS_OF_BOTH */
+    /* The sum of unpaid principal × years outstanding. Years are multiplied by DAYS_OF_BOTH, a
+     * common multiple of 360 and 365. */
     exact principal_days;
 };
 

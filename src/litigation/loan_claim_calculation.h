@@ -51,9 +51,9 @@ enum claim_warning {
     WARNING_UNDATED_COST_PAID = 1 << 5, /* a payment went to a cost that has no date */
 };
 
-/* What is still owed on one loan note on the claim's cutoff day. `overdue_principal` and the annual
- * rates (in units of 10⁻¹²) are for the complaint's demand for further interest until payment
- * (自…起至实际清偿之日止). */
+/* What is still owed on one loan note at the calculation date. The complaint uses
+ * `overdue_principal` and the annual rates (in units of 10⁻¹²) to claim further interest until
+ * payment. */
 struct loan_note_outstanding {
     fen     principal, interest, penalty, compound;
     fen     overdue_principal;
@@ -97,7 +97,8 @@ struct claim_result {
     const struct claim_interest_account *accounts;
 };
 
-/* Calculates a claim. The result is allocated in the arena of `refusals` and points into *in.
- * GZ_MALFORMED: the input is invalid. GZ_MEMORY: the arena is full. *out is unchanged on error. */
+/* Calculates the bank's claim on a loan. The result is allocated in refusals->arena and points into
+ * *in. GZ_MALFORMED: the input is invalid. GZ_MEMORY: the arena is full. *out is unchanged on
+ * error. */
 enum gz_err claim_calculate(const struct claim_input *in, struct json_input_errors *refusals,
                             struct claim_result *out);

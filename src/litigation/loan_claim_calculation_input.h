@@ -1,6 +1,6 @@
-/* The input for calculating a claim (债权): loan notes, payments and costs. docs/dev/claims.md
- * explains each field. claim_input_json.h reads it from JSON. Code that fills it directly starts
- * each note from claim_note_defaults. All lists are borrowed. Pure. */
+/* The input for calculating what a debtor owes: loan notes, payments and costs
+ * (docs/dev/claims.md). To build a loan note in code, start from claim_note_defaults. All lists are
+ * borrowed. Pure. */
 #pragma once
 #include "base/date.h"
 #include "base/money.h"
@@ -93,9 +93,9 @@ struct claim_input {
     struct date                       cutoff, bankruptcy_on;
 };
 
-/* Returns the days per year for a period's interest formula: normally `day_base` (360 or 365). With
- * monthly interest (`by_months`), a period of 28 to 31 days gives 12 × `period_days`, so that it
- * earns exactly a twelfth of a year's interest. */
+/* Returns the days per year to use in the interest formula, normally `day_base` (360 or 365). If
+ * interest is calculated by months, a period of 28 to 31 days must earn exactly a twelfth of a
+ * year's interest, so the result is 12 × `period_days`. */
 int         claim_days_per_year(int day_base, bool by_months, int32_t period_days);
 /* Each returns the loan note's own cutoff or bankruptcy date, or else the whole claim's. */
 struct date claim_cutoff_date(const struct claim_input *in, const struct claim_loan_note *note);

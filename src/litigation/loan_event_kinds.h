@@ -4,9 +4,9 @@
 #include <assert.h>
 #include <stdint.h>
 
-/* The kinds of loan event. Columns: constant, name, required and optional JSON fields (besides
- * `event` and `on`), and whether the party may be the bank. Users define M(field) as a field's
- * bit. */
+/* The kinds of loan event. Columns: constant, name, required JSON fields, optional JSON fields, and
+ * whether the party may be the bank. Code that expands this list must define the macro M(field) as
+ * the field's bit. */
 #define LOAN_EVENTS(X)                                                                             \
     X(LENT, "lent", M(NOTE), M(UNTIL), false)                                                      \
     X(EXTENDED, "extended", M(NOTE) | M(UNTIL), M(AGREED), false)                                  \
@@ -67,8 +67,8 @@ enum loan_event_kind {
     EVENT_IN_FORCE = EVENT_KINDS, /* a judgment takes effect; derived from other events */
     /* Staff sent the court an inquiry about a deadline. The event changes no deadline. */
     EVENT_ASKED,
-    /* This event and the next two only inform, and change no deadline: an enforcement got its case
-     * number, or the court took or lifted an enforcement measure. */
+    /* An enforcement got its case number. This event and the two enforcement events below change no
+     * deadline. */
     EVENT_ENFORCEMENT_NUMBERED,
     EVENT_MEASURE,
     EVENT_MEASURE_LIFTED,

@@ -22,7 +22,7 @@ struct motion_template_values {
     struct date              asked_on, counted_until, decided_on, effective_on, pay_by, ended_on;
     struct money             amount, total, paid;
     struct suit_struct_array requests, reasons, things, renewed,
-        changed; /* each item is a list_item_in_motion_template */
+        changed; /* lists of the items that the motion prints */
     struct suit_struct_array instalments, payments,
         /* The names of the documents attached to the motion. */
         attachments;

@@ -13,8 +13,8 @@ static const struct {
 #define UNSENT      (FROM(DRAFT) | FROM(REVIEW) | FROM(RETURNED) | TO_GO)
 
 /* For each action on a motion, the states that allow it. A motion that is being sent online may
- * still be handed in at the court's counter, in case the platform is down on the deadline day.
- * Whether it can still be abandoned then depends on the state of its filing. */
+ * still be filed in person, so that an outage of the court platform cannot make the bank miss a
+ * deadline. */
 static const unsigned allowed_from[] = {
     [MOTION_ACTION_DRAFT] = UNSENT,
     [MOTION_ACTION_SUBMIT] = FROM(DRAFT),

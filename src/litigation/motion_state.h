@@ -5,8 +5,8 @@
 #include "litigation/filing_state_machine.h"
 
 /* The states of a motion. Columns: number, constant, API name, Chinese label. The numbers are
- * stored, so only append rows. What happens at the court (the rows from UNTAKEN on) is the
- * exception: those states are derived from the court's replies instead of being stored. */
+ * stored, so only append rows. The states from UNTAKEN on are not stored but derived from the
+ * court's replies. */
 #define MOTION_STATES(X)                                                                           \
     X(1, DRAFT, "draft", "草稿")                                                                   \
     X(2, REVIEW, "review", "待复核")                                                               \
@@ -46,7 +46,7 @@ bool              motion_state_allows_action(enum motion_state s, enum motion_ac
 enum motion_state motion_derive_current_state(enum motion_state stored, enum filing_state filing,
                                               struct bytes court_state_name);
 
-/* Whether the bank still has the motion: it is neither abandoned nor with the court. */
+/* Whether the motion is still to be filed: it was not abandoned, and the court has not taken it. */
 static inline bool motion_state_is_unfiled(enum motion_state s)
 {
     return s <= MOTION_SENDING || s == MOTION_UNTAKEN;

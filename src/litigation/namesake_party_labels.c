@@ -27,8 +27,8 @@ void lengthen_id_suffix_to_distinguish_namesake(struct namesake_label_input *par
         party->id_suffix_length++;
 }
 
-/* Returns the suffix that tells this party from others of the same name. It is empty if the party
- * has no identity number; `id_number` then just repeats the name. */
+/* Returns the suffix that distinguishes this party from others of the same name: the last digits of
+ * the identity number. It is empty if the party has no identity number. */
 struct party_namesake_suffix party_namesake_suffix_of(const struct namesake_label_input *party)
 {
     struct party_namesake_suffix mark = {""};

@@ -20,10 +20,9 @@ bool file_name_suggests_personal_document(struct bytes name)
     return false;
 }
 
-/* Whether the record is a personal document that other parties must not download. A company's
- * letter of authorisation is one, because it shows the signer's identity number. A business licence
- * is public. It is uploaded under the same title as identity cards, so only its name in the
- * evidence list tells it apart. */
+/* Whether the record is a personal document that other parties must not download. This includes a
+ * company's letter of authorisation, which shows the signer's identity number. It excludes business
+ * licences, which are public although they are uploaded under the same title as identity cards. */
 static bool is_personal_document(const struct personal_document_attributes *record)
 {
     const struct bytes kinds =

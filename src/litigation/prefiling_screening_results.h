@@ -28,13 +28,14 @@ enum screening_severity { SCREENING_STOP, SCREENING_NOTICE, SCREENING_FIXED };
 /* Who or what can resolve a problem that screening has found. */
 enum who_can_resolve_screening_problem {
     SCREENING_BY_RECORDS, /* only correcting the underlying data resolves the problem */
-    /* Either the data is corrected, or an officer explains why to proceed and a reviewer agrees. */
+    /* The problem is resolved by correcting the data, or by a staff override that a reviewer
+     * approves. */
     SCREENING_BY_PERSON,
     SCREENING_BY_REVIEWER, /* the problem is only a warning, which the reviewer acknowledges */
     SCREENING_BY_NOBODY,   /* the result is only information, and needs no action */
 };
-/* The pre-filing rules, each of which can report problems with a suit. The rule GROUP_PROOF checks
- * the suit's evidence, so it applies only once evidence has been attached. */
+/* The rules that check a suit for problems before it is filed. The rule about evidence
+ * (GROUP_PROOF) applies only once evidence has been attached. */
 enum rule_that_raises_screening_finding {
     GROUP_NONE,
     GROUP_PROOF,

@@ -20,9 +20,9 @@ enum input_required_by_screening_rule {
 struct screening_rule {
     const char                             *name, *passed_message;
     enum rule_that_raises_screening_finding group;
-    unsigned required_inputs;   /* a mask of enum input_required_by_screening_rule; BASIS_SUIT is
-                                   implied */
-    bool     is_for_guarantors; /* the rule applies only if the loan has guarantors */
+    /* A bit mask of the kinds of data that the rule needs besides the suit's own */
+    unsigned                                required_inputs;
+    bool is_for_guarantors; /* the rule applies only if the loan has guarantors */
 };
 /* Returns why the rule cannot be checked with the inputs in the mask `available_inputs`, or NULL if
  * it can. */

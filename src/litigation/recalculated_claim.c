@@ -229,9 +229,9 @@ static enum gz_err calculate_award_as_of_complaint(const struct claim_recalculat
 }
 
 /* Recalculates the award when the judge's findings extend interest beyond the complaint's
- * calculation date. The complaint states amounts only as of that date. So the check that the award
- * stays within the claim uses the debt on that date, plus any principal that falls due later. It
- * tolerates a rounding excess of one fen per repayment. */
+ * calculation date. The award must not exceed the claim, so the claim is compared with the debt on
+ * that date plus any principal that falls due later. One fen per repayment is tolerated for
+ * rounding. */
 static enum gz_err calculate_award_with_post_claim_interest(
     const struct claim_recalculation_state *r, struct json_input_errors *errors)
 {

@@ -13,17 +13,17 @@ enum loan_acceleration_ruling {
 /* The judge's findings of fact that change a claim; {0} changes nothing. A rate that the judge has
  * found applies to every loan note from its first day of unpaid interest. */
 struct judge_findings_of_fact {
-    /* The repayments that the complaint has not deducted. The last adopted_n come from the loan's
-     * records and were accepted by the judge. The others were typed in by the judge. */
+    /* The repayments that the complaint has not deducted: first those that the judge typed in, then
+     * `adopted_n` that the judge accepted from the loan's records. */
     struct claim_payment          repayments[FOUND_REPAYMENTS_MAX];
     size_t                        repayments_n, adopted_n;
     bool                          has_rate, has_penalty_rate, has_costs, refuses_compound;
     int32_t                       rate_ppm, penalty_rate_ppm;
     struct money                  costs;
     enum loan_acceleration_ruling acceleration;
-    /* If the judge moved the loan's acceleration, its new date; the complaint's date wins if later.
-     * If the judge rejected the acceleration, the day up to which due instalments are awarded too
-     * (year 0: none). */
+    /* If the judge moved the loan's acceleration: the new date, used only if later than the
+     * complaint's. If the judge rejected it: the last due date of the instalments to award (year 0:
+     * none). */
     struct date                   due_on;
 };
 
@@ -42,9 +42,8 @@ enum claim_recalculation_obstacle {
     /* The judge found a repayment before the first day of unpaid interest. It may change the
      * default date, so no amount is calculated. */
     OBSTACLE_EARLIER_REPAYMENT,
-    /* Two reasons why the award has no interest after the complaint's calculation date, although
-     * the judge's findings would add some: it would exceed the claim, or the complaint asks for
-     * none. */
+    /* No interest is awarded after the complaint's calculation date, because it would exceed the
+     * claim (this value) or because the complaint asks for none (the next value). */
     OBSTACLE_EXCEEDS_CLAIM,
     OBSTACLE_NO_LATER_INTEREST,
 };
@@ -70,7 +69,7 @@ struct recalculated_claim {
     /* The amount claimed as penalty interest but awarded as ordinary or compound interest. */
     fen                        converted_penalty;
     /* The total repaid after the complaint's calculation date. It is deducted from the award only
-     * if `obstacle` is OBSTACLE_NONE. */
+     * if the recalculation met no obstacle. */
     fen                        repaid_later;
 
     struct date accelerated_on;     /* the latest acceleration date applied; year 0: none */
@@ -81,12 +80,12 @@ struct recalculated_claim {
 };
 void recalculated_claim_fini(struct recalculated_claim *f); /* Frees the result's memory. */
 
-/* Recalculates a claim with the judge's findings. claim_json is the input of `calc claim`, with the
- * whole repayment plan and at most one cost. Without a cost, the claimed costs count as arising
- * after the complaint's calculation date. GZ_MALFORMED: claim_json is invalid.
- * No part of the award exceeds the amount claimed for it, with one exception. If the judge
- * postpones or rejects the loan's acceleration, claimed penalty interest may be awarded as ordinary
- * or compound interest instead. */
+/* Recalculates a claim with the judge's findings. claim_json describes the loan, with its whole
+ * repayment plan and at most one cost item. If it has no cost item, the claimed costs count as
+ * arising after the complaint's calculation date. GZ_MALFORMED: claim_json is invalid.
+ * No item of the award exceeds the amount claimed for it, except that penalty interest may be
+ * awarded as ordinary or compound interest if the judge postpones or rejects the loan's
+ * acceleration. */
 enum gz_err claim_recalculate_with_findings(struct bytes                         claim_json,
                                             const struct claimed_sums           *claimed,
                                             const struct judge_findings_of_fact *facts,

@@ -40,10 +40,9 @@ struct recorded_repayments {
     size_t                     n;
 };
 
-/* Merges a loan's recorded repayments into the judge's findings, so that none is deducted twice. A
- * repayment that the judge typed in is replaced by the records with the same day and total, which
- * then count as accepted. All accepted records are appended to *facts. If its array is full, the
- * remaining ones become undecided again. */
+/* Adds the recorded repayments that the judge has accepted to the judge's findings (*facts). To
+ * avoid deducting twice, a repayment that the judge typed in is replaced by the records with the
+ * same day and total. Records that do not fit into *facts revert to undecided. */
 void repayments_merge_into_judge_findings(struct recorded_repayments    *recorded,
                                           struct judge_findings_of_fact *facts);
 /* Whether the loan's records show the payment `paid`: as one record with its day and amount, or as

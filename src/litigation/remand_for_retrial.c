@@ -35,9 +35,8 @@ bool remand_is_pending(const struct docket *d)
     return r.remand_entry != NULL && r.new_decision == NULL;
 }
 
-/* Finds when the remand ruling was served on the party. The search starts at the top of the docket,
- * because a court may report the service before the ruling. It stops at the retrial's appeal
- * decision, because later services concern that decision. */
+/* Finds the docket entry for the service of the remand ruling on the party. The search includes
+ * entries listed before the ruling, because a court may report the service first. */
 const struct docket_entry *remand_find_service_on_party(const struct docket       *d,
                                                         const struct docket_entry *remand,
                                                         int                        party_number)

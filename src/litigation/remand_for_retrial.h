@@ -17,12 +17,10 @@ bool                                     remand_is_pending(const struct docket *
 const struct docket_entry               *remand_find_service_on_party(const struct docket       *d,
                                                                       const struct docket_entry *remand,
                                                                       int                        party_number);
-/* Whether the remand makes the docket entry `e` obsolete. That holds for the decision that was set
- * aside, and for the steps of its service and appeal, including the remand itself and its service.
- * `e` must point into the docket's `entries`. */
+/* Whether a remand for retrial makes the docket entry `e` obsolete: `e` records the decision that
+ * was set aside, or a later step of its service or appeal. `e` must point into the docket. */
 bool remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
                              const struct docket_entry               *e);
-/* Removes the docket entries that a remand for retrial makes void. These are earlier hearings, and
- * any "decision took effect" entry before the retrial's decision. A court's system may send such an
- * entry for the remand ruling itself. */
+/* Removes the docket entries that a remand for retrial makes void: earlier hearings, and any
+ * "decision took effect" entry before the retrial's decision. */
 void remand_drop_void_entries(struct docket *d);

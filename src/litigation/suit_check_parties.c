@@ -86,8 +86,8 @@ static struct date later_of_two_dates(struct date a, struct date b)
     return b.year > 0 && date_to_days(b) > date_to_days(a) ? b : a;
 }
 
-/* Returns the earliest maturity or acceleration date of any loan note. Limitation and guarantee
- * periods are counted from that day, so that they never end later than they really do. */
+/* Returns the earliest maturity or acceleration date of any loan note. Counting limitation and
+ * guarantee periods from this day errs on the safe side. */
 static struct date earliest_loan_note_due_date(const struct suit_facts *s)
 {
     const struct suit_claim_note *notes = s->claim->notes.first;

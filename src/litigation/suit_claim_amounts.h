@@ -1,6 +1,5 @@
-/* The input and output of the claim calculation (`guzheng calc claim`), as far as a suit's
- * documents use them. Also holds the totals and dates that are derived from the whole suit.
- * Pure. */
+/* The claim's terms and calculated amounts that a suit's documents print, and the totals and dates
+ * derived from the whole suit. Pure. */
 #pragma once
 #include "litigation/suit_data_model.h"
 
@@ -25,7 +24,7 @@ struct suit_result_note {
     struct money principal, interest, penalty, compound, overdue;
 };
 struct suit_step {
-    /* `formula` is the part of this calculation step's formula that follows " = ". */
+    /* `formula` holds only the right-hand side of the step's equation. */
     struct bytes at, kind, name, formula;
     struct date  from, to, date;
     uint64_t     note, days;
@@ -86,6 +85,6 @@ struct suit_derived {
     struct suit_struct_array      later_penalty, later_compound;
     /* The costs that the bank claims, each as a row of the claim's calculation. */
     struct suit_struct_array      costs;
-    /* The first loan note's terms, which apply to the whole contract. */
+    /* The terms of the first loan note. All loan notes of a contract have the same terms. */
     const struct suit_claim_note *terms;
 };

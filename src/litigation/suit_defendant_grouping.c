@@ -185,8 +185,7 @@ static enum gz_err group_successors_by_debtor(struct arena *arena, const struct 
 }
 
 /* Returns the name of the dead borrower if all defendants sued as borrowers are that person's
- * heirs, else an empty text. A document can then describe them all in one phrase. LAW 民法典#1161:
- * heirs are liable up to what they inherit. */
+ * heirs; otherwise an empty text. LAW 民法典#1161: heirs are liable up to what they inherit. */
 static struct bytes deceased_borrower_name(const struct suit_derived *d)
 {
     const struct suit_party *p = d->borrowers.first;

@@ -117,8 +117,8 @@ static enum gz_err find_note_interest_paid_through_date(const struct suit_facts 
     return GZ_OK;
 }
 
-/* Sets d->paid_through to the last day through which interest is paid on every loan note. It stays
- * absent if the note furthest behind has had no interest paid since its drawdown. */
+/* Sets d->paid_through to the last day through which interest is paid on every loan note. Leaves it
+ * unset if no interest was ever paid on the note that is furthest behind. */
 static enum gz_err derive_interest_paid_through_date(const struct suit_facts *s,
                                                      struct suit_derived     *d)
 {

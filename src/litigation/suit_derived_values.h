@@ -21,6 +21,6 @@ size_t      suit_exhibit_kind_sort_key(struct bytes kind);
 /* Whether the text is this party's name or label (namesake_party_labels.h). Call it after
  * suit_derive_and_group_defendants. */
 bool        suit_party_has_name_or_label(const struct suit_party *p, struct bytes text);
-/* Counts the defendants with this name or display label. The owner of collateral is given by name,
- * and is identified only if the count is 1. */
+/* Counts the defendants whose name or display label equals `text`. A count above 1 means that the
+ * name is ambiguous. */
 size_t      suit_count_parties_with_name(const struct suit_facts *s, struct bytes text);

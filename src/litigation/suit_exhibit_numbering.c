@@ -36,8 +36,8 @@ static struct bytes signer_name_of_party(const struct suit_party *p)
     return p->head != NULL ? p->head->name : p->name;
 }
 
-/* Returns the party that an exhibit of this kind must be about, if there is only one candidate. The
- * exhibit then need not name the party. */
+/* Infers which party an exhibit is about if there is only one candidate, such as the sole guarantor
+ * for a guarantee contract. */
 static struct bytes infer_party_of_exhibit(const struct suit_facts *s, const struct suit_derived *d,
                                            struct bytes exhibit_kind)
 {
@@ -72,9 +72,8 @@ static void sort_exhibits_by_kind(const struct suit_exhibit *from, size_t n,
     }
 }
 
-/* Sets which assets an exhibit about collateral covers. Normally these are all assets of the
- * exhibit's party. If the party has as many such exhibits as assets, each exhibit covers one asset,
- * in order. */
+/* Sets which assets an exhibit about collateral covers. If its party has as many such exhibits as
+ * assets, they are paired in order. Otherwise the exhibit covers all of the party's assets. */
 static void link_exhibit_to_collateral(struct suit_exhibit *e, const struct suit_exhibit *all,
                                        size_t n)
 {

@@ -9,14 +9,15 @@ enum suit_field_type {
     FACT_RATE, /* stored as struct bytes: a percentage without trailing zeros */
     /* The name of an ethnic group, stored as struct bytes; printed without the suffix 族 */
     FACT_PEOPLE,
-    FACT_DATE,    /* a date, stored as struct date */
-    FACT_MONEY,   /* an amount, stored as struct money */
-    FACT_NUMBER,  /* a whole number, stored as uint64_t */
-    FACT_TRUTH,   /* true or false, stored as bool */
-    FACT_GROUP,   /* a nested object, stored as a pointer to its struct */
-    FACT_LIST,    /* an array, stored as struct suit_struct_array */
-    FACT_FORMULA, /* a formula, stored as struct bytes; only the part after " = " is kept */
-    FACT_TAKEN,   /* an amount deducted, stored as struct money without its minus sign */
+    FACT_DATE,   /* a date, stored as struct date */
+    FACT_MONEY,  /* an amount, stored as struct money */
+    FACT_NUMBER, /* a whole number, stored as uint64_t */
+    FACT_TRUTH,  /* true or false, stored as bool */
+    FACT_GROUP,  /* a nested object, stored as a pointer to its struct */
+    FACT_LIST,   /* an array, stored as struct suit_struct_array */
+    /* An equation as text (struct bytes), of which only the right-hand side is kept */
+    FACT_FORMULA,
+    FACT_TAKEN, /* an amount deducted, stored as struct money without its minus sign */
 
     /* The types from here on are not stored. Each prints another field's value in a different
      * form. */
@@ -67,8 +68,8 @@ struct suit_object_schema {
     bool allows_unknown_fields;          /* unknown JSON fields are ignored instead of rejected */
 };
 
-/* The schemas of struct suit_facts and struct suit_derived. A template can use the field names of
- * both without a prefix. */
+/* The schemas of a suit's input fields and of its computed values. Templates can refer to the
+ * fields of both by name. */
 extern const struct suit_object_schema suit_group, derived_group;
 extern const struct suit_object_schema party_group; /* the schema of struct suit_party */
 

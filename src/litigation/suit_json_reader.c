@@ -152,9 +152,8 @@ static enum gz_err read_suit_object(struct suit_document_problems   *d,
                                     const struct json_node *node, struct bytes json_pointer,
                                     void *out);
 
-/* Reads one item of a list in a suit's JSON. The item is normally an object. A list of plain
- * strings is declared by a schema with a single field whose `from` is "."; the string then fills
- * that field. */
+/* Reads one item of a list in a suit's JSON. The item must be an object, or a plain string if the
+ * schema's only field has the source path ".". */
 static enum gz_err read_suit_list_item(struct suit_document_problems   *d,
                                        const struct suit_object_schema *schema,
                                        const struct json_node *node, struct bytes json_pointer,

@@ -3,7 +3,7 @@
 #include "litigation/document_template.h"
 #include "litigation/template_value_source_tracking.h"
 
-enum { DATE_SIZE = 9 }; /* a line's sort date: the marker FORM_DATED and eight digits */
+enum { DATE_SIZE = 9 }; /* a line's hidden date: one marker byte and eight digits */
 
 static bool line_starts_with_byte(struct bytes line, uint8_t marker)
 {

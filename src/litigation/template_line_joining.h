@@ -10,8 +10,8 @@ struct line_join_options {
     struct bytes separator;
 };
 
-/* Rearranges the lines of `out` from offset `offset` on. Empty lines are removed, and adjacent
- * lines that begin with FORM_DATED are sorted by date. The arena is used only as scratch space. */
+/* Sorts and joins the lines of `out` from `offset` on. Empty lines are removed, and adjacent lines
+ * with a hidden date marker are sorted by that date. The arena is only scratch space. */
 enum gz_err rendered_lines_sort_and_join(struct buf *out, size_t offset,
                                          const struct line_join_options *options,
                                          struct arena                   *arena);

@@ -21,8 +21,8 @@ struct template_renderer {
     struct buf                      sources;
     /* JSON pointers to the suit's fields from which the value being rendered comes. */
     struct buf                      pointers;
-    /* The first cell of the table row being rendered, which identifies the row. A template can test
-     * it with a condition such as [row=D5: …]. */
+    /* The first cell of the table row being rendered. It serves as the row's name in a template's
+     * conditions. */
     struct bytes                    first_cell;
     /* The number of the table row being rendered, which the placeholder {#} prints. */
     size_t                          row_number;

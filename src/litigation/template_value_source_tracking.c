@@ -19,8 +19,9 @@ enum gz_err append_marker_ending_template_value(struct buf *out)
     return buf_add_byte(out, MARK_CLOSE);
 }
 
-/* `text` begins with a marker that lists the JSON pointers of a value's fields. Copies those
- * pointers into the arena, and sets *end_offset to the offset of the byte that ends them. */
+/* Rendered text contains markers that say, as JSON pointers, which fields a value came from. Copies
+ * the pointers of the marker at the start of `text` into the arena. *end_offset receives the offset
+ * at which they end. */
 static enum gz_err copy_json_pointers_from_marker(struct bytes text, struct arena *arena,
                                                   size_t *end_offset, struct bytes *out)
 {

@@ -1,5 +1,5 @@
 /* Defines the staff's to-do tasks for rulings that a court has made, or may make, against the bank.
- * The tasks are rows of DAY_TASKS (daily_todo_kinds.h). Pure. */
+ * Pure. */
 #pragma once
 
 #define DAY_TASKS_OF_RULINGS(X)                                                                    \

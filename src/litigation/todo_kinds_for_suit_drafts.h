@@ -1,5 +1,4 @@
-/* Defines the staff's to-do tasks for suits that are drafted but not yet filed. The tasks are rows
- * of DAY_TASKS (daily_todo_kinds.h). Pure. */
+/* Defines the staff's to-do tasks for suits that are drafted but not yet filed. Pure. */
 #pragma once
 
 #define DAY_TASKS_OF_DRAFTS(X)                                                                     \

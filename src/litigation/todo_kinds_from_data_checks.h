@@ -1,6 +1,5 @@
 /* Defines the to-do tasks that ask staff to check their manual entries or a loan's incoming
- * payments. Each task starts with a message that says what looks wrong. The tasks are rows of
- * DAY_TASKS (daily_todo_kinds.h). Pure. */
+ * payments. Each task starts with a message that says what looks wrong. Pure. */
 #pragma once
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \

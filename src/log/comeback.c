@@ -164,8 +164,8 @@ static void detect_database_behind_log(struct comeback             *restore_stat
                           restore_state->store_next == positions->store_next;
     restore_state->is_refilled = false;
     if (!is_behind) {
-        /* The database has caught up with the log. Either the recovery is complete, or the restored
-         * database has been replaced by an up-to-date one. */
+        /* The restored database has caught up with the evidence log. Clear the restore state,
+         * unless an operator's confirmation is still needed. */
         if (!comeback_waits(restore_state) || (!restore_state->by_log && !positions->is_imported))
             *restore_state = (struct comeback){0};
     } else if (restore_state->confirmed_s == 0 || (restore_state->log_next != 0 && !is_known))

@@ -23,9 +23,9 @@ struct comeback {
      * interrupts the download, this flag keeps the partial log from being mistaken for a restored
      * backup. */
     bool     is_refilled;
-    /* The number of the next batch of log entries, according to the log and to the restored
-     * database. Both are 0 until an operator confirms that the old server is stopped. If either
-     * changes later, the operator must confirm again. */
+    /* After a restore from backup, an operator must confirm that the old server is stopped. These
+     * are the next batch numbers of the evidence log and of the database at that moment, or 0
+     * before it. If either number changes, the operator must confirm again. */
     uint64_t log_next, store_next;
 };
 static inline bool comeback_waits(const struct comeback *c)
@@ -38,9 +38,9 @@ static inline bool comeback_waits(const struct comeback *c)
  * with GZ_IO. */
 enum gz_err comeback_read(const char *folder, struct comeback *out);
 
-/* Records that the bank's log, which has `size` entries, is behind the courts' copy. Call it before
- * fetching the missing entries. cosigned_s is when the courts cosigned the newest of them, by the
- * courts' clock. */
+/* Records that the bank's evidence log, with `size` entries, is behind the courts' copy. Call this
+ * before fetching the missing entries. cosigned_s is the time, by the courts' clock, at which they
+ * cosigned the newest entry. */
 enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigned_s);
 
 /* Records a restore from a backup. An operator must then confirm that the bank's old server is
@@ -53,7 +53,8 @@ struct comeback_store {
     /* The number of the bank's next batch of log entries, according to the evidence log and to the
      * database. The database is behind the log if store_next is smaller. */
     uint64_t log_next, store_next;
-    /* An operator has imported from the log what the restored database lacked. */
+    /* True once an operator has copied into the restored database the evidence log's entries that
+     * it lacked. */
     bool     is_imported;
 };
 enum gz_err comeback_note_store(const char *folder, const struct comeback_store *s,
@@ -62,7 +63,6 @@ enum gz_err comeback_note_store(const char *folder, const struct comeback_store 
 /* Records an operator's confirmation, after a restore from backup, that the bank's old server is
  * stopped. GZ_MISSING: no confirmation is needed. GZ_CONFLICT: it was already given. */
 enum gz_err comeback_confirm_old_instance_stopped(const char *folder, int64_t now_s);
-/* Forgets that the bank's server was restored from a backup, so that no operator needs to confirm
- * that the old server is stopped. Call this when the restored server has new keys that the old one
- * lacks. */
+/* Clears the "restored from backup" state, so that no operator has to confirm that the old server
+ * is stopped. Call this only if the restored server has new keys that the old server lacks. */
 enum gz_err comeback_clear_restore_state(const char *folder);

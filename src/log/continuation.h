@@ -11,9 +11,9 @@
  * GZ_CONFLICT: `to` already has entries. */
 enum gz_err continuation_copy(const char *from, enum suite suite, uint64_t size, const char *to);
 
-/* When a new evidence log continues an earlier one, saves the earlier log's final checkpoint and
- * trusted keys in `folder`, unless they are there. `p` must include those keys. GZ_MISMATCH: the
- * new log does not begin with the entries that this checkpoint covers. */
+/* Saves the previous evidence log's final checkpoint and trusted keys (from `p`) in the folder of
+ * the log that continues it. GZ_MISMATCH: the new log does not begin with the entries that this
+ * checkpoint covers. */
 enum gz_err continuation_keep_closing(const char *folder, struct policies *p,
                                       const struct chain_files *chain,
                                       struct checkpoint_store  *store);
@@ -24,12 +24,13 @@ struct uncopied_checkpoint_summary {
     /* The number of checkpoints that were not copied to the new log, and their largest tree
      * size. */
     uint64_t count, max_size;
-    /* The largest tree size of an uncopied checkpoint with enough cosignatures, or 0. */
+    /* The largest Merkle tree size among the checkpoints that witnesses had sufficiently cosigned
+     * but that were not copied to the new log; 0 if there are none. */
     uint64_t max_cosigned_size;
 };
-/* Copies the earlier log's signed checkpoints from old_folder to the file `checkpoints` in
- * `folder`, so that evidence certificates keep their proven times. Only the final checkpoint and
- * those that match the new log are kept. old_folder need not exist. */
+/* Copies the previous evidence log's signed checkpoints into the new log's folder, because they
+ * prove when evidence was recorded. Only the final checkpoint and those that match the new log are
+ * kept. old_folder need not exist. */
 enum gz_err continuation_copy_checkpoints(const char *old_folder, const char *folder,
                                           struct policies *p, const struct chain_files *chain,
                                           struct uncopied_checkpoint_summary *out);

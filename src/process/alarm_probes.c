@@ -77,8 +77,8 @@ static void update_alarms_about_cosigning_courts(struct bank_alarms *a)
     set_alarm_for_exactly_these_members(ALARM_COURT_REFUSES_LOG, &refusing);
 }
 
-/* Ends the alarm about filings that the court has but the bank does not know, once all are
- * resolved. After a restore, every filing from the lost period is such a filing at first. */
+/* Clears the alarm about filings that the court has but the bank's database lacks, once staff have
+ * dealt with all of them. Such filings appear after the bank restores a backup. */
 static enum gz_err end_alarm_on_filings_known_only_to_court(struct bank_alarms *a, struct db *db)
 {
     uint64_t all, settled;
@@ -176,9 +176,9 @@ enum gz_err witness_alarms_open(const struct config *config, struct witness *wit
 
 /* --- Alarms of a chain node ------------------------------------------------------------------- */
 
-/* Raises the alarms about unreachable members and a lost quorum. A block needs more than two thirds
- * of the voting members. Their nodes may answer while their consensus engines are down, so a
- * submission that waits too long for a block also counts as a lost quorum. */
+/* Raises the alarms about unreachable chain members and a lost quorum. The quorum is more than two
+ * thirds of the voting members. A submission that waits too long for a block also counts as a lost
+ * quorum, because a node can be reachable while its consensus engine is down. */
 static void update_member_and_quorum_alarms(struct node_alarms                  *a,
                                             const struct cosign_exchange_status *x)
 {
@@ -221,9 +221,8 @@ static void update_consensus_engine_alarm(struct node_alarms *a)
     alarm_set_if(ALARM_ENGINE_STALLED, "", is_silent || chain_node_stands_still(a->node));
 }
 
-/* Ends the alarms about a chain member's proven misbehaviour once the operator has moved the proof
- * files out of the `evidence` folder. Each alarm remembers across restarts that it had such files,
- * because they may be moved while the node is down. */
+/* Clears the alarms about a chain member's misbehaviour once the operator has moved the proof files
+ * out of the `evidence` folder. This also works if the files were moved while the node was down. */
 static void end_resolved_misbehaviour_alarms(const struct node_alarms *a)
 {
     static const enum alarm_code proven[] = {ALARM_LOG_CONTRADICTED, ALARM_CHAIN_CONFLICT,

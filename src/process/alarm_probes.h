@@ -13,8 +13,8 @@ struct bank_alarms {
     struct alarm_watch *watch;
     int64_t             no_quorum_ms, store_due_ms;
     bool                has_read_store;
-    /* After a restore, the court may have filings that the bank does not know. This counts how many
-     * of them had been resolved at the previous check. */
+    /* After a restore from backup, the court may hold filings that are missing from the bank's
+     * database. This is how many such filings had been dealt with at the previous alarm check. */
     uint64_t            found_settled;
     void               *ctx;
     /* Updates the court platform's alarms that depend on its database; NULL for a bank. */

@@ -31,8 +31,8 @@ struct alarm_watch {
     struct alarm_watch_options o;
     char                       note_path[PROCESS_PATH_MAX + 32];
     struct http_client        *http;
-    /* The time since which the node or witness, whose alarms this process relays, has not
-     * answered. */
+    /* When the chain node or witness server stopped answering this process's requests for its
+     * alarms. */
     int64_t                    silent_ms;
     struct load_monitor        load;
     struct worker             *ticking, *probing, *relaying, *measuring;
@@ -47,7 +47,7 @@ bool alarm_condition_has_lasted(bool is_true_now, int64_t duration_ms, int64_t *
     return is_true_now && now_ms - *since_ms >= duration_ms;
 }
 
-/* --- Periodically checking alarm notes, timers and disk space --------------------------------- */
+/* --- Periodic checks: acknowledgements by operators, timers and disk space -------------------- */
 
 /* Reads an operator's note on an alarm from a file, acknowledges the alarm with it, and removes the
  * file. The command `guzheng alarm note` waits for the file to disappear and then checks the
@@ -112,9 +112,9 @@ static void prefix_alarm_subjects_with_source_process(const char        *neighbo
     list->n = kept;
 }
 
-/* Fetches the alarms of this organisation's own chain node or witness server, to relay them. An
- * older release of that server answers 404, and its gateway answers 5xx while it is down. While it
- * is unreachable, its last known alarms stay active. */
+/* Fetches the alarms of this organisation's chain node or witness server, so that this process can
+ * report them too. While the server is unreachable, its last known alarms stay active. Older
+ * servers answer 404, which does not count as unreachable. */
 static int64_t fetch_alarms_of_node_or_witness(void *ctx)
 {
     struct alarm_watch                        *w = ctx;

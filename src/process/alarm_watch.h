@@ -25,11 +25,10 @@ struct alarm_watch_options {
     /* The configuration. It must have the setting `folder` and the alarm settings, and outlive the
      * alarm_watch. */
     const struct config *config;
-    /* The names of further settings whose data paths are watched for free space. NULL-terminated,
-     * or NULL. */
+    /* The names of additional settings that hold paths to watch for free disk space.
+     * NULL-terminated; may be NULL. */
     const char *const   *data_path_settings;
-    /* Settings that name backup paths to watch for free space. A full backup disk does not stop the
-     * intake of evidence. */
+    /* The names of the settings whose backup paths are watched for free space. */
     const char *const   *backup_path_settings;
     /* The process whose alarms are relayed ("node" or "witness"), and its URL, which is "" or NULL
      * if there is none. */

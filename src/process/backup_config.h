@@ -32,9 +32,8 @@ enum { BACKUP_KEEP_MAX = 1000 };
         .preset = "14", .sentence = "backup_folder 中保留的最新备份数量"                 \
     }
 
-/* Reads the public keys to which backups are encrypted from the named setting, such as
- * `backup_keys`. The caller must still set out->vault (the encrypted file store). Returns
- * GZ_MALFORMED with an error line in *why. */
+/* Reads the public keys for encrypting backups from the named setting, such as `backup_keys`.
+ * Leaves out->vault unset. Returns GZ_MALFORMED with an error line in *why. */
 enum gz_err backup_read_public_keys(const struct config *c, const char *setting,
                                     struct envelope_recipients *out, struct buf *why);
 

@@ -8,8 +8,8 @@
 #include "process/process_audit.h"
 #include "process/process_backup.h"
 
-/* The parts of the bank process that serve local commands. The caller sets every field except
- * `gate`, and they must all outlive the server. */
+/* The parts of the bank process that serve command-line requests. The caller sets every field
+ * except the authentication middleware. The parts must outlive the server. */
 struct bank_commands {
     const struct bank                   *bank;
     struct control_site                 *control;

@@ -23,8 +23,8 @@ static enum gz_err read_public_keys_from_setting(const struct config *config, co
     return GZ_OK;
 }
 
-/* Copies the court's public keys for receipts from the chain's genesis file. The court is the
- * organisation whose key signs the callbacks. */
+/* Copies the court's public keys for verifying receipts from the chain's genesis file. The court is
+ * looked up under the name of its HTTP signing key. */
 static void copy_receipt_keys_from_genesis(const struct genesis *g, struct court *c)
 {
     for (size_t i = 0; i < g->rows_n && c->receipt_keys_n < COURT_KEYS_MAX; i++)

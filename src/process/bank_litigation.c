@@ -52,9 +52,8 @@ void bank_seal_service_close(struct official_seal_config *s)
     wiped_buf_fini(&s->token);
 }
 
-/* Fills the caches of the deadline list and the suit list before the first page request. With very
- * many loans, the background job that screens loans fills in the rest. Errors are ignored here,
- * because they must not stop the intake of evidence; that job will report them. */
+/* Warms the caches of the deadline list and the suit list, within a time limit. Errors are ignored
+ * so that the server still starts; a background job finishes the work and reports errors. */
 static void fill_deadline_and_suit_list_caches(const struct litigation_pages_context *page)
 {
     enum { COUNT_MS = 5000 };

@@ -22,8 +22,8 @@ struct bank_operation {
     void (*recorded)(void *ctx);
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);
 };
-/* Starts the bank's monitoring. Call this after opening litigation, which provides the deadlines
- * and message channels, and before opening the web UI. Explains errors on standard error. */
+/* Starts the bank's monitoring. Call this after bank_litigation_open and before opening the web UI.
+ * Prints errors to standard error. */
 enum gz_err bank_operation_open(const struct config *config, struct bank_litigation *l,
                                 struct pages *pages, struct bank_operation *out);
 void        bank_operation_close(struct bank_operation *o);

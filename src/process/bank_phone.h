@@ -1,6 +1,6 @@
-/* The part of the bank process that serves borrowers in the bank's phone app, at /phone/api/, and
- * keeps the index from persons to their loans. Customers have their own listener at customer_port.
- * Without that setting they share the staff's listener. */
+/* The part of the bank process that serves borrowers in the bank's phone app (/phone/api/) and
+ * indexes loans by person. It listens on customer_port if that is set, otherwise on the staff's
+ * port. */
 #pragma once
 #include "api/people/customer_app_routes.h"
 #include "api/people/consent_and_privacy_pages.h"
@@ -37,8 +37,8 @@ const char *customer_address_config_error(const struct config *config);
  * reach /phone can also reach the staff's sign-in page. */
 bool        customer_and_staff_sites_share_https_gateway(const struct config *config);
 
-/* Starts the job that sends messages to customers through the bank's app. p->site.shelf must
- * already point to the bank's lawsuit settings. A wrong setting is explained on standard error. */
+/* Starts the job that sends messages to customers through the bank's app. First set p->site.shelf
+ * to the store of lawsuit settings. Prints configuration errors to standard error. */
 enum gz_err bank_phone_open_messages(const struct config *config, const struct bank *bank,
                                      struct bank_phone *p);
 bool        is_http_url_without_trailing_slash(const char *url);

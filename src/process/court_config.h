@@ -16,13 +16,13 @@ extern const size_t            court_config_n;
  * borrowed from `c`. Returns GZ_MALFORMED with the reason in *why. */
 enum gz_err court_read_admitted_filers(const struct config *c, struct admitted_filer_key **list,
                                        size_t *n, struct buf *why);
-/* Reads one admitted filer from the setting `filers`. Returns GZ_MALFORMED if its key or one of its
- * dates is invalid. */
+/* Reads one entry of the setting `filers`, the organisations that may file suits with the court.
+ * Returns GZ_MALFORMED if the entry's key or a date is invalid. */
 enum gz_err court_read_admitted_filer(const struct config *m, struct admitted_filer_key *out);
 
-/* Returns a new JSON object (see document/paper_head.h) with the full names of the chain's member
- * organisations and the verification page's URL. That page is on the host of the setting
- * `party_url`, or else of `pages_url`. */
+/* Returns a new JSON object with the full names of the chain's member organisations and the URL of
+ * the evidence verification page. The URL's host is taken from the setting `party_url`, or else
+ * `pages_url`. */
 json_t *court_member_names_and_verify_url_json(const struct config *c);
 
 enum { IDENTITY_KEYS_MAX = 8 };

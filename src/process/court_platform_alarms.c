@@ -5,8 +5,8 @@
 #include "host/host.h"
 
 /* Updates the alarm about filing receipts that have not reached the chain. Also clears acknowledged
- * alarms that wait for the next reconciliation of records, because only banks run one and they
- * would otherwise never end. */
+ * alarms that normally end at the next reconciliation of records, since the court platform never
+ * runs a reconciliation. */
 static enum gz_err check_court_platform_alarms(void *court, struct db *db)
 {
     DEFER(alarm_list_fini) struct alarm_list list = {0};

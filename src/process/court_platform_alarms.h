@@ -1,5 +1,5 @@
-/* Raises the court platform's alarms. They are the alarms that a bank has about its evidence
- * records, plus alarms about filing receipts that have not reached the chain. */
+/* Raises the court platform's alarms: about its evidence records, as at a bank, and about filing
+ * receipts that have not reached the chain. */
 #pragma once
 #include "app/court/court_platform_context.h"
 #include "process/alarm_probes.h"

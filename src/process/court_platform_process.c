@@ -1,6 +1,6 @@
-/* guzheng court: the court platform, which receives filings. It records evidence on the chain in
- * its own court's name. It keeps a copy of the chain, which it updates from that court's witness or
- * node. */
+/* The server process `guzheng court`, which receives filings for a court and records evidence on
+ * the chain in the court's name. It keeps a local copy of the chain, updated from the court's chain
+ * server. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -182,9 +182,8 @@ static enum gz_err open_evidence_decryption_key(struct court_platform_process *p
     return unwrap_key_open(path, &p->seal_secret);
 }
 
-/* Opens the court platform's private keys. Older genesis files list no key for signing receipts, so
- * that key need not be listed. Banks then verify receipts with the key agreed when the court
- * admitted them. */
+/* Opens the court platform's private keys. The key for signing receipts need not be listed in the
+ * chain's genesis file, because older genesis files have no such keys. */
 static enum gz_err open_platform_private_keys(struct court_platform_process *p)
 {
     const struct genesis *g = &p->genesis.genesis;
@@ -200,8 +199,8 @@ static enum gz_err open_platform_private_keys(struct court_platform_process *p)
                                    &p->http_signer);
 }
 
-/* Creates the master key of a new installation. If the database already knows a key, a missing file
- * means that the key is lost, and none is created. */
+/* Creates the master key file of a new installation. If the database shows that a key was already
+ * in use, the file has been lost, and no new key is created. */
 static enum gz_err create_master_key_on_first_start(const struct court_platform_process *p,
                                                     struct db *db, struct buf *why)
 {
@@ -231,9 +230,9 @@ static enum gz_err open_database_and_encrypted_file_stores(struct court_platform
                        process_open_vaults(p->config, db, p->vaults, &why), &why);
 }
 
-/* Locks the file of sent chain submissions (the setting `submitted`). Two processes that send for
- * one organisation would sign different submissions under one sequence number. An active/standby
- * pair relies on its lease instead, because a frozen process would keep the lock. */
+/* Locks the file that logs submissions to the chain, so that two processes cannot sign different
+ * submissions with the same sequence number. An active/standby pair uses its failover lease
+ * instead, because a frozen process would never release the lock. */
 static enum gz_err lock_chain_submission_file(struct court_platform_process *p)
 {
     DEFER(buf_fini) struct buf none = {0};
@@ -247,8 +246,8 @@ static enum gz_err lock_chain_submission_file(struct court_platform_process *p)
                        restore_submitted(db, p->genesis.genesis.suite, path, &n), &none);
 }
 
-/* Opens the court's copy of the chain, which is kept up to date from the court's node or witness. A
- * witness serves each log under a URL path that is derived from a hash of the log's name. */
+/* Opens the court platform's local copy of the chain, which is kept up to date from the court's
+ * chain node or witness server. */
 static enum gz_err open_chain_mirror(struct court_platform_process *p)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -399,8 +398,8 @@ static void resume_sending_records_to_chain(void *ctx)
     publish_job_resume(((struct court_platform_process *)ctx)->publisher);
 }
 
-/* Handles a backup command from the local socket. The first argument points to a member of struct
- * court_platform_process, and the struct's address is computed from that member's offset. */
+/* Handles a backup command from the local socket. `desk` points to the member of that name in
+ * struct court_platform_process. */
 static enum gz_err handle_backup_command(void *desk, const struct http_request *r,
                                          struct http_reply *reply)
 {

@@ -65,9 +65,8 @@ static enum gz_err read_setting_expiry(const struct config *item, int64_t *end_s
     return GZ_OK;
 }
 
-/* Whether an item of the setting `expires` gives either a date (`until`) or a certificate, but not
- * both. The certificate file is not opened, because a bank restored on another machine must start
- * even if that file is missing. */
+/* Whether an entry in the configured list of expiry dates has either a date or a certificate path,
+ * but not both. The certificate is not opened, so that a missing file cannot prevent start-up. */
 static bool has_either_date_or_certificate(const struct config *expiry_setting)
 {
     const struct bytes until = bytes_str(config_text(expiry_setting, "until"));
@@ -115,8 +114,9 @@ static void set_root_certificate_expiry_metric(const struct config *config, cons
         metric_set(METRIC_EXPIRES, setting, ends.last_s - now_s);
 }
 
-/* Sets the expiry metrics for the bank's setting `expires` and its root certificates. An unreadable
- * certificate in `expires` counts as expired. */
+/* Updates the time-to-expiry metrics for the dates and certificates listed in the setting
+ * `expires`, and for the trusted root certificates. An unreadable entry in `expires` counts as
+ * expired. */
 static void set_configured_expiry_metrics(const struct config *config, int64_t now_s)
 {
     for (size_t i = 0; i < config_count(config, "expires"); i++) {
@@ -129,8 +129,8 @@ static void set_configured_expiry_metrics(const struct config *config, int64_t n
     set_root_certificate_expiry_metric(config, "seal_roots", now_s);
 }
 
-/* Sets each filer's expiry metric from its longest-valid key. A filer whose keys have all expired
- * has left, and is not reported. */
+/* Sets, for each organisation that files suits, the metric of the time until its last key expires.
+ * An organisation whose keys have all expired is not reported. */
 static void set_filer_key_expiry_metrics(struct admitted_filer_keys filers, int64_t now_s)
 {
     for (const struct admitted_filer_key *a = filers.list; a < filers.list + filers.n; a++) {

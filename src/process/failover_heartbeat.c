@@ -52,9 +52,8 @@ enum gz_err master_key_mount_heartbeat_init(struct master_key_mount_heartbeat *h
     return n < (int)sizeof h->path ? GZ_OK : GZ_LIMIT;
 }
 
-/* Writes a heartbeat file beside the master key that encrypts personal data, but only if that key
- * file exists. A missing key means that the volume is not mounted, except at the first start, which
- * is about to create the key. */
+/* Writes a heartbeat file beside the master key for personal data. Nothing is written while the key
+ * file is missing, because that usually means that its volume is not mounted. */
 static int64_t write_heartbeat_file_beside_master_key(void *ctx)
 {
     struct master_key_mount_heartbeat *h = ctx;

@@ -22,14 +22,15 @@ struct missed_heartbeat_counter {
  * left the heartbeat file unchanged. */
 int heartbeat_count_missed(struct missed_heartbeat_counter *w, const char *path);
 
-/* A heartbeat file which proves that both machines see the same master key file for personal data.
- * It is needed only if that key is outside the shared folder. A copy of the key would not do for
- * the standby, because the key is replaced whenever a loan's data is destroyed. */
+/* Proves with a heartbeat file that the active and standby machines share one master key file for
+ * personal data. The standby cannot use a copy, because the key is rotated whenever a loan's data
+ * is destroyed. */
 struct master_key_mount_heartbeat {
     /* The path of the master key that encrypts identifying data; borrowed. */
     const char     *master_key_path;
-    /* The heartbeat file's path. It is empty if the master key is in the folder that both machines
-     * share, which has its own heartbeat file. */
+    /* The file that the active machine keeps rewriting beside the master key, to prove that the
+     * standby sees the same storage. Empty if the key is in the machines' shared folder, which is
+     * checked separately. */
     char            path[PATH_MAX];
     int64_t         epoch, interval_ms, grace_ms;
     /* When the writes of the heartbeat file began to fail or hang; 0 after a successful write. */
@@ -38,9 +39,8 @@ struct master_key_mount_heartbeat {
 };
 enum gz_err master_key_mount_heartbeat_init(struct master_key_mount_heartbeat *h,
                                             const struct config               *c);
-/* Starts a thread that keeps rewriting the heartbeat file. A separate thread is used so that a
- * hanging mount cannot delay the renewal of the lease; the process has the key in memory and can go
- * on serving. */
+/* Starts a thread that keeps rewriting the heartbeat file. It is a separate thread so that a
+ * hanging network mount cannot delay the renewal of the failover lease. */
 enum gz_err master_key_mount_heartbeat_start(struct master_key_mount_heartbeat *h, int64_t epoch,
                                              int64_t interval_ms);
 /* Raises an alarm while writes of the heartbeat file fail or hang. Never blocks. */

@@ -20,9 +20,11 @@ struct failover_monitor {
     char                   label[LABEL_SIZE];
     struct http_server    *metrics, *standby_socket;
     struct failover_status status;
-    /* The epoch (term number) of the lease when the last takeover was read from the database. */
+    /* The failover lease's epoch (term number) when this process last read the takeovers from the
+     * database. */
     int64_t                last_read_epoch;
-    /* The lease epoch of the newest takeover for which this process has raised an alarm. */
+    /* The number (lease epoch) of the newest failover for which this process has raised an
+     * alarm. */
     int64_t                last_alarmed_epoch;
     bool                   has_unacknowledged_takeover;
 };
@@ -85,9 +87,8 @@ static void publish_failover_status(const struct failover_monitor *w)
     metric_set(METRIC_PAIR_TAKEOVERS, "", r->last_takeover.unplanned_count);
 }
 
-/* Updates the standby's alarms and metrics, because the standby has no job for that. If the active
- * machine runs another release, which may not report that the service is up, the standby reports
- * that metric for it. */
+/* Updates the standby's alarms and metrics. If the active machine runs a different software
+ * version, the standby also publishes the "service is up" metric, which that version may lack. */
 static void update_standby_metrics_and_alarms(const struct failover_monitor *w)
 {
     const struct lease_state *s = &w->status.lease;

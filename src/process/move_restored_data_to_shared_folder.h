@@ -1,11 +1,9 @@
-/* A restore from backup always writes to one machine's local folder, so that a test restore cannot
- * touch an active/standby pair. This module moves the restored state into the pair's shared folder
- * once the configuration names that folder again. */
+/* Moves data that was restored from backup into the shared folder of an active/standby pair. The
+ * restore itself writes only to a local folder, so that a test restore cannot affect the pair. */
 #pragma once
 #include "host/config.h"
 
-/* Moves two things from the local `folder` to `shared_folder`: the uploads that wait to be
- * processed, and the pending request that an operator confirm that the old installation is shut
- * down. Does nothing on a single machine, and may be repeated after an interruption. Every error
- * adds a sentence that names the shared folder to *why. */
+/* Moves the unprocessed uploads and the "restored from backup" state from the local `folder` to
+ * `shared_folder`. Does nothing on a single machine, and is safe to repeat after an interruption.
+ * Errors are explained in *why. */
 enum gz_err failover_move_restored_data_to_shared_folder(const struct config *c, struct buf *why);

@@ -2,9 +2,8 @@
 
 #include <string.h>
 
-/* Formats the setting outside_witnesses as a minimal trust policy (the file that lists the trusted
- * log keys and witnesses), so that the parser for such files can check the entries. Each entry has
- * the syntax of that file's `witness` line. */
+/* Writes the configured external witnesses (servers that cosign the evidence log) in the format of
+ * a trust policy file, so that the policy parser can validate them. */
 static enum gz_err format_external_witnesses_as_policy_text(const struct config *config,
                                                             const struct key *log, size_t n,
                                                             struct buf *text)

@@ -10,9 +10,9 @@ struct outside_list {
      * points into `text` and `memory`. */
     const struct policy *policy;
 };
-/* Reads the setting outside_witnesses. `log` is any log key of the chain. *out must be zeroed, and
- * needs outside_list_fini even after an error. After GZ_MALFORMED, *why may point to a static
- * explanation. */
+/* Reads the configured servers outside the consortium that cosign the evidence log. `log` is any of
+ * the log's public keys. *out must be zeroed, and needs outside_list_fini even after an error.
+ * After GZ_MALFORMED, *why may point to a static explanation. */
 enum gz_err outside_list_read(const struct config *config, const struct key *log,
                               struct outside_list *out, const char **why);
 void        outside_list_fini(struct outside_list *l); /* Use with DEFER. */

@@ -90,8 +90,8 @@ static enum gz_err serve_static_file_or_redirect(void *ctx, const struct http_re
     const char   *target = http_request_head(r)->target;
     if (p->customer_url == NULL || !bytes_starts(bytes_str(target), BYTES_LIT("/phone")))
         return web_files_handle_request(&p->entries, r, reply);
-    /* Redirect to the customers' own listener. Browsers keep the URL fragment across a redirect, so
-     * a phone app that uses the old address can still sign in. */
+    /* Redirect to the customers' separate server. The URL fragment survives a redirect, so sign-in
+     * links with the old address still work. */
     reply->status = 302;
     reply->content_type = "text/plain";
     return buf_add_all(&reply->fields, "Location: ", p->customer_url, target, "\r\n");

@@ -13,7 +13,8 @@ enum { PAGES_THREADS = 16, PAGES_ROUTES = 8 };
 struct pages {
     struct page_site  staff; /* The staff's API, at /api/. */
     struct page_site *phone; /* The customers' mobile API at /phone/api/. Borrowed; may be NULL. */
-    /* The URL to which requests for /phone are redirected; NULL if this listener serves them. */
+    /* The URL of the customers' separate server, to which requests for /phone are redirected; NULL
+     * if there is none. */
     const char       *customer_url;
     struct public_pages_api public; /* The API of the public pages, at /open/api/. */
     struct accounts_page_context     accounts;
@@ -30,13 +31,13 @@ struct pages {
 void pages_add(struct pages *p, void *ctx, const struct page_route *routes, size_t n);
 void pages_add_upload_endpoint(struct pages *p, void *ctx,
                                const struct streamed_upload_endpoint *upload);
-/* Asserts that every route in the route table for the listener of `s` has a handler, and that every
- * handler has a route in the table. */
+/* Asserts that the site's handlers match its routes in the global route table: no route lacks a
+ * handler, and no handler lacks a route. */
 void pages_assert_handlers_match_routes(const struct streamed_upload_endpoints *uploads,
                                         const struct page_site                 *s);
 struct pages_owner {
     const char         *process, *cookie;
-    /* The listener under which the route table lists the staff's routes. */
+    /* Selects which routes of the global route table this web UI serves. */
     enum route_listener door;
     const struct bank  *bank; /* The organisation whose evidence log the public pages show. */
     struct bytes        name; /* The service provider's name, which the public pages show. */

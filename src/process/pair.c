@@ -116,10 +116,10 @@ static enum gz_err register_as_standby(struct pair *p, struct standby_wait_state
     return GZ_OK;
 }
 
-/* Runs on the standby at each lease renewal. Checks that both machines see the same shared folders.
- * Also checks that their machine IDs differ, or a command run on the standby could use the active
- * process's database and keys. An ID holds only the start of the host name, so cloned machines may
- * share one. */
+/* Runs on the standby at each lease renewal, and checks that both machines see the same shared
+ * folders. Also checks that their machine IDs differ; otherwise a command on the standby could use
+ * the active machine's database and keys. IDs can collide because they hold only the start of the
+ * host name. */
 static void verify_shared_folders_and_distinct_host_ids(const struct pair         *p,
                                                         const struct lease_state  *s,
                                                         struct standby_wait_state *w)
@@ -227,9 +227,9 @@ bool pair_was_stopped(const struct pair *pair)
     return pair != NULL && pair->was_stopped;
 }
 
-/* Stores the configuration file's current security settings in the database, for the other machine
- * to adopt. The file may have been edited for this restart, and the other machine takes over before
- * this one starts again. On failure, the settings stored earlier remain. */
+/* Rereads the configuration file and stores its security settings in the database. If the file was
+ * edited before a restart, the standby machine thus sees the edits when it takes over. On failure,
+ * the old settings remain. */
 static void publish_security_settings_to_peer(const struct pair *p)
 {
     DEFER(config_free) struct config *edited = NULL;

@@ -69,9 +69,8 @@ bool failover_master_keys_share_folder(const struct config *c)
                                          config_text(c, "identity_master_key"));
 }
 
-/* Checks the folder of the master key for identifying data (identity_master_key) for the mistakes
- * that one machine can detect alone. Only a running active/standby pair can prove that both
- * machines see the same folder (pair.c). */
+/* Checks that the folder of the master key for personal data is accessible and could be shared with
+ * the standby machine. Whether it really is shared is checked at run time. */
 static enum gz_err check_identity_master_key_folder(const struct config *c, struct buf *why)
 {
     const char *key = config_text(c, "identity_master_key");
@@ -88,8 +87,8 @@ static enum gz_err check_identity_master_key_folder(const struct config *c, stru
 enum gz_err pair_check_config(const struct config *c, struct buf *why)
 {
     static const char *const needed[] = {"database_url", "object_store_url", "node_url"};
-    /* These settings must name paths in the folder that both machines share. `database` is among
-     * them because the state of the continuous backup is stored beside the database. */
+    /* These settings must name paths in the folder that both machines share. `database` is included
+     * because the backup's state file is stored next to that path. */
     static const char *const shared[] = {"master_key", "submitted", "database"};
     static const char *const local[] = {"folder", "vault_folder", "identity_folder", "socket"};
     const size_t             before = why->n;

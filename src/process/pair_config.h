@@ -15,9 +15,8 @@ bool        is_identity_key_outside_shared_folder(const struct config *c);
 bool        failover_master_keys_share_folder(const struct config *c);
 /* Returns GZ_MALFORMED, with a line in *why for each setting that would not survive a takeover. */
 enum gz_err pair_check_config(const struct config *c, struct buf *why);
-/* Creates the folders for incoming batch files, which a new standby machine lacks. Only folders
- * below the configuration's folder are created. One elsewhere is a mounted volume, whose absence
- * must be noticed. */
+/* Creates the folders for incoming batch files on a new standby machine. Folders outside the
+ * configuration's folder are not created, because that could hide a missing mount. */
 enum gz_err failover_create_local_inbox_folders(const struct config *c);
 /* Whether this setting is the path of a key or rule file, which must be identical on both
  * machines. */

@@ -11,14 +11,14 @@
 
 #define LONG_AGO "2000-01-01"
 
-/* The security settings that a takeover must not weaken. Each setting counts as switched on unless
- * it has the value in the field `off`. */
+/* The security settings that must not become weaker when the standby machine takes over. Each row
+ * gives a setting's name and the value that disables its protection. */
 static const struct {
     const char *name, *off;
 } protecting_switches[] = {{"people", "open"},           {"staff_passwords", "local"},
                            {"sandbox", "true"},          {"seal_required", "false"},
                            {"calls_gateway_header", ""}, {"gateway_header", ""}};
-/* The settings that list admitted keys, each key with an expiry date (last_day). */
+/* The settings that list trusted public keys, each with an expiry date. */
 static const char *const dated_key_lists[] = {"filers", "identity_keys"};
 
 static bool has_config_setting(const struct config *c, const char *name)
@@ -122,8 +122,9 @@ static void remove_operator_keys_unknown_to_peer(struct peer_security_settings_m
     }
 }
 
-/* Gives each key the earlier of the two machines' expiry dates. A key that the other machine lacks
- * is marked as expired instead of being removed, so that the configuration stays valid. */
+/* Merges the public keys configured on the active and standby machines: each key gets the earlier
+ * of its two expiry dates. A key that the other machine lacks is marked as expired, because
+ * removing it could make the configuration invalid. */
 static enum gz_err adopt_earlier_peer_key_expiry_dates(struct peer_security_settings_merge_state *t,
                                                        const char *setting)
 {

@@ -18,8 +18,8 @@ struct pair_demands {
  * in the database, and logs each change. The caller must zero *out first. */
 enum gz_err failover_adopt_stricter_peer_settings(struct pg_lease *lease, struct config *c,
                                                   struct pair_demands *out);
-/* Opens a database connection and makes the security settings in *c at least as strict as the other
- * machine's. Does nothing on a single machine. */
+/* Makes the security settings in *c at least as strict as those of the other machine in the
+ * active/standby pair, which are read from the database. Does nothing on a single machine. */
 enum gz_err pair_protections_adopt_in_command(struct config *c, struct pair_demands *out,
                                               struct buf *why);
 /* Deletes the security settings that the other machine has stored in the database. Use this when

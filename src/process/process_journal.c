@@ -114,8 +114,8 @@ static enum gz_err check_master_key_is_not_outdated(const struct journal_watch *
     return escrow_file_check_key_generation(w->keepers.folder, state.generation, why);
 }
 
-/* Runs the start-up checks that were skipped because the backup disk was unavailable, and exits the
- * process if they would have prevented the start. Returns false until that disk can be written. */
+/* Runs the start-up checks that were skipped while the backup disk was unavailable, and exits the
+ * process on a fatal result. Returns false while the disk is still unwritable. */
 static bool run_deferred_startup_checks(const struct journal_watch *w)
 {
     DEFER(buf_fini) struct buf      why = {0};
@@ -129,9 +129,9 @@ static bool run_deferred_startup_checks(const struct journal_watch *w)
     _exit(EXIT_FAILURE);
 }
 
-/* Returns true if the escrow file, the emergency copy of the master keys, holds outdated keys. The
- * keys change whenever a loan's data is destroyed. The file lags behind if its disk was unavailable
- * then, or has come back with older content. */
+/* Returns true if the escrow file, the emergency copy of the master keys, holds outdated keys. This
+ * happens if the file's disk was unavailable during a key rotation, or was restored from an older
+ * copy. */
 static bool is_master_key_escrow_outdated(const struct journal_watch *w)
 {
     DEFER(buf_fini) struct buf unheard = {0};
@@ -143,9 +143,8 @@ static bool is_master_key_escrow_outdated(const struct journal_watch *w)
                GZ_OK;
 }
 
-/* Does the work that was postponed while the backup disk was unavailable. It notes in the database
- * how far the writes have been copied to that disk, and writes the master keys to the escrow file
- * there. */
+/* Does the work that was postponed while the backup disk was unavailable: saves the backup's
+ * position in the database, and writes the emergency copy of the master keys to the disk. */
 static void run_deferred_backup_journal_work(struct journal_watch *w)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -163,9 +162,8 @@ static void run_deferred_backup_journal_work(struct journal_watch *w)
     alarm_set_if(ALARM_JOURNAL_AWAY, "keeper_keys", w->is_seal_due);
 }
 
-/* Checks that the rows committed in PostgreSQL are being copied to the backup disk, which receives
- * every write between full backups. An unreachable server or disk, and a missing first backup, have
- * their own alarms. */
+/* Raises an alarm if PostgreSQL's write-ahead log is not being archived to the backup disk. Other
+ * alarms cover an unreachable server or disk and a missing first backup. */
 static int64_t check_db_writes_reach_backup_disk(void *ctx)
 {
     struct journal_watch *w = ctx;
@@ -191,8 +189,8 @@ enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name
     w->pool = pool;
     TRY(db_session_open(pool, &w->db));
     if (!backup_journal_get_health(w->db).is_enabled) return GZ_OK;
-    /* If the process is allowed to run without its backup disk, test that disk first, because
-     * reading the key escrow file from it could hang. */
+    /* If the process may run without its backup disk, test the disk first: reading the backup copy
+     * of the master keys from a dead disk could hang. */
     const bool may_skip = db_is_on_server(w->db) && config_text(c, "object_store_url")[0] != 0;
     const enum gz_err tried =
         may_skip ? backup_journal_test_write_to_disk(w->db, &w->started_without_disk, &why) : GZ_OK;

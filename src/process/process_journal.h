@@ -39,23 +39,22 @@ struct journal_watch {
     const char          *rows_trouble;
     struct worker       *standby_probe;
     bool                 started_without_disk;
-    /* Work that waits until the backup disk is available: noting in the database how far writes
-     * have been copied (is_position_due), and writing the master keys to the escrow file
-     * (is_seal_due). */
+    /* Work that waits for the backup disk: saving the backup's position in the database
+     * (is_position_due), and writing the emergency copy of the master keys (is_seal_due). */
     bool                 is_position_due, is_seal_due, has_seal_failed;
     struct vault *const *vaults;
     struct key_gate     *gate;
     _Atomic int64_t      stopping_since_ms; /* When the process began to shut down; 0 until then. */
 };
 /* Starts monitoring the continuous backup to a second disk; call this before any database write.
- * Fails if the database was restored from before a loan's data was destroyed. Also fails if that
- * disk cannot be written, unless the process may run without it. Later write failures raise the
- * alarm disk_refused or journal_away. Prints its own errors. */
+ * Fails if the database is an old backup that predates the destruction of a loan's data. Also fails
+ * if the backup disk is required but unwritable. Later write failures raise alarms. Prints its own
+ * errors. */
 enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name,
                                const struct config *c, struct db_pool *pool);
-/* Writes the master keys to the escrow file on the backup disk, from which two custodians can
- * recover them. If that disk is unavailable, this is done later. `vaults` (the encrypted file
- * stores) and `gate` may be NULL, and are borrowed until journal_watch_close. */
+/* Writes an emergency copy of the master keys to the backup disk, now or once that disk is
+ * available. Two custodians can recover the keys from it. `vaults` (the encrypted file stores) and
+ * `gate` may be NULL, and are borrowed until journal_watch_close. */
 enum gz_err journal_watch_start(struct journal_watch *w, const char *process_name,
                                 struct vault *const vaults[SIDES], struct key_gate *gate);
 /* Call this first when the process stops. Threads may hang on the backup disk, which would delay

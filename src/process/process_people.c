@@ -63,8 +63,8 @@ enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
     real_name_login_set_database_pool(pool);
     TRY(ldap_config_apply(c));
     TRY(staff_ldap_start_monitoring());
-    /* Stores that personal accounts are required. A failure is tolerated, because the process must
-     * start even with an unwritable database; the first sign-in then stores the mode. */
+    /* Save in the database that staff need personal accounts. If this write fails, the process must
+     * still start; the first sign-in repeats the write. */
     const enum gz_err e = is_named ? store_that_real_names_are_required(db, clock_now()) : GZ_OK;
     if (e != GZ_OK) log_line(LOG_WARNING, "people", "named mode is not stored: %s", err_name(e));
     return GZ_OK;

@@ -38,8 +38,7 @@ static enum gz_err handle_public_verify_api(void *ctx, const struct http_request
     return public_pages_api_handle_request(((struct public_listener *)ctx)->public_pages, r, reply);
 }
 
-/* Serves the routes under /api/about that need no sign-in, and answers GZ_MISSING for all others.
- * The handlers are shared with the staff's site, whose other routes need a session. */
+/* Serves the public routes under /api/about. Routes that need a sign-in get GZ_MISSING. */
 static enum gz_err handle_about_page_api_request(void *ctx, const struct http_request *r,
                                                  struct http_reply *reply)
 {
@@ -100,8 +99,8 @@ static size_t list_public_routes(struct public_listener *l)
         {"GET", "/assets/", send_public_file, 0},
         {"GET", "/help/", send_public_file, 0},
         {"GET", "/seal.svg", send_public_file, 0},
-        /* The three "about" routes must come last, so that a listener without that page can leave
-         * them out by shortening the list. */
+        /* Keep the three "about" routes last: they are cut off the list if the server has no About
+         * page. */
         {"GET", "/about", send_public_file, 0},
         {"GET", "/api/about", handle_about_page_api_request, 0},
         {"GET", "/api/about/", handle_about_page_api_request, 0},

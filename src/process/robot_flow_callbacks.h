@@ -13,8 +13,9 @@ struct robot_flow_callback_context {
     /* When the last heartbeat was sent to the bank, in monotonic milliseconds. */
     int64_t                       last_heartbeat_ms;
     bool                          should_continue;
-    bool                          has_no_answer; /* Nobody answered this task's question in time. */
-    json_t                       *steps;         /* The steps run since the last heartbeat. */
+    /* Staff did not answer the robot's question in time. */
+    bool                          has_no_answer;
+    json_t                       *steps; /* The steps run since the last heartbeat. */
     /* The callbacks given to a running flow. Their context pointer is this
      * robot_flow_callback_context. */
     struct flow_callbacks         flow;

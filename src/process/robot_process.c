@@ -61,9 +61,8 @@ struct browser_worker {
 
 /* --- Running one task ------------------------------------------------------------------------- */
 
-/* Opens the browser for a flow, or reuses the open one. All flows for one website share a signed-in
- * browser. If any of them has a step that must run only once, that browser is set never to resend a
- * request. */
+/* Opens the browser for a robot script (flow), or reuses the open browser. If any script for the
+ * website has a step that must run only once, the browser is set never to resend a request. */
 static enum gz_err open_worker_browser(struct browser_worker *l, const struct flow *f,
                                        struct buf *why)
 {

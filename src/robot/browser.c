@@ -31,7 +31,8 @@ enum {
     PAGE_MS_MAX = 40 * 1000, /* After this long, a site counts as not answering. */
     /* How many times to try to open a page, or to mask its personal data. */
     TRIES_MAX = 3,
-    /* The wait for a download's first byte, unless the flow allows more. */
+    /* How long to wait for a download's first byte, unless the robot script sets a longer
+     * timeout. */
     EXPORT_MS_MAX = 3 * 60 * 1000,
     EXPORT_POLL_MS = 5000,
     FILE_MS_MAX = 15 * 60 * 1000,
@@ -54,7 +55,7 @@ struct browser {
     json_t                       *location;
     struct stalled_page_resources loading;
     struct page_frames            frames;
-    /* True if no action was taken since the page last answered, so that no page can be loading. */
+    /* True if the page has finished loading and the robot has done nothing since. */
     bool                          is_page_stable;
     /* True if the last page that finished loading was the browser's error page. */
     bool                          shows_error_page;
@@ -336,9 +337,8 @@ static const char *frame_id_of_last_script_call(const struct browser *b)
                : page_frames_id_at(&b->frames, b->frames.last_used_index);
 }
 
-/* Asks the page script whether the page has stopped changing: first in the window and then, if that
- * is stable, in its cross-origin frames. *answer comes from the first that is still changing, or
- * else from the last. */
+/* Checks whether the page and its cross-origin frames have stopped changing. *answer receives the
+ * state of the first frame that is still changing, or else of the last frame. */
 static enum gz_err poll_page_state(struct browser *b, json_t **answer)
 {
     DEFER(json_unref)
@@ -361,9 +361,8 @@ static enum gz_err poll_page_state(struct browser *b, json_t **answer)
     return GZ_OK;
 }
 
-/* Waits until the page stops changing, but at most SETTLE_MS_MAX. A page that is still loading gets
- * PAGE_MS_MAX more. If the page keeps changing, the flow's next step waits for the element that it
- * needs. */
+/* Waits until the page stops changing, for at most SETTLE_MS_MAX, plus PAGE_MS_MAX if it is still
+ * loading. A page that never stops changing is not an error. */
 static enum gz_err wait_until_page_stable(struct browser *b)
 {
     for (const int64_t begun = clock_monotonic_ms();;) {

@@ -16,8 +16,8 @@ struct browser_options {
     bool        is_visible;
     /* Keep Chromium from resending a request after a broken connection; slower. */
     bool        never_resends;
-    bool logs_server_addresses; /* Log the servers' addresses, for browser_loaded_only_local_pages.
-                                 */
+    /* Log server addresses, to detect pages loaded from other machines. */
+    bool        logs_server_addresses;
     /* The browser calls this while it waits, and aborts if the result is false. May be NULL. */
     bool (*should_continue)(void *ctx);
     void *ctx;
@@ -31,14 +31,14 @@ const char *browser_name(const struct browser *b); /* Returns the browser's name
 /* Returns true if the browser has exited or stopped responding. The caller must then close it. */
 bool        browser_has_exited_or_hung(const struct browser *b);
 
-/* Call this before each run of a robot's script (flow). `origins` (website_url_origins.h) lists the
- * target website's origins, and decides which cross-origin frames the robot may use. */
+/* Resets the browser's per-run state; call this before each run of a robot script. The robot may
+ * use only those cross-origin frames that `origins` allows. */
 void browser_begin_flow_run(struct browser *b, json_t *origins);
 /* Until the current robot flow ends, browser_open_url never requests a URL twice, because the
  * request may submit a filing to a court. */
 void browser_disable_url_retries(struct browser *b);
-/* Retries, with more time, the scripts and style sheets that were skipped because they did not
- * load. Returns false if there are none, or if this run has already retried them. */
+/* Retries, with a longer timeout, the page's scripts and style sheets that failed to load. Returns
+ * false if there are none, or if they were already retried in this robot run. */
 bool browser_retry_unloaded_scripts_and_css(struct browser *b);
 /* Returns true if a site's certificate was rejected in this run. A retry would not help. */
 bool browser_rejected_certificate(const struct browser *b);
@@ -51,9 +51,9 @@ enum gz_err   browser_back(struct browser *b, struct buf *why); /* Goes to the p
 /* Returns GZ_MALFORMED, with the reason in *why, if the window or a frame shows the browser's error
  * page. Finding the cause may navigate away from that page. */
 enum gz_err   browser_check_for_error_page(struct browser *b, struct buf *why);
-/* Lets the robot's script in the page (web/robot/run.js) repeat the action until it succeeds, and
- * clicks wherever the script asks. If `answer` is not NULL, it receives a new reference.
- * GZ_CONFLICT means that the script found a problem that needs a person. */
+/* Runs an action in the web page, such as a click, retrying until it succeeds or wait_ms is over.
+ * `answer`, if not NULL, receives a new reference to the result. GZ_CONFLICT: a person must step
+ * in. */
 enum gz_err   browser_run_page_action(struct browser *b, const char *action, const json_t *options,
                                       unsigned wait_ms, json_t **answer, struct buf *why);
 /* Returns {"title","address"} of the page that answered last, or NULL if none has. The address ends
@@ -64,18 +64,18 @@ const json_t *browser_page_title_and_url(const struct browser *b);
  * still generating the file. A full disk also gives GZ_IO. */
 enum gz_err   browser_download(struct browser *b, const json_t *options, unsigned wait_ms,
                                struct buf *path, struct buf *name, struct buf *why);
-/* Attaches files to an upload field, which the robot's script in the page must just have located
- * (action "slot"). `paths` is an array of strings. */
+/* Attaches files to an upload field. First select the field with the page action "slot". `paths` is
+ * an array of strings. */
 enum gz_err   browser_attach_files(struct browser *b, const json_t *paths, struct buf *why);
-/* Finds out whether all pages loaded since the previous call came from this machine. It checks both
- * the IP addresses and the host names, since a proxy may be in between. The origins that were
- * declared for the flow's run must be local too. */
+/* Checks that all pages loaded since the previous call, and the website's declared origins, are on
+ * this machine. Both IP addresses and host names are checked, because a local proxy could hide a
+ * remote server. */
 enum gz_err   browser_loaded_only_local_pages(struct browser *b, bool *is_local);
 /* Takes a PNG screenshot of the window in a few shades of grey, with personal data masked. `names`
  * lists more texts to mask. */
 enum gz_err   browser_masked_screenshot(struct browser *b, const json_t *names, struct buf *png);
-/* Takes a PNG screenshot of one element, such as a captcha. The robot's script in the page must
- * just have located that element (action "picture"). */
+/* Takes a PNG screenshot of one element, such as a captcha. First select the element with the page
+ * action "picture". */
 enum gz_err   browser_element_screenshot(struct browser *b, struct buf *png);
 /* Resets the browser to one empty window, signed out of all sites. */
 enum gz_err   browser_reset(struct browser *b);

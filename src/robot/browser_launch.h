@@ -1,5 +1,5 @@
-/* The start-up settings shared by the robot's and the recorder's browsers, so that a flow sees the
- * same pages as its recording did. */
+/* Browser start-up settings. They are the same for recording a robot script and for running it, so
+ * that the script sees the same pages both times. */
 #pragma once
 #include <jansson.h>
 

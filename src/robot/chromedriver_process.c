@@ -16,9 +16,9 @@
 
 enum { START_MS_MAX = 30000, GREETING_MAX = 4096, NOT_FOUND = 127 };
 
-/* Appends the environment variables that chromedriver needs, each NUL-terminated. TZ is set to
- * Shanghai, so that pages calculate the same dates as for staff. If HOME is overridden, XAUTHORITY
- * must point to the real home folder, or no visible window can open. */
+/* Appends chromedriver's environment variables, each NUL-terminated. TZ is Shanghai, so that web
+ * pages calculate dates in Chinese time. If HOME is overridden, XAUTHORITY points to the real home
+ * folder, so that a visible window can still open. */
 static enum gz_err add_driver_env_variables(const char *home, struct buf *out)
 {
     TRY(buf_addf(out, "TZ=Asia/Shanghai%c", 0));

@@ -10,8 +10,9 @@ enum duplicate_submission_outcome {
     FLOW_DUPLICATE_FOUND,    /* The site has a duplicate. */
     FLOW_DUPLICATE_UNCHECKED /* It is unknown whether the site has a duplicate. */
 };
-/* Finds the worst outcome in a list of finished once-only steps, which may be NULL. Adds a sentence
- * to *why for each step that has a duplicate or could not be checked for one. */
+/* Sets *worst to the worst result of the duplicate checks on a robot's submissions (`submissions`
+ * may be NULL). Adds a sentence to *why for each submission that has a duplicate or could not be
+ * checked. */
 enum gz_err flow_report_duplicate_submissions(const json_t                      *submissions,
                                               enum duplicate_submission_outcome *worst,
                                               struct buf                        *why);

@@ -3,8 +3,9 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Asks the person which page labels stand for the missing ones. Stops after one label has been
- * learned, because each new label changes the likeliest matches for the others. */
+/* Asks the user which label on the web page corresponds to each label that the robot could not
+ * find. Stops at the first match, because a match changes the best suggestions for the remaining
+ * labels. */
 static enum gz_err learn_one_label(struct flow_runner *p, const struct flow_action *a,
                                    const json_t                  *missing_labels,
                                    enum flow_label_prompt_result *result)

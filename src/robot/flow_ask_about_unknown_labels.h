@@ -3,8 +3,7 @@
 #pragma once
 #include "robot/flow_missing_label_search.h"
 
-/* Asks the person about each field or button of the step that has no certain match on the page,
- * even if a similar label would do. *has_learned_label is set if the robot learned a new
- * synonym. */
+/* Asks the user to identify each field or button of the step that the robot cannot find for certain
+ * on the page. Sets *has_learned_label if the robot learned a new synonym for a label. */
 enum gz_err flow_ask_about_unknown_labels(struct flow_runner *p, const struct flow_action *a,
                                           enum label_search_timing when, bool *has_learned_label);

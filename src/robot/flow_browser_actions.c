@@ -265,9 +265,8 @@ static enum gz_err do_check_page_errors_step(struct flow_runner *p, const struct
     return GZ_CONFLICT;
 }
 
-/* Builds the options that tell the page script which fields to read. "names" describes each field
- * as {"name","words","type","must","is"}. "least" is how many of the fields the page must have:
- * half, unless the step sets the option 至少 (at least). */
+/* Builds the JSON options for reading fields from a web page: the fields to look for, and how many
+ * of them must be found. The default is half; the step's option 至少 (at least) overrides it. */
 static json_t *build_page_read_options(const struct flow_runner *p, const struct flow_action *a)
 {
     json_t       *names = json_array();
@@ -299,8 +298,8 @@ static enum gz_err do_read_fields_step(struct flow_runner *p, const struct flow_
     const json_t             *reason = json_object_get(a->options, "看明文");
     TRY(read_page_retrying_last_click(p, "fields", options, flow_action_timeout_ms(a), &found,
                                       why));
-    /* The step asks to unmask hidden values. They are revealed one by one, so the read gets more
-     * time. */
+    /* If the step asks for it, read the fields again with their masked values revealed. Values are
+     * revealed one by one, so this read has a longer timeout. */
     if (reason != NULL) {
         json_decref(found);
         found = NULL;

@@ -36,9 +36,8 @@ struct flow_interpreter {
     /* `resume_step` is the step after the flow's last checkpoint, where a failed run restarts. */
     const struct yaml_node  *steps, *resume_step;
     json_t                  *vars, *checkpoint_vars;
-    /* The once-only steps (such as a submission) that have begun, by name. Each value is true at
-     * first. Once the step is known to have succeeded, the value is an object with its receipt
-     * number and the state of the check for duplicates. */
+    /* Maps the name of each submission step that has begun to its state: `true` until it succeeds,
+     * then an object with the receipt number and the progress of the check for duplicates. */
     json_t                  *begun_once_only_steps;
     json_t                  *form_draft;
     char                    *checkpoint_name;
@@ -190,8 +189,8 @@ json_t *flow_interpreter_get_web_form_draft(struct flow_interpreter *r)
     return r->form_draft;
 }
 
-/* Returns a copy of the run's variables, with the receipts of finished submissions put back. The
- * check for duplicate submissions temporarily removes these receipts. */
+/* Returns a copy of the run's variables that includes the receipts of all finished submissions. The
+ * originals lack these receipts while the robot checks for duplicates. */
 static json_t *copy_variables_with_submit_receipts(const struct flow_interpreter *r)
 {
     json_t     *vars = json_copy(r->vars), *once;
@@ -363,9 +362,9 @@ static struct bytes receipt_variable_name(const struct yaml_node *step)
     return bytes_slice(path, 0, bytes_find(path, '.'));
 }
 
-/* Returns true if the search for an earlier submission (option 先查) uses the variable ${别件编号},
- * which lists filing numbers to ignore. Only such a search can also find duplicates after the
- * submission. */
+/* Returns true if the robot script's search for an earlier submission uses the variable ${别件编号}
+ * (filing numbers to ignore). Without it, a search for duplicates would find the robot's own
+ * filing. */
 static bool duplicate_search_can_skip_known_filings(const struct yaml_node *precheck)
 {
     static const char others[] = "${别件编号";
@@ -489,10 +488,9 @@ static struct interpreter_frame *unwind_stack_to_duplicate_check(struct flow_int
     return p;
 }
 
-/* Handles a stop or postpone step that is reached while the flow checks the website for duplicate
- * submissions. The submission itself is already done, so the run must not end. After a postpone
- * step the check is retried a few times. If it still cannot finish, it is abandoned and its outcome
- * is recorded as unknown. */
+/* Handles a "stop" or "postpone" step during the check for duplicates that follows a submission.
+ * The submission has succeeded, so the run continues. "Postpone" retries the check a few times;
+ * otherwise the check is skipped and its result is recorded as unknown. */
 static enum gz_err retry_or_skip_duplicate_check(struct flow_interpreter *r,
                                                  struct flow_action *act, bool may_wait,
                                                  struct buf *why)
@@ -542,10 +540,11 @@ json_t *flow_interpreter_list_submissions(const struct flow_interpreter *r)
     return all;
 }
 
-/* Advances a step that must run only once, such as submitting a filing. The step's pre-check first
- * looks on the website for an earlier submission. If an earlier run began the step, the pre-check
- * is repeated a few times, since the website may show the submission late. If none is found, the
- * step is saved as begun and then carried out. A check for duplicates follows. */
+/* Advances a step that must run only once, such as submitting a filing:
+ * 1. Search the website for an earlier submission. If an earlier run began the step, search several
+ * times, since the website may lag.
+ * 2. If none is found, save the step as begun, and carry it out.
+ * 3. Check the website for duplicates. */
 static enum gz_err advance_once_only_step(struct flow_interpreter *r, struct interpreter_frame *p,
                                           struct flow_action *act, struct buf *why)
 {

@@ -25,9 +25,9 @@ enum flow_run_status {
 };
 
 struct flow_interpreter;
-/* Starts interpreting a flow. `steps` is f->steps or f->login. `vars` holds the parameters, 账号
- * (account) and 会话 (session); the run keeps a reference and modifies it. `resume_state` is the
- * flow_interpreter_resume_state of an interrupted run, or NULL. */
+/* Starts interpreting a robot script. `steps` is f->steps or f->login. `vars` holds the parameters,
+ * account and login session; the interpreter keeps a reference and modifies it. `resume_state` is
+ * the saved state of an interrupted run, or NULL. */
 enum gz_err flow_interpreter_new(const struct flow *f, const struct yaml_node *steps, json_t *vars,
                                  const json_t *resume_state, struct flow_interpreter **out);
 void        flow_interpreter_free(
@@ -44,20 +44,20 @@ void        flow_rewind_to_checkpoint(struct flow_interpreter *r);
 /* Returns, as a new reference, the state that a later run needs to resume the flow from its last
  * checkpoint. */
 json_t     *flow_interpreter_resume_state(const struct flow_interpreter *r);
-/* Returns the borrowed JSON object that describes the draft that the website keeps of a form. The
- * object is saved with the run and survives restarts. */
+/* Returns the robot's notes (borrowed JSON) on the draft form that the website has saved. They are
+ * stored with the run and survive restarts. */
 json_t     *flow_interpreter_get_web_form_draft(struct flow_interpreter *r);
-/* Returns a new object with the variables listed in 结果 (results). */
+/* Returns a new JSON object with the variables that the robot script declares as its outputs. */
 json_t     *flow_interpreter_output_values(const struct flow_interpreter *r);
-/* Returns a new array that describes each successful once-only step (a step that must never be
- * repeated, such as a submission): [{"proof": name of the receipt variable, "number": receipt
- * number, "others": [numbers of duplicates that a person must withdraw]}]. If the check for
- * duplicates is incomplete, "unchecked" gives the reason, or "" if it has not run yet. */
+/* Returns a new JSON array of the run's successful submissions: [{"proof": name of the receipt
+ * variable, "number": receipt number, "others": [numbers of duplicate filings to withdraw]}]. If
+ * the check for duplicates is incomplete, "unchecked" gives the reason, or "" if it has not run
+ * yet. */
 json_t     *flow_interpreter_list_submissions(const struct flow_interpreter *r);
 /* Abandons the check for duplicate submissions on the website, so that the run continues after the
  * submission step. Returns false if no such check was pending. */
 bool        flow_interpreter_skip_duplicate_check(struct flow_interpreter *r, struct bytes why);
-/* Marks a once-only step (such as a submission) as not begun, after permission to run it was
- * refused. Later runs then need not wait for its result to appear on the website. */
+/* Clears the "begun" mark of a submission step that was refused permission to run. Later runs then
+ * need not wait for the submission to appear on the website. */
 void        flow_mark_once_only_step_not_begun(struct flow_interpreter  *r,
                                                const struct flow_action *once_only_action);

@@ -59,8 +59,8 @@ static enum gz_err collect_login_steps_for_lint(void *ctx, const struct yaml_nod
     return GZ_OK;
 }
 
-/* Finds the first element that the flow's main steps click or fill in. That element exists only
- * after login, so it can be suggested as the text that proves a successful login. */
+/* Finds the label of the first element that the robot script clicks or fills in after logging in.
+ * The linter suggests this label as the sign of a successful login. */
 static enum gz_err find_first_clicked_or_filled_label(void *ctx, const struct yaml_node *step,
                                                       enum flow_verb verb)
 {
@@ -128,8 +128,8 @@ static void remember_parameter_typed_into_search(struct flow_lint_state *a,
             }
 }
 
-/* Returns true if the click depends on a variable other than the one searched for, such as each
- * customer of the loan. Such a click leaves the record that the search found. */
+/* Returns true if the click's target uses a variable other than the value that was searched for.
+ * Such a click is assumed to leave the search result. */
 static bool click_navigates_away_from_search_result(const struct flow_lint_state *a,
                                                     const struct yaml_node       *step)
 {
@@ -137,9 +137,9 @@ static bool click_navigates_away_from_search_result(const struct flow_lint_state
            !node_contains_text(step, (const char *)a->search_field->text.p);
 }
 
-/* Suggests the option 核对 (verify), which compares the page with the number searched for, on a
- * read step after a search. The option is not mandatory, because some pages do not repeat the
- * number; the robot then relies on seeing the page change. */
+/* Warns if a robot script reads a search result without the option 核对 (verify), which checks that
+ * the page shows the number searched for. This is only a warning, because some pages do not repeat
+ * the number. */
 static enum gz_err warn_if_search_result_is_not_verified(void *ctx, const struct yaml_node *step,
                                                          enum flow_verb verb)
 {
@@ -231,8 +231,8 @@ static enum gz_err warn_if_no_required_fields(const struct flow_lint_state *a,
 
 /* --- Checking custom scripts that replace one shipped with the product ------------------------ */
 
-/* Finds the step in `read_steps` that returns its data under the same output name as
- * `built_in_step`. For downloads, the output name is ignored. */
+/* Finds the step in a custom robot script (`read_steps`) that produces the same output as a step of
+ * a built-in script. Download steps match regardless of their output's name. */
 static const json_t *find_read_step_with_same_output(const json_t *read_steps,
                                                      const json_t *built_in_step)
 {

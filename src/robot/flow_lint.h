@@ -1,6 +1,5 @@
-/* Warns of safeguards that a flow lacks, and of results that the bank needs but would not get.
- * These are not errors: the flow runs, but may trust the wrong page or return too little. This
- * module does no I/O. */
+/* Warns if a robot script (flow) lacks safeguards or omits outputs that the bank needs. Such a
+ * script still runs, but may read the wrong page or return too little. No I/O. */
 #pragma once
 #include "robot/flow_definition.h"
 

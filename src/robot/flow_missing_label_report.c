@@ -59,9 +59,8 @@ static json_t *describe_missing_label(const struct flow_runner *p, const struct 
                                                   bytes_str(likely == NULL ? "新别名" : word)));
 }
 
-/* Returns a new reference to the list of fields that may be missing from the page: the step's
- * option 可缺 (optional). If the step has no such option, the list comes from the built-in flows'
- * step with the same output name (存为). */
+/* Returns a new reference to the list of fields that may be missing from the page. The list is the
+ * step's option 可缺 (optional), or else that of the matching step in a built-in robot script. */
 static json_t *optional_field_names(const struct flow_action *a)
 {
     json_t *names = json_object_get(a->options, "可缺");

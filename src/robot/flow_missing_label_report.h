@@ -9,6 +9,6 @@ enum gz_err flow_explain_missing_label_failure(struct flow_runner *p, const stru
 /* Records the fields that a step did not find on the page. Call this when the step continues
  * without them. */
 enum gz_err flow_record_missing_labels(struct flow_runner *p, const struct flow_action *a);
-/* Removes the reports of page labels whose absence made an earlier attempt of the run fail. Call
- * this before each step. */
+/* Discards the "label not found" reports left by an earlier failed attempt. Call this before each
+ * step of a robot script. */
 void        flow_clear_old_missing_label_reports(struct flow_runner *p);

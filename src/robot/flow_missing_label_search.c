@@ -11,8 +11,8 @@ static const char *const element_type_names[FLOW_VERBS_N] = {
     [VERB_WAIT] = "文字",  [VERB_FILL] = "输入框", [VERB_ASK] = "输入框",    [VERB_FORM] = "表单",
     [VERB_READ] = "标签",  [VERB_TABLE] = "栏目",  [VERB_UPLOAD] = "材料"};
 
-/* Describes a form field for the script that searches the page for its label. The member "expected"
- * lists values that the field is likely to hold, which help to recognise it. */
+/* Describes a form field as JSON, for the in-page script that searches for the field's label. The
+ * member "expected" lists values that the field is likely to hold. */
 static json_t *describe_field_for_label_search(const struct flow_runner *p, const char *name,
                                                const json_t *value)
 {
@@ -67,9 +67,8 @@ static json_t *describe_labels_that_step_needs(const struct flow_runner *p,
         }
     } else {
         json_object_foreach(a->argument, name, value) {
-            /* The value to be typed helps to suggest which form field is meant. Login values are
-             * not passed on: they are no clue to a label, and must not appear in questions to
-             * staff. */
+            /* The value to be typed helps to identify the form field whose label is missing. Login
+             * values are withheld, because they must not appear in questions to staff. */
             const json_t *clue = a->verb == VERB_FORM && !p->is_signing_in ? value : NULL;
             if (a->verb == VERB_UPLOAD || !(json_is_array(value) || json_is_object(value)))
                 json_array_append_new(names, describe_field_for_label_search(p, name, clue));

@@ -39,9 +39,9 @@ void collect_personal_data_to_mask(struct flow_runner *p, struct bytes name, con
         collect_personal_data_to_mask(p, bytes_str(key), member);
 }
 
-/* Returns the unit of amounts: the step's option 单位 (unit), or else the nearest text on the page
- * that states a unit. `nearby_text` is [{"text","isSure"}], where isSure means that the text cannot
- * belong to another table. */
+/* Returns the money unit (such as yuan or ten thousand yuan) of the amounts on a page. The step's
+ * option 单位 (unit) takes priority, and otherwise the nearest page text that states a unit is
+ * used. In `nearby_text`, "isSure" marks texts that cannot belong to another table. */
 static struct sheet_unit money_unit_near_value(const struct flow_action *a,
                                                const json_t             *nearby_text)
 {
@@ -111,8 +111,8 @@ static enum gz_err refuse_ambiguous_value(const char *name, struct bytes text,
                    reasons[result]);
 }
 
-/* Converts one value to its standard form. An unparsable value is only reported, but one that could
- * be misread stops the flow. */
+/* Converts a value read from a page to its standard form. An unrecognised value is only reported,
+ * whereas an ambiguous value stops the robot. */
 static enum gz_err normalise_page_value(const struct page_read_context *r, const char *name,
                                         const struct displayed_value *from, json_t **out)
 {
@@ -130,8 +130,8 @@ static enum gz_err normalise_page_value(const struct page_read_context *r, const
     return GZ_OK;
 }
 
-/* Adds the time and the screenshot number of a page read to the warnings that the same step
- * produced. */
+/* Copies the time and screenshot number from `reading` (values read from a page) to the warnings
+ * raised by the same script step. */
 static void attach_screenshot_to_warnings(const json_t *warnings, const json_t *reading)
 {
     JSON_EACH(one, warnings) {

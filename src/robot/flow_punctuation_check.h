@@ -4,8 +4,8 @@
 #pragma once
 #include "base/buf.h"
 
-/* Reports suspicious punctuation as lines of the form "path:line: …". Almost certain mistakes, and
- * those that the YAML reader repaired, go to `errors`. Possible mistakes go to `warnings`. Invalid
- * YAML produces no lines. */
+/* Checks a robot script for full-width (Chinese) punctuation typed by mistake, and reports lines of
+ * the form "path:line: …". Clear mistakes go to `errors`, and doubtful cases to `warnings`. Nothing
+ * is reported for invalid YAML. */
 enum gz_err flow_check_full_width_punctuation(const char *path, struct bytes text,
                                               struct buf *errors, struct buf *warnings);

@@ -68,8 +68,8 @@ static enum gz_err add_read_step_description(struct read_step_collector *w,
     return json_append(w->read_steps, reading);
 }
 
-/* If `value` is a variable that a read step has set, notes in that read step's description that it
- * supplies the flow's output `output_name`. */
+/* If `value` refers to a variable filled by a step that reads data, marks that step as the source
+ * of the script's output `output_name`. */
 static void mark_read_step_as_output_source(struct read_step_collector *w,
                                             const struct yaml_node *value, const char *output_name,
                                             const char *item_key)
@@ -116,8 +116,8 @@ json_t *flow_describe_built_in_flows(void)
         DEFER(flow_free) struct flow *f = NULL;
         DEFER(buf_fini) struct buf    why = {0};
         const char                   *path = built_in_flows[i].name;
-        /* Skip the built-in files that are not flows: the label dictionary and the table of lawsuit
-         * wording. */
+        /* Skip the built-in YAML files that are not robot scripts, such as the list of label
+         * synonyms. */
         if (flow_parse_yaml(path, built_in_flows[i].content, &f, &why) != GZ_OK) continue;
         if (f->purpose != FLOW_COLLECT) continue;
         json_array_append_new(models,

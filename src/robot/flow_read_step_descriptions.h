@@ -1,6 +1,6 @@
-/* Describes which data a robot's script (flow) reads, and under which output names it returns it. A
- * custom script that replaces one shipped with the product must return the same outputs, because
- * the bank needs them. This module does no I/O. */
+/* Describes which data a robot script reads, and the output names under which it returns that data.
+ * This is used to check that a custom script returns the same outputs as the built-in script that
+ * it replaces. This module does no I/O. */
 #pragma once
 #include <jansson.h>
 

@@ -45,8 +45,8 @@ void flow_recorder_free(struct flow_recorder **r)
     *r = NULL;
 }
 
-/* Remembers which fields and tables could be read from the page that the person is viewing. Ignores
- * changes in the first window while another window is in front. */
+/* Remembers which fields and tables are readable on the page that the person is viewing. Reports
+ * from the main window are ignored while the person works in another window. */
 static enum gz_err record_visible_data(struct flow_recorder *r, const json_t *act)
 {
     if (r->is_in_other_window && json_member_bool(act, "first")) return GZ_OK;
@@ -82,9 +82,9 @@ static bool is_variable_reference(const char *text)
     return strncmp(text, "${", 2) == 0;
 }
 
-/* When the person types into a search field again, drops the steps after the earlier search as a
- * false start. That applies if nothing was read after it, or if it used a fixed text and the new
- * search uses one of the robot's input parameters. */
+/* Drops the steps of an abandoned search when the person types into the same search field again. A
+ * search counts as abandoned if no data was read after it, or if it used a fixed text while the new
+ * search uses a script parameter. */
 static void drop_abandoned_search(struct flow_recorder *r, const json_t *act)
 {
     const char *name = json_member_str(act, "name");
@@ -107,13 +107,12 @@ static bool is_fill_or_select_step(const json_t *step)
     return json_object_get(step, "填写") != NULL || json_object_get(step, "选中") != NULL;
 }
 
-/* Drops a recorded click that the person has corrected with a new click:
- * - If the new click repeats it with nothing read in between, the earlier click and the steps after
- * it are dropped.
- * - The same happens if the new click picks the table row named by a flow parameter, after another
- * row was picked.
- * - If the person only filled in fields between two equal clicks, only the first click is
- * dropped. */
+/* Drops an earlier recorded click that the person's new click corrects:
+ * - If the new click is a repeat and no data was read in between, the earlier click and all later
+ * steps are dropped.
+ * - The same applies if the earlier click chose the wrong table row, and the new click chooses the
+ * row named by a script parameter.
+ * - If only fields were filled in between two equal clicks, just the first click is dropped. */
 static void drop_click_superseded_by_new_one(struct flow_recorder *r, const json_t *click)
 {
     const char *name = json_member_str(click, "点击"), *near = json_member_str(click, "在");
@@ -168,8 +167,8 @@ static void drop_superseded_tab_click(struct flow_recorder *r, const json_t *act
         }
 }
 
-/* Drops the recorded steps since the last read, and adds a return to the flow's starting page. This
- * is needed when the session expired during the recording and the person starts over. */
+/* Handles a session that expired during the recording. Drops the steps recorded since data was last
+ * read or uploaded, and adds a step that returns to the start page. */
 static void drop_steps_of_expired_session(struct flow_recorder *r)
 {
     while (json_array_size(r->steps) > 0 && !is_read_or_upload(last_recorded_step(r->steps)))
@@ -179,9 +178,9 @@ static void drop_steps_of_expired_session(struct flow_recorder *r)
     json_array_append_new(r->steps, json_pack("{s:b}", "@begin", 1));
 }
 
-/* Starts a login attempt in the recording. At the first attempt, all steps recorded so far become
- * login steps. A later attempt adds to the failed attempt's steps instead of replacing them,
- * because the page may ask again only for the field that was wrong. */
+/* Marks the start of a login attempt in the recording. The steps recorded before the first attempt
+ * become login steps. A retry keeps the failed attempt's steps, because the page may ask again only
+ * for the field that was wrong. */
 static void begin_login_attempt(struct flow_recorder *r)
 {
     if (r->is_in_login_attempt) return;
@@ -319,9 +318,9 @@ static enum gz_err record_row_selection(struct flow_recorder *r, const json_t *a
                                         "@heads", json_object_get(act, "heads")));
 }
 
-/* Drops the previous click from the recording, because it only opened a menu, was cancelled, or was
- * rejected by the website. Red text on the page counts as a rejection only in a flow that files a
- * suit; in other flows it may be data. */
+/* Removes the last click from the recording because it had no effect: it only opened a menu, was
+ * cancelled, or was rejected. Red text counts as a rejection only while a suit is being filed,
+ * since on other pages it may be ordinary data. */
 static enum gz_err drop_cancelled_or_rejected_click(struct flow_recorder *r, const json_t *act)
 {
     const bool is_sure = !json_member_bool(act, "isRed") || r->purpose == FLOW_FILE;
@@ -373,8 +372,8 @@ static enum gz_err record_download_action(struct flow_recorder *r, const json_t 
     return add_step(r->steps, step);
 }
 
-/* Searches the flow's parameters for the map of upload files that contains `file`, and appends that
- * map's dotted variable path to `path`. */
+/* Finds which parameter of the robot script supplied the uploaded `file`, and appends that
+ * parameter's dotted name to `path`. */
 static bool find_parameter_holding_uploaded_file(const json_t *value, const char *slot,
                                                  const char *file, struct buf *path)
 {
@@ -421,8 +420,9 @@ static enum gz_err record_site_message_after_click(struct flow_recorder *r, cons
     return GZ_OK;
 }
 
-/* Adds an error check after each click that sends a form. Skips clicks after which the site showed
- * a message even on success, since the robot would take that for a rejection. */
+/* Adds a step that checks for error messages after each click that submits a form. No check is
+ * added where the website also showed a message on success, because the robot would mistake that
+ * message for an error. */
 static void add_error_checks_after_form_submits(struct flow_recorder *r)
 {
     for (size_t i = 1; i < json_array_size(r->steps); i++) {

@@ -1,16 +1,14 @@
-/* Turns a person's work in a browser into a flow: it takes the actions from web/robot/record.js and
- * writes the flow's text. This module does no I/O, so a recording can be tested without a
- * browser. */
+/* Turns a person's actions in a browser, as captured by web/robot/record.js, into the text of a
+ * robot script (a "flow"). This module does no I/O, so it can be tested without a browser. */
 #pragma once
 #include <jansson.h>
 
 #include "robot/flow_definition.h"
 
 struct flow_recorder;
-/* Creates a recorder. `parameter_values` holds the flow's parameters by name, with the values used
- * in this recording; the recorder keeps a reference. If `purpose` is filing, the recorded flow
- * stops before the final submission. If it is collecting data, the flow reads what the person
- * viewed. */
+/* Creates a recorder, which turns a person's work in a browser into a robot script.
+ * `parameter_values` maps the script's parameters to the sample values used in this recording; the
+ * recorder keeps a reference. `purpose` says whether the script files a suit or collects data. */
 enum gz_err flow_recorder_new(const json_t *parameter_values, enum flow_purpose purpose,
                               struct flow_recorder **out);
 void        flow_recorder_free(
@@ -43,7 +41,8 @@ enum gz_err flow_recorder_add_user_action(struct flow_recorder *r, const json_t 
  * {"name","isField","page"}, or returns NULL. */
 json_t       *recorder_describe_first_step(const struct flow_recorder *r);
 size_t        recorder_step_count(const struct flow_recorder *r); /* The number of steps so far. */
-/* Returns the names of the fields whose typed values are constants in the flow. */
+/* Returns the names of the form fields into which the recorded script types a fixed text rather
+ * than a variable. */
 json_t       *recorder_fields_with_constant_values(const struct flow_recorder *r);
 /* Returns true if the flow uses the parameter with this name. */
 bool          recorder_uses_parameter(const struct flow_recorder *r, const char *name);

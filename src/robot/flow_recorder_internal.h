@@ -11,8 +11,7 @@
 struct flow_recorder {
     const json_t     *parameter_values;
     enum flow_purpose purpose;
-    /* Describes the data that the bank needs, as read by the robot scripts shipped with the
-     * product. */
+    /* Descriptions of the built-in robot scripts, which define the data that the bank needs. */
     json_t           *built_in_flows;
     /* The recorded login steps and main steps, as JSON. Keys that begin with @ are the recorder's
      * own notes and are not written to the robot's script. For example, @remark means that the site
@@ -23,8 +22,8 @@ struct flow_recorder {
     /* The index of the login step at which the current login attempt begins. */
     size_t            login_attempt_start;
     bool              is_in_login_attempt, is_in_other_window;
-    /* True if the person has typed or selected a row since the last click. The page is then only a
-     * search page, so its data is not recorded as wanted. */
+    /* True if the person has typed or selected a row since the last click. The current page is then
+     * taken for a search page, and no step that reads it is recorded. */
     bool              is_searching;
     bool              has_acted_since_login; /* The person has clicked or typed since the login. */
     /* The fields and tables that could be read from the page that the person is viewing. */
@@ -34,9 +33,8 @@ struct flow_recorder {
     json_t           *sign_in_page_text,
         /* The login page's text, and the labels seen after a successful login. */
         *signed_in_labels;
-    /* Sets of phrases that suggest an expired session. Pending phrases were just seen, harmless
-     * ones were on pages where the person kept working, and confirmed ones were followed by a new
-     * login. */
+    /* Page texts that may mean that the login has expired. A text is pending when first seen. It
+     * becomes harmless if the person keeps working, or confirmed if the person logs in again. */
     json_t *pending_expiry_texts, *harmless_expiry_texts, *confirmed_expiry_texts;
 };
 
@@ -104,8 +102,8 @@ json_t     *recorder_session_expiry_phrases(const struct flow_recorder *r);
 json_t     *recorder_build_login_steps(const struct flow_recorder *r);
 
 /* --- Generating the flow's steps and outputs; all return new references ----------------------- */
-/* Returns the recorded steps from..to as they will be written in the flow. `start_url` is the
- * flow's starting page, or NULL if none needs to be opened. */
+/* Converts the recorded steps in the range [from, to) into steps of a robot script. `start_url` is
+ * the page that the script opens first, or NULL. */
 json_t *recorder_convert_to_flow_steps(const json_t *steps, size_t from, size_t to,
                                        const char *start_url);
 /* Returns the steps of a flow that collects data. If the person opened one customer's details from

@@ -250,8 +250,8 @@ static void report_flow_step(const struct flow_runner *p, const struct flow_acti
     host->report_step(host->ctx, &note);
 }
 
-/* Saves the run's state through the caller's callback. Before a once-only step, such as a
- * submission, first asks the caller for permission. */
+/* Saves the state of the running robot script through the caller's callback. If the next step is
+ * irreversible, such as a submission, the caller is first asked for permission. */
 static enum gz_err save_run_state(struct flow_runner *p, struct flow_interpreter *run,
                                   const struct flow_action *a, struct buf *why)
 {
@@ -369,9 +369,8 @@ static enum gz_err sign_in_to_website(struct flow_runner *p, struct buf *why)
     return json_object_set(p->vars, "会话", vars) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Returns true if the website has rejected the password, so that another attempt would only risk
- * locking the account. Some websites show a rejection message but still open their pages. Others
- * show no message, and only keep returning to the login page. */
+/* Returns true if the website has rejected the password, in which case retrying could lock the
+ * account. The signs are a rejection message, or being sent back to the login page repeatedly. */
 static bool is_password_rejected(const struct flow_runner *p, enum gz_err e)
 {
     if (p->password_hints == NULL) return false;
@@ -380,9 +379,8 @@ static bool is_password_rejected(const struct flow_runner *p, enum gz_err e)
     return e == GZ_MISSING && !p->execution->session->is_open && p->password_refusal != NULL;
 }
 
-/* Stops the run because the website rejected the password. The failure is reported at a line of the
- * flow's login steps. The bank's server takes that as the signal to stop using this robot
- * account. */
+/* Stops the robot script because the website rejected the password. The failure is attributed to
+ * the script's login steps, which makes the server stop using this account. */
 static enum gz_err stop_run_for_rejected_password(struct flow_runner *p, struct buf *why)
 {
     int64_t number;
@@ -446,8 +444,8 @@ static enum gz_err postpone_run_while_site_is_down(struct flow_runner *p, struct
     return GZ_OK;
 }
 
-/* Returns true if the failure came from the check for duplicate submissions. That check is then
- * abandoned and the flow continues, since the submission itself is done. */
+/* Skips the check for duplicate submissions if that check caused the failure, and returns true. The
+ * script can then continue, because the filing was already submitted. */
 static bool skip_duplicate_check_after_failure(struct flow_interpreter *run, enum gz_err e,
                                                struct buf *why)
 {
@@ -460,8 +458,8 @@ static bool skip_duplicate_check_after_failure(struct flow_interpreter *run, enu
 static enum gz_err run_flow_with_retries(struct flow_runner *p, struct flow_interpreter *run,
                                          struct buf *why)
 {
-    /* True once the robot has submitted the filing and given up checking for duplicates. It then
-     * does not log in again, since the remaining steps may not need a login. */
+    /* True if the filing is submitted and the final check for duplicate submissions has failed. The
+     * robot then runs the remaining steps without logging in first. */
     bool is_past_submission = false;
     for (int restarts = 0;; restarts++) {
         enum gz_err e = GZ_OK;

@@ -22,17 +22,17 @@ enum flow_label_prompt_result {
     LABEL_PROMPT_LEARNED,  /* The robot has learned a new synonym for a page label. */
     LABEL_PROMPT_REREAD    /* The person wants the page to be read again. */
 };
-/* The callback that asks a person which of a page's labels stands for a name that the robot cannot
- * find. `missing_label` describes that name and the candidate labels (flow_missing_label_search.h).
- * `choose` returns GZ_BUSY if nobody answers. */
+/* The callback that the robot uses when it cannot find an expected label on a page. A person is
+ * asked to pick the equivalent label from the candidates in `missing_label`. `choose` returns
+ * GZ_BUSY if nobody answers. */
 struct flow_label_prompt {
     void *ctx;
     enum gz_err (*choose)(void *ctx, unsigned line, const json_t *missing_label,
                           enum flow_label_prompt_result *out);
 };
 
-/* The callbacks of whoever starts the run. Each may be NULL, but a flow that asks a person needs
- * `ask_person`. */
+/* The callbacks that the caller supplies for running a robot script. Each may be NULL, but
+ * `ask_person` is required if the script asks a person a question. */
 struct flow_callbacks {
     void *ctx;
     bool (*should_continue)(void *ctx);
@@ -58,7 +58,9 @@ struct flow_callbacks {
 /* The robot's login to a website, which is kept from one flow run to the next. Initialise it with
  * zeros. */
 struct flow_login_session {
-    json_t *vars; /* The values read during login, which flows use as ${会话} (session). */
+    /* The values read during login. Robot scripts access them through the variable ${会话}
+     * (session). */
+    json_t *vars;
     bool    is_open;
 };
 void flow_login_session_end(struct flow_login_session *s); /* Forgets the login. Use with DEFER. */
@@ -79,7 +81,8 @@ struct flow_result {
      * suggested edit to the file of label synonyms ("change"). */
     json_t  *missing_labels;
     json_t  *resume_state; /* The state from which another run can resume. */
-    /* The finished once-only steps, such as a submission, with any duplicates found on the site. */
+    /* The irreversible steps, such as submitting a filing, that have been completed. Each lists any
+     * duplicate submissions found on the website. */
     json_t  *finished_once_only_steps;
 };
 /* Destructor, for scope-exit cleanup with DEFER. */
@@ -101,8 +104,8 @@ struct flow_execution_inputs {
     const json_t                  *parameters;
     const json_t                  *resume_state; /* The state of an earlier run, or NULL. */
 };
-/* Runs the flow and always fills *out; *why explains a stop. Returns GZ_MISSING if an element is
- * still missing after a retry, and GZ_BUSY if the caller's callback aborted the run. After GZ_IO
- * the browser is gone: open another and resume from out->resume_state. */
+/* Runs a robot script and always fills *out; *why explains a failure. GZ_MISSING: a page element is
+ * still missing after a retry. GZ_BUSY: a callback aborted the run. GZ_IO: the browser is gone, so
+ * open a new browser and resume from out->resume_state. */
 enum gz_err flow_execute(const struct flow_execution_inputs *p, struct flow_result *out,
                          struct buf *why);

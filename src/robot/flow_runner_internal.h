@@ -1,5 +1,5 @@
-/* The internals of the module that runs a flow in a browser. Only flow_runner.c and the files that
- * implement its actions may include this header. */
+/* The internals of the module that runs a robot script (a "flow") in a browser. Only that module's
+ * own source files may include this header. */
 #pragma once
 #include "robot/flow_runner.h"
 
@@ -14,7 +14,7 @@ struct flow_runner {
     /* True once a step that must run only once, such as a submission, has begun. No click is
      * retried after that. */
     bool         has_begun_once_only_step;
-    unsigned     failed_line; /* The line in the flow's file whose element was last not found. */
+    unsigned     failed_line; /* The script line that last failed to find its page element. */
     /* True during the login steps, when a password field on the page does not mean that the session
      * has expired. */
     bool         is_signing_in;
@@ -23,21 +23,21 @@ struct flow_runner {
     json_t      *search_term; /* The value last searched for, such as a contract number, or NULL. */
     /* True if the current action starts a search on the website, such as for a contract number. */
     bool         is_starting_search;
-    /* What the page already said about passwords when the robot typed one, so that a later
-     * rejection can be told apart from it. NULL if no password was typed, or once the login has
-     * proved successful. */
+    /* The password-related messages that the page showed before the robot typed the password. They
+     * must not be mistaken for a rejection. NULL before typing, and after a successful login. */
     json_t      *password_hints;
     /* The message with which the website rejected the typed password, or NULL. */
     json_t      *password_refusal;
     /* How many logins the robot has made since it last read data successfully. */
     unsigned     sign_in_count;
-    /* The number and fields of the form draft saved on the website. Borrowed from the flow
-     * interpreter. */
+    /* The draft number and fields of the half-completed form that the website has saved. This
+     * struct does not own the JSON. */
     json_t      *draft;
-    /* The flow variable whose values were entered in the draft that the website keeps of a form. */
+    /* The robot script's variable that supplied the values of the form draft saved on the
+     * website. */
     struct bytes draft_variable;
-    /* How many more form pages the robot will search for the number that the website gave its new
-     * draft. */
+    /* A website numbers a draft when it saves a form. The robot looks for that number on this many
+     * more pages. */
     unsigned     draft_number_pages_left;
 };
 enum { FLOW_WAIT_MS = 15000 };

@@ -27,8 +27,8 @@ static bool json_contains_search_term(const json_t *haystack, const json_t *sear
     return holds;
 }
 
-/* Describes the search term that this action types or clicks on, or returns NULL. `candidates` maps
- * field names to values. Only fields with the value type `type` are considered. */
+/* Finds which of the `candidates` (field name to value) this action types or clicks on, and returns
+ * it as a search term, or NULL. Only fields of the value type `type` are considered. */
 static json_t *find_search_term_used_by_action(const struct flow_runner  *p,
                                                const struct flow_action  *a,
                                                const json_t              *candidates,
@@ -64,7 +64,8 @@ void flow_track_search_term(struct flow_runner *p, const struct flow_action *a)
                               a->verb == VERB_TICK || a->verb == VERB_FORM))
         return;
     json_t *sought = find_search_term_used_by_action(p, a, p->execution->parameters, WORD_NUMBER);
-    /* In a flow that files a suit, a typed number is form data and not a search term. */
+    /* A typed number, such as a contract number, counts as a search term. The exception is a script
+     * that files a suit, where numbers are typed as form data. */
     if (sought == NULL && is_typed && p->execution->flow->purpose != FLOW_FILE)
         sought = find_search_term_used_by_action(p, a, a->argument, WORD_NUMBER);
     if (sought == NULL)

@@ -1,6 +1,6 @@
-/* Tracks the value that a flow last searched for, such as a contract number. Pages read afterwards
- * must belong to that value, even if the flow has no 核对 (verify) option. See
- * web/robot/stale.js. */
+/* Tracks the value that a robot script last searched for, such as a contract number. Pages read
+ * afterwards are checked against that value, so that data left over from an earlier search is not
+ * read (web/robot/stale.js). */
 #pragma once
 #include "robot/flow_runner_internal.h"
 

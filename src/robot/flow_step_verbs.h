@@ -1,4 +1,5 @@
-/* The types of step that a flow can have. This one table drives parsing, checking and help. */
+/* The types of step that a robot script can contain. The table FLOW_VERBS below is used for
+ * parsing, validation and the help text. */
 #pragma once
 #include "host/yaml.h"
 
@@ -11,7 +12,8 @@ enum flow_argument_type {
     FLOW_VALUE   /* A ${…} variable that holds a list or a map. */
 };
 
-/* The limits of the options 最多 (timeout, in seconds) and 过 (delay, in minutes: one week). */
+/* The longest timeout (in seconds) and the longest postponement (in minutes) that a step of a robot
+ * script may specify. */
 enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
 
 /* Lists every type of flow step, as X(verb, keyword, argument type, space-separated options, keys

@@ -45,8 +45,8 @@ static bool is_variable_declared(const struct flow_validation_state *c, struct b
     return false;
 }
 
-/* Records a variable that a step sets. Steps must not overwrite parameters, because a run that
- * resumes in another robot receives the original parameters again. */
+/* Declares a variable that a step sets. It must not have the name of a script parameter, because
+ * parameters are reset to their original values when another robot resumes the run. */
 static enum gz_err declare_step_variable(struct flow_validation_state *c, unsigned line,
                                          struct bytes name)
 {
@@ -215,8 +215,8 @@ static enum gz_err validate_step_conditions(struct flow_validation_state *c,
 static enum gz_err validate_step_list(struct flow_validation_state *c, const struct yaml_node *list,
                                       bool is_top_level, bool *ends_run);
 
-/* Validates one option or nested step list of a step. Increments the counter if the member is a
- * step list that always ends the run. */
+/* Validates one member of a robot script's step: an option, or a nested list of steps. Increments
+ * *run_ending_list_count for a nested list that always ends the script. */
 static enum gz_err validate_step_option_or_sublist(struct flow_validation_state      *c,
                                                    const struct yaml_node            *step,
                                                    const struct flow_verb_definition *definition,
@@ -293,9 +293,9 @@ static bool has_only_stop_step(const struct yaml_node *list)
     return list->count == 1 && flow_verb_of_step(list->first, &verb) && verb == VERB_STOP;
 }
 
-/* A step that must run only once, such as submitting a filing, counts as done when the variable
- * named in its option 凭 (proof) is set. Both its pre-check (先查) and its nested steps must set
- * that variable, or the step would be repeated. */
+/* Checks that a step that must not be repeated, such as submitting a filing, sets its receipt
+ * variable (option 凭). Both the check for an earlier submission (先查) and the nested steps must
+ * set the variable, because the step counts as done only then. */
 static enum gz_err check_submit_step_sets_receipt_variable(struct flow_validation_state *c,
                                                            const struct yaml_node       *step)
 {

@@ -5,9 +5,8 @@
 #include "host/json_type_conversions.h"
 
 enum { BOX_PAGES_MAX = 50, STEPS_MAX = 20, LINES_MAX = 200, LOAD_MS = 30000 };
-/* The robot looks for the number of a website's saved draft on this many pages of the form. Some
- * sites assign the number only after the first page is saved, and numbers on later pages mean other
- * things. */
+/* How many form pages the robot searches for the number of a draft saved by the website. Some
+ * websites show the number only on the second page. Numbers on later pages are unrelated. */
 enum { NUMBERED_PAGES = 2 };
 
 static json_t *synonyms_of_name(const struct flow_runner *p, const char *name)
@@ -120,8 +119,8 @@ enum gz_err flow_draft_reopen_on_website(struct flow_runner *p, const struct flo
                                          json_t **answer, struct buf *why)
 {
     bool is_open = false;
-    /* The draft is reused only if its number and the field labels of its first page are known.
-     * Without those labels, the first page cannot be told apart from the final summary page. */
+    /* A form draft saved on the website is reopened only if its number and the labels on its first
+     * page are known. The robot needs those labels to recognise the first page. */
     if (json_array_size(json_object_get(p->draft, "marks")) > 0 &&
         json_array_size(json_object_get(p->draft, "labels")) > 0)
         TRY(find_and_open_saved_draft(p, a, &is_open, why));

@@ -27,7 +27,7 @@ const char *dictionary_value_type_name(enum dictionary_value_type type);
 struct label_dictionary_entry {
     struct bytes               name;
     enum dictionary_value_type type;
-    const struct yaml_node    *node;     /* This entry's YAML node in the dictionary file. */
+    const struct yaml_node    *node;     /* This entry's node in the YAML file of label synonyms. */
     const struct yaml_node    *synonyms; /* The list of synonyms, or NULL. */
     /* For a coded field: a list of the valid meanings, or a map from code to meaning. Otherwise
      * NULL. */

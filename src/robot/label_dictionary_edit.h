@@ -16,8 +16,8 @@ struct label_synonym_file_edit {
 };
 /* Destructor, for scope-exit cleanup with DEFER. */
 void        label_synonym_file_edit_fini(struct label_synonym_file_edit *e);
-/* Adds `synonym` as a synonym of `name`. Returns GZ_CONFLICT if it is one already. Returns
- * GZ_MALFORMED if the file is not a valid dictionary, if the word is empty, too long or has control
- * characters, or if the edit would change anything else. */
+/* Adds `synonym` for the label `name` to the synonyms file. GZ_CONFLICT: it is already listed.
+ * GZ_MALFORMED: the file is invalid, the synonym is empty, too long or has control characters, or
+ * the edit would change anything else. */
 enum gz_err label_dictionary_add_synonym(struct bytes file_text, struct bytes name,
                                          struct bytes synonym, struct label_synonym_file_edit *out);

@@ -19,8 +19,8 @@ enum {
     RATE_STATED_MAX = 100 * PER_CENT,
     RATE_LEAST = PER_CENT / 2,
     RATE_MOST = 36 * PER_CENT,
-    /* The lowest usual annual rate, 2.4%. The usual range spans only a factor of ten, so a number
-     * cannot be plausible both as per cent and as per mille. */
+    /* The usual annual rates range from 2.4% to 24%. The range spans only a factor of ten, so that
+     * a number without a unit cannot fit it both as per cent and as per mille. */
     RATE_USUAL_LEAST = 24 * PER_CENT / 10,
     RATE_USUAL_MOST = 24 * PER_CENT,
 };
@@ -173,8 +173,8 @@ static const struct interest_rate_keyword rate_periods[] = {{"月利", 12},
 static const struct interest_rate_keyword rate_units[] = {
     {"%", 0}, {"％", 0}, {"百分", 0}, {"‰", 1}, {"千分", 1}, {"万分", 2}, {"‱", 2}, {NULL, -1}};
 
-/* Searches the three texts, in order, for a keyword from the table, such as % or 月利 (monthly
- * interest). Returns the first match's number (periods per year, or extra decimal places), or
+/* Searches the three texts, in order, for a keyword that gives an interest rate's period or unit,
+ * such as 月利 (monthly interest) or %. Returns the table's value for the first keyword found, or
  * -1. */
 static int find_rate_period_or_unit_in_texts(const struct interest_rate_keyword *keywords,
                                              const struct bytes                  texts[3])

@@ -106,9 +106,9 @@ static struct bytes trim_ascii_from_both_ends(struct bytes text)
     return text;
 }
 
-/* Looks up a code in the list of codes and meanings that the robot has read from the website. A
- * match in this field's own category wins. A match in another category counts only if it is a
- * meaning that `entry` allows, and no other such match disagrees. */
+/* Looks up a code's meaning in the code table that the robot has read from the website. The field's
+ * own category is preferred. Other categories count only if they yield a single meaning that
+ * `entry` allows. */
 static struct bytes look_up_code_in_website_table(const struct label_dictionary_entry *entry,
                                                   struct bytes label, struct bytes text,
                                                   const json_t *codes)
@@ -205,9 +205,9 @@ enum gz_err normalise_field_value(const struct label_dictionary_entry *entry,
     const struct bytes               text = from->text;
     *result = NORMALISE_DONE;
     if (text.n == 0) return GZ_OK;
-    /* Websites list their codes and meanings in a table. Its 代码 (code) column is not translated.
-     * In other fields, a text is looked up as a code before it is taken to mean "empty". A dash
-     * usually means "no value", but may also be the code for a reversal, for example. */
+    /* The column 代码 (code) of a website's own code table is copied as it is. For other fields,
+     * the code lookup comes before the test for an empty value, because a placeholder such as "-"
+     * can also be a real code. */
     if (entry != NULL && bytes_eq(entry->name, BYTES_LIT("代码"))) return buf_add(out, text);
     const size_t before = out->n;
     if (sort == WORD_CODE) TRY(append_code_meaning(entry, from, codes, out));

@@ -82,9 +82,9 @@ static enum gz_err list_cross_origin_child_frames(struct webdriver *w, const jso
     return GZ_OK;
 }
 
-/* Finds in `frames` the child frame that its parent page has described. Returns NULL unless the
- * child is trusted: either its origin is configured for the robot's account, or it still shows the
- * origin that the parent page loaded into it. */
+/* Finds the child frame that matches child_description in `frames`, or returns NULL if it is not
+ * trusted. A frame is trusted if its origin is configured for the robot's account, or is still the
+ * origin that the parent page loaded. */
 static json_t *find_trusted_child_frame(const struct page_frames *f,
                                         const json_t *child_description, const json_t *frames)
 {
@@ -131,8 +131,8 @@ static bool is_action_in_list(const char *act, const char *const *acts)
     return *acts != NULL;
 }
 
-/* Runs a page script action in one frame. Passes the origin at which the frame was found as "home",
- * so that the script notices if the frame has since navigated elsewhere. */
+/* Runs an action in one frame of the page. The frame's expected origin is passed as the option
+ * "home", so that the in-page script can detect that the frame has navigated elsewhere. */
 static enum gz_err run_action_in_one_frame(const struct page_frames *f, struct webdriver *w,
                                            size_t index, const json_t *script_arguments,
                                            json_t **answer)
@@ -183,8 +183,8 @@ static enum gz_err run_in_all_frames_and_merge(struct page_frames *f, struct web
     return GZ_OK;
 }
 
-/* Returns true if a form-filling action found none of its fields. That action reports success on
- * any page, so this case needs its own test. */
+/* Returns true if an action that fills a form found none of the form's fields in the frame. The
+ * action's status does not show this, because it reports success even then. */
 static bool frame_filled_no_form_field(const json_t *answer)
 {
     const json_t *filled = json_object_get(answer, "filled");

@@ -1,8 +1,8 @@
-/* Runs the robot's actions in a window with cross-origin frames, such as a portal's. The robot
- * types and uploads only at origins configured for its account. It also reads and clicks in a large
- * frame that still shows the origin that its parent loaded.
- * The functions return GZ_IO if the browser does not answer, GZ_BUSY if a dialog blocks it,
- * GZ_MISSING if the window is gone, and GZ_MALFORMED for other browser errors. */
+/* Runs the robot's actions in a browser window that has cross-origin frames. Typing and uploading
+ * are allowed only at origins configured for the robot's account. Reading and clicking are also
+ * allowed in a large frame that has not navigated to another origin.
+ * Errors: GZ_IO if the browser does not answer, GZ_BUSY if a dialog blocks it, GZ_MISSING if the
+ * window is gone, and otherwise GZ_MALFORMED. */
 #pragma once
 #include "robot/webdriver.h"
 
@@ -14,8 +14,8 @@ struct page_frames {
     json_t *frames;  /* Usable frames, parents first: [{"id","path","origin","parent"}]. */
     size_t  last_used_index; /* The index of the frame in which the page script last returned a
                                 result. */
-    /* The origin of a frame in which the robot just refused to type or upload, because the account
-     * does not list that origin. NULL if there is none. */
+    /* The origin of a frame in which typing or uploading was just refused, because that origin is
+     * not configured for the robot's account. NULL if there is none. */
     json_t *refused_origin;
     /* The page has a large frame that the robot cannot use, perhaps because it failed to load. */
     bool    has_unusable_frame;
@@ -40,9 +40,9 @@ bool        page_frames_are_all_on_loopback(const struct page_frames *f);
  * frames. */
 bool page_action_continues_in_same_frame(const struct page_frames *f, const char *action_name,
                                          const json_t *options);
-/* Runs the page script's action in each frame and then in the top frame, until one has the wanted
- * element. An action that only reports state runs in all frames, and the answers are merged. Does
- * not wait. */
+/* Runs an action such as a click in one frame after another, ending with the top frame, until a
+ * frame has the wanted element. Read-only checks run in all frames, and their answers are merged.
+ * Does not wait. */
 enum gz_err page_frames_run_action(struct page_frames *f, struct webdriver *w, const char *act,
                                    const json_t *options, json_t **answer);
 /* Converts a point or box from the coordinates of the frame that the robot last used to those of

@@ -19,7 +19,7 @@ struct stalled_page_resources {
      * is a prefix. */
     json_t *skipped_images, *skipped_scripts_and_css;
     bool    uses_long_timeout;
-    /* The scripts and style sheets that had stalled failed to load again when retried with a longer
+    /* True if the stalled scripts and style sheets also failed to load when retried with a longer
      * timeout. */
     bool    has_long_timeout_expired;
     /* The list of blocked URLs must be sent again to the browser's active window. */

@@ -38,10 +38,9 @@ struct recorder_browser {
     json_t *title;
 };
 
-/* Builds the session's capabilities. Dialogs are left for the person to answer. The page-load
- * timeout is shortened, because some commands would wait five minutes for a loading page. The
- * console log carries the script's events, and the performance log carries downloads and dialog
- * answers. */
+/* Builds the WebDriver capabilities of the browser in which a person's actions are recorded. The
+ * actions are collected through the browser's console and performance logs. The page-load timeout
+ * is shortened, because a loading page could otherwise block a command for five minutes. */
 static json_t *build_recording_browser_capabilities(const struct recorder_browser *b,
                                                     const char                    *profile)
 {
@@ -138,8 +137,8 @@ const char *recorder_browser_page_title(const struct recorder_browser *b)
     return title == NULL ? "" : title;
 }
 
-/* Concatenates the scripts to inject into a page. The label synonyms and the parameter values are
- * inserted before the last script, which starts listening to the person's actions. */
+/* Builds the JavaScript that is injected into a page to record the person's actions. Its input data
+ * (label synonyms and parameter values) is included as JSON. */
 static enum gz_err build_recording_script(const struct recorder_browser *b, bool is_first_window,
                                           struct buf *out)
 {
@@ -253,8 +252,8 @@ enum gz_err recorder_browser_poll_actions(struct recorder_browser *b, json_t *ac
 
 /* --- Finding the page on which the recorded flow should start --------------------------------- */
 
-/* Looks for the element of the recorded flow's first step in cross-origin frames, as in a portal,
- * which the top page's scripts cannot see into. */
+/* Returns true if a cross-origin frame contains the element that the recorded script's first step
+ * needs. Such frames are searched one by one, because the top page cannot see into them. */
 static bool can_run_first_flow_step_in_any_frame(struct recorder_browser *b,
                                                  const json_t            *script_arguments)
 {

@@ -91,9 +91,9 @@ json_t *recorder_convert_to_flow_steps(const json_t *steps, size_t from, size_t 
     return recorder_group_forms_and_loops(some);
 }
 
-/* Counts the recorded steps before the click that submits the filing, or all steps if there is no
- * such click. A dry run executes the counted steps and must not submit anything. To be safe, the
- * first button that looks like a submit button on the last filled-in form counts as that click. */
+/* Counts the recorded steps that a dry run may execute: those before the click that submits the
+ * filing, or all if there is no such click. For safety, the first submit-like button on the last
+ * filled-in form is taken as the submitting click. */
 static size_t count_steps_before_submit(const struct flow_recorder *r)
 {
     size_t prepared = json_array_size(r->steps);
@@ -115,9 +115,9 @@ static bool recording_has_submit_click(const struct flow_recorder *r)
     return count_steps_before_submit(r) < json_array_size(r->steps);
 }
 
-/* Wraps the recorded steps of a filing in a step that runs only once. That step must first check
- * the website for an earlier submission, and only a person can write this check. The generated flow
- * therefore has a placeholder there, which stops the run until it is edited. */
+/* Wraps the recorded steps of a filing in a step that may run only once. That step needs a
+ * hand-written check for an earlier submission. Until someone writes the check, a placeholder stops
+ * the script. */
 static json_t *wrap_filing_in_once_only_step(const struct flow_recorder *r)
 {
     const size_t prepared = count_steps_before_submit(r);

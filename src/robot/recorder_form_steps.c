@@ -23,8 +23,8 @@ static json_t *source_variable_of_field(const char *name, const json_t *value)
     return json_sprintf("%.*s}", (int)(dot - text), text);
 }
 
-/* For each form field that the step fills in, lists the flow variables (maps such as ${申请}) that
- * may have supplied its value. Returns a new object {field name: [variable, …]}. */
+/* For each form field that the step fills in, lists the robot script's map variables that contain
+ * the typed value. Returns a new object {field name: [variable, …]}. */
 static json_t *source_variables_of_fields(const json_t *step)
 {
     const json_t *others = json_object_get(step, "@from");
@@ -40,9 +40,8 @@ static json_t *source_variables_of_fields(const json_t *step)
     return all;
 }
 
-/* Returns the flow variable (a map such as ${申请}) that could have supplied the most form fields,
- * or NULL if none supplies at least two. A value may occur in several maps, because the defendants
- * of one suit have many values in common. */
+/* Returns the map variable of the robot script that contains the most of the values typed into a
+ * form. Returns NULL if no variable contains at least two. */
 static const json_t *most_common_source_variable(json_t *sources_by_field)
 {
     json_t       *forms, *others;
@@ -62,9 +61,9 @@ static const json_t *most_common_source_variable(json_t *sources_by_field)
     return best;
 }
 
-/* Replaces a recorded step that fills in fields. Each flow variable (a map) that supplies several
- * of the fields becomes one 填表 (fill form) step. The remaining fields go into one 填写 (fill
- * fields) step. */
+/* Converts a recorded step that fills in fields into steps of a robot script. Fields whose values
+ * come from the same map variable are grouped into one 填表 (fill form) step. The remaining fields
+ * go into one 填写 (fill fields) step. */
 static void add_form_filling_steps(json_t *steps, const json_t *step)
 {
     DEFER(json_unref) json_t *all = source_variables_of_fields(step);
@@ -120,7 +119,8 @@ static bool parse_list_element_variable(const char *text, struct list_element_re
     return false;
 }
 
-/* Returns true if the step fills in values from a list element. */
+/* Returns true if the recorded step fills a form from one item of a list variable. *out identifies
+ * that item. */
 static bool step_fills_form_from_list_item(const json_t *step, struct list_element_ref *out)
 {
     const json_t *form = json_object_get(step, "填表"), *fields = json_object_get(step, "填写");
@@ -171,9 +171,9 @@ static bool step_clicks_label_with_keyword(const json_t *step, const char *const
     return false;
 }
 
-/* The person entered a list's items (such as defendants) into a form. Counts the steps that were
- * repeated after each item, which will end the generated loop. With only one item, just a click on
- * a save button and the following error check count. */
+/* Counts the steps, such as a click on "save", that the person repeated after entering each item of
+ * a list into a form. If only one item was entered, only a save click and its error check are
+ * counted. */
 static size_t count_steps_repeated_after_item(const json_t                       *steps,
                                               const struct list_item_entry_steps *t)
 {
@@ -197,9 +197,9 @@ static void move_trailing_steps(json_t *from, size_t first_index, json_t *to)
         json_array_append(to, json_array_get(from, first_index));
 }
 
-/* Adds to the loop's `body` the steps that open the form for the next list item, such as a click on
- * "add". If the person also did them before the first item, they are moved into the loop. If not,
- * their clicks are marked as optional, because the first item does not need them. */
+/* Adds to a loop's `body` the steps that open a form for the next list item, such as a click on
+ * "add". The clicks are marked optional if the recording shows that the first item did not need
+ * them. */
 static void add_steps_that_open_form_for_next_item(const json_t                       *steps,
                                                    const struct list_item_entry_steps *t,
                                                    size_t  trailing_step_count,
@@ -249,8 +249,8 @@ static json_t *substitute_loop_variable(const json_t *body, const struct list_el
     return json_parse(buf_bytes(&rewritten));
 }
 
-/* Turns the steps from `at` on that fill in a list's elements into one loop. Returns the index of
- * the next step. */
+/* Replaces the recorded steps that enter the items of one list, starting at index `at`, with a
+ * for-each loop. Returns the index of the first step after them. */
 static size_t add_for_each_loop(const json_t *steps, size_t at,
                                 const struct list_element_ref *element, json_t *out_steps)
 {

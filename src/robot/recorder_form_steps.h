@@ -1,10 +1,11 @@
-/* Rewrites recorded steps as staff would write them. Fields that all come from one map become one
- * 填表 (fill form) step, and items added one after another become a 逐个 (for each) loop. This
- * module does no I/O. */
+/* Simplifies the recorded steps of a robot script. Fields whose values come from one map variable
+ * become one "fill form" step, and list items entered one after another become a loop. This module
+ * does no I/O. */
 #pragma once
 #include <jansson.h>
 
-/* Rewrites recorded steps into form-filling steps and loops. `steps` is [{"点击": …}, {"填写":
- * {name: value}, "@from": {name: [value, …]}}], where @from lists other parameters with the same
- * value. Returns a new array without the keys that begin with @. */
+/* Rewrites recorded steps into form-filling steps and loops. `steps` is a JSON array of clicks
+ * {"点击": …} and field inputs {"填写": {name: value}}. An input's "@from" lists, per field, other
+ * script parameters with the same value. The result is a new array without keys that begin with
+ * @. */
 json_t *recorder_group_forms_and_loops(const json_t *steps);

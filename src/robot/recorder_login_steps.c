@@ -1,5 +1,5 @@
-/* Builds a recorded flow's login steps, its sign of a successful login, and its signs of an expired
- * session. */
+/* Derives the login part of a robot script from a recording: the login steps, and the page texts
+ * that indicate a successful login or an expired session. */
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "robot/flow_lint.h"

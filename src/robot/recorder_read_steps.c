@@ -1,6 +1,6 @@
-/* Turns the data that a person views during a recording into flow steps that read that data. If a
- * built-in flow reads the same data, its field names are used. Each step also gets options that
- * detect a wrong or incomplete page. */
+/* Turns the data that a person views during a recording into robot script steps that read that
+ * data. Field names come from the built-in script that reads the same data, if there is one. Each
+ * step also gets checks for a wrong or incomplete page. */
 #include <stdlib.h>
 
 #include "host/json_ref.h"
@@ -18,8 +18,8 @@ static json_t *find_step_by_output_name(const struct flow_recorder *r, const cha
     return NULL;
 }
 
-/* Returns true if this name for a flow's output is already in use. The output names of the built-in
- * flows are reserved too, because the bank's server would trust any data returned under them. */
+/* Returns true if a recorded script cannot use this name for a new output. The built-in scripts'
+ * output names are reserved too, because the server interprets data under those names. */
 static bool is_output_name_taken(const struct flow_recorder *r, const char *name)
 {
     return find_step_by_output_name(r, name) != NULL ||
@@ -55,10 +55,9 @@ static const json_t *find_last_recorded_click(const struct flow_recorder *r)
 
 /* --- Matching the viewed data to a read step -------------------------------------------------- */
 
-/* Returns the step of a robot script shipped with the product that reads the data the person is
- * viewing, or NULL. A table with only generic columns matches only if the person clicked the
- * expected tab, since customers and guarantors look alike. A repayment plan is never taken for the
- * actual repayments, although it has the same columns. */
+/* Identifies the data that the person is viewing, and returns the step of a built-in robot script
+ * that reads such data, or NULL. Tables can have the same columns (customers and guarantors, or
+ * planned and actual repayments), so the tab that the person clicked is also checked. */
 static const json_t *match_built_in_read_step(const struct flow_recorder *r,
                                               const json_t               *viewed_data)
 {
@@ -76,8 +75,8 @@ static const json_t *match_built_in_read_step(const struct flow_recorder *r,
     return json_member_bool(seen, "isSure") || is_behind_tab ? model : NULL;
 }
 
-/* Returns the recorded step that already reads the data on the viewed page, or NULL. One step reads
- * the details of both firms and individuals, although their pages have different labels. */
+/* Returns the recorded step that already reads the data on the viewed page, or NULL. The pages for
+ * firms and for individuals share one step, although their labels differ. */
 static json_t *find_recorded_read_step(const struct flow_recorder *r, const json_t *viewed_data)
 {
     const json_t *seen = json_object_get(viewed_data, "model");
@@ -111,13 +110,11 @@ static void set_step_option_if_not_empty(json_t *step, const char *name, json_t 
     if (json_array_size(value) + json_object_size(value) > 0) json_object_set(step, name, value);
 }
 
-/* Builds a recorded step that reads data, by copying the step that reads the same data in one of
- * the robot scripts shipped with the product. All fields are copied, since another loan's page may
- * show more of them.
- * Normally only fields found on the recorded page stay required. But if the recorder guessed most
- * labels and could not match others, it may have missed an essential field, so all required fields
- * stay required. For example, without 交易类型 (transaction type) a reversal looks like a
- * payment. */
+/* Builds a step that reads data, by copying the equivalent step of a built-in robot script. All
+ * fields are copied, since another loan's page may show more of them.
+ * A required field that the recorded page lacks normally becomes optional. It stays required if
+ * most labels had to be guessed and others were not matched, because the field may merely have been
+ * overlooked. */
 static json_t *build_read_step_from_built_in(const json_t *built_in_step, json_t *page_match)
 {
     DEFER(json_unref) json_t *there = json_copy(json_object_get(page_match, "found"));
@@ -140,8 +137,8 @@ static json_t *build_read_step_from_built_in(const json_t *built_in_step, json_t
     return step;
 }
 
-/* Builds a read step for viewed data that no built-in flow reads. The step's output is named after
- * the label that the person last clicked, if that label is descriptive. */
+/* Builds a step that reads data which the person viewed but no built-in robot script covers. The
+ * step's output variable is named after the last clicked label, if that label is descriptive. */
 static json_t *make_custom_read_step(const struct flow_recorder *r, const json_t *viewed_data)
 {
     const char *clicked = json_member_str(find_last_recorded_click(r), "点击");
@@ -191,9 +188,9 @@ enum gz_err recorder_add_steps_for_viewed_data(struct flow_recorder *r)
     return GZ_OK;
 }
 
-/* Moves a step that is needed only once per login, such as reading the website's list of codes and
- * their meanings, to r->per_session_steps. The click that opened its page moves with it. Earlier
- * clicks that lead there are copied instead, because later steps may need them too. */
+/* Moves a step that is needed only once per login, such as reading the website's code table, to
+ * r->per_session_steps. The click directly before the step is moved too. Earlier navigation clicks
+ * are copied, because the remaining steps may need them. */
 void recorder_extract_once_per_login_steps(struct flow_recorder *r)
 {
     size_t at = 0, from;

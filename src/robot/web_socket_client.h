@@ -1,5 +1,5 @@
-/* Sends one request and reads one response over a local WebSocket (RFC 6455). The browser's driver
- * accepts commands for all windows only in this way. */
+/* A minimal WebSocket client (RFC 6455) that sends one request to a local server and reads one
+ * response. WebDriver commands that apply to all windows are available only over a WebSocket. */
 #pragma once
 #include "base/buf.h"
 

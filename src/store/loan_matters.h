@@ -1,14 +1,13 @@
-/* SQL fragments for loans whose records are split into several groups. The table `matter` has one
- * row per group. A loan normally has one group, and more only in an upgraded database
- * (store/evidence/joined_matter.h). A loan's ID is the ID of its main group. Each macro takes an
- * SQL expression, in which columns must be qualified by their table. */
+/* SQL fragments that treat a loan and the duplicates merged into it as one loan. Each of them has
+ * its own row in the table `matter` (store/evidence/joined_matter.h). A macro's argument is an SQL
+ * expression, in which columns must be qualified by their table. */
 #pragma once
 
 #define LOAN_OF(matter)                                                                            \
     "coalesce((SELECT lj.loan_id FROM joined_matter lj WHERE lj.matter_id = " matter "), " matter  \
     ")"
-/* An SQL subquery for use after IN. A loan's records may be split into several groups (rows of the
- * table `matter`), and this gives the IDs of all of them. */
+/* An SQL subquery that gives the ID of a loan and the IDs of all duplicate loans merged into it.
+ * Use it after IN. */
 #define MATTERS_OF(loan)                                                                           \
     "(SELECT " loan " UNION ALL SELECT lj.matter_id FROM joined_matter lj"                         \
     " WHERE lj.loan_id = " loan ")"
@@ -16,12 +15,10 @@
  * loan is merged into this one. */
 #define LOAN_SIZE(loan)                                                                            \
     "(SELECT sum(lm.last_seq) FROM matter lm WHERE lm.id IN " MATTERS_OF(loan) ")"
-/* SQL for the number of a loan's records that carry data. It does not count records of the kind
- * loan.tally, which only declare that the loan has no further records so far. This SQL works only
- * in a bank's database. */
+/* SQL for the number of a loan's records, not counting the "end of records" markers (kind
+ * loan.tally), which carry no data. It works only in a bank's database. */
 #define LOAN_REVISION(loan)                                                                        \
     "(SELECT sum(lm.last_seq - coalesce(lt.tallies, 0)) FROM matter lm"                            \
     " LEFT JOIN tally_plan lt ON lt.loan_id = lm.id WHERE lm.id IN " MATTERS_OF(loan) ")"
-/* SQL for whether the records with this ID were merged into another loan, and so no longer form a
- * loan of their own. */
+/* An SQL condition: the loan with this ID was a duplicate and has been merged into another loan. */
 #define IS_JOINED(matter) "EXISTS (SELECT 1 FROM joined_matter lj WHERE lj.matter_id = " matter ")"

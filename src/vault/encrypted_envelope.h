@@ -28,8 +28,7 @@ enum {
 struct envelope_recipients {
     size_t        keys_n;
     struct key    keys[ENVELOPE_KEYS_MAX]; /* The recipients' public keys, of purpose KEY_BACKUP. */
-    /* The local key store, if its current master key shall also decrypt the envelope. Otherwise
-     * NULL. */
+    /* If not NULL, the current master key of this key store can also decrypt the data. */
     struct vault *vault;
 };
 /* Adds a recipient's public key. GZ_MALFORMED: it is not a KEY_BACKUP key. GZ_CONFLICT: it is
@@ -39,10 +38,10 @@ enum gz_err envelope_recipients_add(struct envelope_recipients *r, struct bytes 
 struct envelope;
 void envelope_free(struct envelope **e); /* Wipes the key. Use with DEFER. */
 
-/* Starts an encrypted envelope and appends its header to *header_out. `kind` is one word, such as
- * "backup", and `label` is one unencrypted line. If the master key is to decrypt it too, the caller
- * must hold the lock against key changes. GZ_MISSING: there is no recipient. GZ_MALFORMED: the
- * label exceeds ENVELOPE_LABEL_MAX or one line. */
+/* Starts an encrypted container and appends its header to *header_out. `kind` is one word, such as
+ * "backup"; `label` is one line, stored unencrypted. If the master key is a recipient, the caller
+ * must hold the lock that prevents key rotation. GZ_MISSING: no recipient. GZ_MALFORMED: the label
+ * is too long or has a line break. */
 enum gz_err envelope_begin_encryption(const struct envelope_recipients *recipients,
                                       const char *kind, const char *label, struct envelope **out,
                                       struct buf *header_out);
@@ -63,8 +62,8 @@ struct envelope_header {
  * GZ_IO: it cannot be read. */
 enum gz_err envelope_read_header(int fd, const char *kind, struct envelope_header *out);
 
-/* The key that decrypts an envelope: a recipient's private key, or the master key of an encrypted
- * store (vault). Set exactly one member. */
+/* The key with which to decrypt an encrypted container: either a recipient's private key, or the
+ * master key held by `vault`. Set exactly one member. */
 struct envelope_decryption_key {
     const struct unwrap_key *key;
     struct vault            *vault;

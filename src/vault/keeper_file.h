@@ -1,8 +1,8 @@
-/* The escrow file: a copy of the master keys on another disk, encrypted so that each key custodian
- * ("keeper", docs/ops/keys.md) can open it. Its unencrypted label states the key generation.
- * Destroying a loan changes the keys, so a backup from before a destruction can be recognised
- * without any key. During a key rotation, a second file with the suffix MASTER_NEXT holds the new
- * keys. Every error adds a Chinese sentence to *why. */
+/* The escrow file: a copy of the master keys on another disk, which each key custodian ("keeper",
+ * docs/ops/keys.md) can decrypt. Its plain header holds the keys' generation number, which rises
+ * whenever a loan's data is destroyed, and so exposes outdated backups. During a key rotation, a
+ * second file with the suffix MASTER_NEXT holds the new keys. Every error adds a Chinese sentence
+ * to *why. */
 #pragma once
 #include "vault/encrypted_envelope.h"
 
@@ -23,10 +23,10 @@ static inline bool keepers_are_named(const struct keepers *k)
 }
 
 bool        keeper_file_is_in(const char *folder);
-/* Detects a database restored from an outdated backup, by comparing its master key generation with
- * the escrow file's. The keys change whenever a loan's data is destroyed. GZ_ERASED (backup_void):
- * the database still holds destroyed loans. GZ_IO: the file is unreadable. A missing file gives
- * GZ_OK. */
+/* Detects a database restored from a backup that still contains loans destroyed since. Each
+ * destruction changes the master keys, so the database's key generation is then older than the
+ * escrow file's. GZ_ERASED (backup_void): the backup is outdated. GZ_IO: the file is unreadable. A
+ * missing file gives GZ_OK. */
 enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why);
 
@@ -35,8 +35,8 @@ enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key
  * GZ_IO: reading or writing failed. */
 enum gz_err keeper_file_seal(const struct keepers *k, struct vault *const vaults[SIDES],
                              struct db *db, struct buf *why);
-/* Writes the new master keys to a second escrow file beside the current one. Call it in the
- * transaction that rotates the keys, after storing their new generation in the database. */
+/* Writes the new master keys to a second escrow file (the key custodians' copy). Call it inside the
+ * key rotation's transaction, after the new key generation number is stored in the database. */
 enum gz_err keeper_file_seal_next(const struct keepers *k, struct vault *const vaults[SIDES],
                                   struct db *db, struct buf *why);
 /* Replaces the escrow file of the master keys with the copy that holds the new keys. Call it after

@@ -80,9 +80,9 @@ static bool mark_s3_call_refused(struct s3_call *c, const char *cause)
     return false;
 }
 
-/* Fetches the S3 object named `owner`, which says which installation owns the stored files. It may
- * be missing if this installation has never used an object store. The function then returns true,
- * with S3_NO_KEY in c->outcome. */
+/* Fetches the S3 object `owner`, which names the installation that owns the stored files. A missing
+ * object is accepted only if this installation has never used an object store; c->outcome is then
+ * S3_NO_KEY. */
 static bool fetch_ownership_marker_object(const struct object_store *s, struct s3_call *c)
 {
     if (send_store_request(s, S3_GET, OWNER_OBJECT, c)) {
@@ -104,8 +104,8 @@ static bool test_store_is_writable(const struct object_store *s, struct s3_call 
 
 /* --- monitoring the object store's health and raising alarms ---------------------------------- */
 
-/* After a single failed read, users are told until this time that the object store is failing. The
- * alarm cannot serve for that, because it clears at once. */
+/* Until this time, users are told that the object store is failing. It keeps a single failed read
+ * visible, since the operator's alarm for such a read clears at once. */
 static _Atomic int64_t report_failure_until_ms;
 
 /* Raises the object store's alarm when reading or writing starts to fail, but not again for each
@@ -130,9 +130,9 @@ static enum gz_err raise_alarm_for_failed_object_read(const struct s3_call *c)
     return GZ_BUSY;
 }
 
-/* Raises the alarm for a failed S3 request, and returns the caller's error code. failure_flags says
- * whether reading or writing is affected (FAILS_…), or is 0 if the failure may affect only one
- * object. */
+/* Raises the operator's alarm for a failed S3 request, and returns the matching error code.
+ * failure_flags says whether all reads or all writes are affected; 0 means that perhaps only one
+ * object is. */
 static enum gz_err report_failed_s3_call(struct object_store *s, const struct s3_call *c,
                                          unsigned failure_flags)
 {
@@ -210,9 +210,9 @@ bool object_store_is_marked(const char *folder)
            access(path, F_OK) == 0;
 }
 
-/* Derives the key prefix and the URL of the stored objects by hashing a local file
- * (VAULT_CHECK_FILE). Before the first start that file is missing, which is harmless because the
- * prefix is not used yet. */
+/* Derives the key prefix and URL of the stored objects from a hash of the local file
+ * VAULT_CHECK_FILE. That file may be missing before the first start, when the prefix is not needed
+ * yet. */
 static enum gz_err derive_key_prefix_and_url(struct object_store *s, const struct s3_settings *o)
 {
     DEFER(buf_fini) struct buf check = {0};
@@ -337,8 +337,8 @@ void object_store_share_ownership(const char *shared_folder)
 }
 
 /* Builds the name that identifies this installation as the owner of the stored objects. It consists
- * of the host name and the vault folder's path and inode, so that a copy of the folder gets a
- * different name. */
+ * of the host name and the path and inode of the encrypted files' folder, so that a copied
+ * installation gets a different name. */
 static enum gz_err build_name_identifying_this_installation(struct object_store *s)
 {
     char        host[HOST_NAME_MAX + 1] = "(pair)", path[PATH_MAX];
@@ -509,7 +509,7 @@ enum gz_err object_store_list(struct object_store *s, object_visitor visit, void
     do TRY(visit_listing_page(s, &at, &l));
     while (at.text.n > 0);
     return object_store_verify_server_identity(
-        s); /* Verify the store, because an empty listing may mean that it was wiped. */
+        s); /* A wiped store also lists as empty, so check the store's identity. */
 }
 
 void object_store_abort_listings(struct object_store *s)

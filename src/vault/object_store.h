@@ -24,9 +24,9 @@ struct object_store;
  * it is working. */
 const char *object_store_trouble(void);
 
-/* Opens the store for reading, without sending a request. *out stays NULL if none is configured.
- * GZ_CONFLICT: none is configured, but the vault's folder records that its files are in a store.
- * GZ_MALFORMED: a setting is invalid. *why explains both. */
+/* Opens the object store for reading, without sending a request. *out stays NULL if none is
+ * configured. GZ_CONFLICT: none is configured, but a marker file in `folder` says that the files
+ * are in one. GZ_MALFORMED: a setting is invalid. *why explains both. */
 enum gz_err object_store_open(const struct object_store_options *o, const char *folder,
                               struct object_store **out, struct buf *why);
 void        object_store_close(struct object_store **s); /* Use with DEFER. */
@@ -36,10 +36,10 @@ void        object_store_close(struct object_store **s); /* Use with DEFER. */
 enum gz_err object_store_check(const struct object_store_options *o, const char *folder,
                                struct buf *why);
 bool        object_store_is_marked(const char *folder);
-/* Tests the object store, enables writing and starts a monitor thread. On first use it writes an
- * object that names this installation as owner, and a local file with the store's address. f copies
- * that file to a backup disk. GZ_DENIED: the store refuses access, or is the wrong one. GZ_BUSY: it
- * is unavailable, and has never worked at this address. */
+/* Tests the object store, enables writing and starts a monitor thread. On first use it records this
+ * installation as the store's owner, and saves the store's address in a local file, which `f` backs
+ * up. GZ_DENIED: access is refused, or it is the wrong store. GZ_BUSY: the store is unavailable and
+ * has never worked at this address. */
 enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why);
 /* Removes the local file that says that the encrypted files are in an object store. Call it once
  * the local folder holds all of them again. */

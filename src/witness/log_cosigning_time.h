@@ -1,6 +1,6 @@
-/* Finds when the witnesses first cosigned a log entry. A process that uses a remote log server has
- * only the checkpoints that arrived while it ran, so it asks that server for the first checkpoint
- * that includes the entry. */
+/* Finds when the witnesses first cosigned a log entry. If the log server is remote, it is asked for
+ * the first checkpoint that includes the entry, because this process may have missed that
+ * checkpoint. */
 #pragma once
 #include "witness/log_service.h"
 

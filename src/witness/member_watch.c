@@ -96,8 +96,8 @@ static bool has_quorum(const struct policy *policy, const struct members_seen *s
     return policy_is_met(policy, times);
 }
 
-/* Returns since when new log entries have waited without cosigning progress, or 0 if the wait is
- * still short. Courts may answer polls and yet cosign nothing. */
+/* Returns the time since which new log entries have been waiting without any being cosigned, or 0
+ * if the wait is still short. This detects courts that answer polls but do not cosign. */
 static int64_t update_cosigning_stall_start_time(struct member_watch *w)
 {
     const int64_t     now_ms = clock_monotonic_ms();

@@ -46,6 +46,6 @@ void        member_watch_get(struct member_watch *w, struct members_seen *out);
 /* Returns whether cosigning has stalled: too few witnesses answer, or log entries have waited too
  * long for their cosignatures. */
 bool        members_are_stuck(const struct members_seen *seen);
-/* Returns k if the chain's rules accept the cosignatures of any k witnesses as a quorum. Returns 0
- * if they require particular witnesses, or list too many to test every subset. */
+/* Returns k if any k witnesses form a quorum under the chain's policy. Returns 0 if the policy
+ * requires particular witnesses, or has too many witnesses to try all combinations. */
 unsigned    policy_witness_quorum_size(const struct policy *policy);

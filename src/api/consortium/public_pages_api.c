@@ -265,9 +265,9 @@ static json_t *entry_witness_names_json(struct log_service *log, uint64_t entry_
     return checkpoint_signer_names_json(log_service_policy(log), buf_bytes(&note));
 }
 
-/* Adds a record's kind to the result of a public search by hash, but only for verification reports
- * and court receipts, which carry a QR code. All other kinds stay secret, because anybody can read
- * the hashes from the chain and search for them. */
+/* Adds the record's kind to a public search result, but only for verification reports and court
+ * receipts. Other kinds stay secret, because anybody can take hashes from the blockchain and search
+ * for them. */
 static enum gz_err add_record_kind_if_public(void *entry_json, const struct record *r)
 {
     if (strcmp(r->kind, "verification.report") != 0 && strcmp(r->kind, "court.receipt") != 0)

@@ -104,9 +104,8 @@ static json_t *defendant_json(const struct case_with_defendants *c, const struct
     return domicile_add_to_party_json(&c->decoded, d->position, party);
 }
 
-/* When a clerk enters a defendant's document, the form asks what the document disputes. This adds
- * the choices for one issue: its rows of the standard defence form, and its item of evidence, if
- * any. */
+/* Adds a disputed issue to the choices in the form with which a clerk records what a defendant's
+ * document contests. */
 static void add_disputed_issue_to_clerk_form(const struct disputed_issue *issue,
                                              json_t *defence_rows_json, json_t *evidence_items)
 {
@@ -138,8 +137,8 @@ enum gz_err defendants_page_build_json(const struct case_dispute *c, json_t **ou
 
 /* --- the clerk's list of documents to serve or forward ---------------------------------------- */
 
-/* Each group of the clerk's work list is cut to `group_max` rows separately, so that many unserved
- * complaints cannot hide a document that must be forwarded. */
+/* The two lists, complaints to serve and documents to forward, each get `group_max` rows, so that a
+ * long list cannot crowd out the other. */
 enum gz_err documents_to_serve_or_forward_json(const struct court_staff_context *d,
                                                size_t group_max, json_t **out)
 {

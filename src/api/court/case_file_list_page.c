@@ -104,8 +104,8 @@ static enum gz_err post_prepare_case_download(void *ctx, struct page_call *call,
 static enum gz_err next_zip_chunk(void *zip, struct bytes *chunk)
 {
     TRY(streaming_zip_next_chunk(zip, chunk));
-    /* The HTTP server never reads past the announced size, so an empty piece means that the ZIP is
-     * too short. */
+    /* An empty chunk means that the ZIP is shorter than its announced size, because the HTTP server
+     * never reads beyond that size. */
     return chunk->n > 0 ? GZ_OK : GZ_CORRUPT;
 }
 
@@ -216,8 +216,8 @@ static json_t *file_list_item_json(const struct case_dossier *c, const struct ca
         PUT_IF(is_importing_court && item->note[0] != 0, "note", item->note));
 }
 
-/* Builds the JSON of a case's file list. It reads the list's "complete" flag first and the files
- * afterwards, so that a list reported as complete never lacks a file. */
+/* Builds the JSON list of a case's files. The list's status is read before its files, so that a
+ * concurrent update cannot make an incomplete list look complete. */
 static enum gz_err build_case_file_list_json(const struct court_staff_context *d,
                                              const struct filing_row *suit, json_t **out)
 {

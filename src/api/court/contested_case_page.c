@@ -95,9 +95,8 @@ static json_t *alleged_repayments_json(const struct case_award_calculation *a,
     return list;
 }
 
-/* Lists the loan's recorded repayments with the judge's ruling on each. Repayments that the
- * complaint already mentions are normally left out. If the judge has also entered one in a finding,
- * it is listed with a remark that it counts only once. */
+/* Lists the loan's recorded repayments with the judge's ruling on each. A repayment that the
+ * complaint already mentions is listed only if the judge has also entered it in a finding. */
 static json_t *recorded_repayments_json(const struct case_award_calculation *a)
 {
     json_t *list = json_array();

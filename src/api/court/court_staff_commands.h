@@ -10,8 +10,8 @@ enum { COURT_DESK_BODY_MAX = 32 * 1024 * 1024 }; /* Leaves space for a ruling's 
 
 struct court_staff_api_context {
     const struct court *court;
-    /* Serialises staff actions and chain imports, so that each sees the result of the one
-     * before. */
+    /* Serialises the actions of court staff and imports from the blockchain, so that they never
+     * overlap. */
     pthread_mutex_t     action_lock;
     /* Serialises password checks, so that a failure is counted before the next attempt. */
     pthread_mutex_t     sign_in_lock;

@@ -34,8 +34,8 @@
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
 
-/* Returns the context for a court staff member's request. It gives no access to other courts'
- * filings; only staff_find_accessible_filing may grant that. */
+/* Returns the context for a court staff member's request. It grants access only to the filings of
+ * the user's own court. */
 static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
                                                             struct db              *db,
                                                             const struct page_call *call)

@@ -32,8 +32,8 @@ static void free_party_session(void *session)
     free(session);
 }
 
-/* Identifies the signed-in defendant or agent. Checking whom this user may represent loads the
- * case, so the loaded case is cached in call->caller_data for the handler. */
+/* Identifies the signed-in defendant or agent. The case loaded for this check is cached in
+ * call->caller_data, so that the handler need not load it again. */
 static enum gz_err load_signed_in_party(void *ctx, int64_t session_id, struct page_call *call)
 {
     const struct defendant_portal_context *s = ctx;
@@ -82,9 +82,8 @@ static void defendant_request_context_fini(struct defendant_request_context *p)
     db_close(&p->desk.db);
 }
 
-/* Selects the defendant for whom the signed-in user acts. The query parameter "place" gives the
- * defendant's number. Without it, the user's first served defendant is chosen, or else the first
- * one. */
+/* Selects the defendant for whom the signed-in user acts, by the number in the query parameter
+ * "place". By default, a defendant who has already been served is preferred. */
 static enum gz_err select_represented_defendant(struct defendant_request_context *p)
 {
     const char *place = http_query(p->call->request, "place");
@@ -126,9 +125,8 @@ static enum gz_err defendant_request_context_open(struct defendant_request_conte
     return refuse(&call->why, GZ_CONFLICT, "起诉状尚未向您送达：请联系法院，或拨打 12368");
 }
 
-/* Declares and initialises a struct defendant_request_context named `p` in a handler with the
- * parameters `ctx` and `call`. `need` says whether the complaint must have been served on the
- * defendant. */
+/* Declares and initialises the request context `p` in a handler of the defendants' pages. `need`
+ * says whether the handler requires that the complaint has been served. */
 #define PARTY_CALL(need)                                                                           \
     DEFER(defendant_request_context_fini) struct defendant_request_context p = {0};                \
     TRY(defendant_request_context_open(&p, ctx, call, need))
@@ -420,8 +418,8 @@ static enum gz_err get_saved_evidence_certificate(void *ctx, struct page_call *c
     return set_file_reply_content_type(call, answer);
 }
 
-/* If the request's field "kept" names evidence that the defendant saved in the bank's app, decrypts
- * that evidence into `decrypted` and attaches it to the defendant's submission. */
+/* Decrypts evidence that the defendant saved earlier in the bank's app, and attaches it to the
+ * submission. Does nothing unless the request gives the evidence's ID in the field "kept". */
 static enum gz_err attach_saved_evidence(const struct defendant_request_context *p,
                                          struct defendant_action_request        *submission,
                                          struct buf                             *decrypted)

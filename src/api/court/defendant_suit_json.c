@@ -140,9 +140,9 @@ static void served_decision_terms_fini(struct served_decision_terms *o)
     case_operative_part_fini(&o->confirmed_orders);
 }
 
-/* Reads the orders of the decision that was served on defendant `d`. The court does not know of
- * payments, so the next instalment is chosen by date alone. A mediation statement (调解书) from
- * which a party has withdrawn consent yields no orders. */
+/* Reads what the decision served on defendant `d` orders. The result has no orders if a party has
+ * withdrawn consent to the mediation statement (调解书). The next instalment is chosen by date
+ * alone, because the court does not know of payments. */
 static enum gz_err read_served_decision_terms(const struct case_with_defendants *c,
                                               const struct case_defendant       *d,
                                               struct served_decision_terms      *out)
@@ -166,8 +166,8 @@ static enum gz_err read_served_decision_terms(const struct case_with_defendants 
     return GZ_OK;
 }
 
-/* Computes the defendant's deadlines. Unlike the bank, the court also knows of documents that it
- * has not yet forwarded and of extensions that it has granted. */
+/* Computes the defendant's deadlines, taking into account the extensions granted and the documents
+ * that the court has not yet forwarded to the plaintiff. */
 static enum gz_err compute_party_deadlines(const struct case_with_defendants  *c,
                                            const struct case_defendant        *d,
                                            const struct served_decision_terms *orders,

@@ -23,7 +23,7 @@ static inline const char *filing_api_caller_name(const struct filing_api_call *c
 {
     return c->signature.key.name;
 }
-void        filing_api_call_fini(struct filing_api_call *c); /* Use with DEFER. */
+void        filing_api_call_fini(struct filing_api_call *c);
 /* Authenticates a request from its headers. A refusal returns GZ_OK and sets reply->status. */
 enum gz_err filing_api_call_authenticate(struct filing_api_state *s, const struct http_request *r,
                                          struct http_reply *reply, struct filing_api_call *out);

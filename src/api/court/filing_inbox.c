@@ -197,8 +197,7 @@ static enum gz_err add_row_if_search_matches(struct inbox_search_results *l,
 }
 
 /* Adds a suit to the inbox results if it matches the selected tab and the search. Suits that await
- * a decision come first, by deadline, and the rest follow, newest first. The tab VIEW_ACCEPTED
- * includes all registered suits, even those with open tasks. */
+ * a decision are ranked first, by deadline; the rest follow, newest first. */
 static enum gz_err add_suit_to_inbox_results(void *ctx, const struct filing_list_row *r)
 {
     struct inbox_search_results *l = ctx;

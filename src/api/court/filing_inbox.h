@@ -4,10 +4,9 @@
 
 enum { DESK_LISTED_MAX = 1000 }; /* The most filings that one inbox list shows. */
 
-/* The inbox's tabs, as X(name, API name, Chinese label). A filing's tab shows what staff must do
- * next. For example, an approved filing has its own tab until its case number arrives. For a
- * registered suit, the tab depends on whether the user is a judge or a clerk. The last tab overlaps
- * the others: it lists filings whose docket entries were lost in a database restore. */
+/* The tabs of the court staff's inbox, as X(name, API name, Chinese label). Filings are sorted into
+ * tabs by what staff must do next. The last tab overlaps the others: it lists filings whose docket
+ * entries were lost in a database restore. */
 #define INBOX_VIEWS(X)                                                                             \
     X(DECIDE, "decide", "待审查")                                                                  \
     X(SUPPLEMENT, "supplement", "待补正")                                                          \
@@ -31,9 +30,8 @@ const char *inbox_tab_display_label(enum inbox_tab v);
 enum gz_err inbox_tab_of_filing(const struct court_staff_context *d, const struct filing_row *f,
                                 enum inbox_tab *out);
 
-/* Counts the filings in each inbox tab with pending work. The JSON keys are "decide", "supplement",
- * "approved", "notice", "ruling" and "told" (docket entries to re-enter after a database restore).
- * The key "today" counts the filings whose decision is due today or overdue. */
+/* Counts the filings in each inbox tab that has pending work, as a JSON object keyed by the tab's
+ * API name. The extra key "today" counts the filings whose decision is due today or overdue. */
 enum gz_err inbox_count_filings_per_tab_json(const struct court_staff_context *d, json_t **out);
 /* Selects the suits of one inbox tab (`view`), optionally filtered by a text in a name or number.
  * INBOX_VIEW_COUNT selects all tabs. */

@@ -55,8 +55,8 @@ static void filing_review_context_fini(struct filing_review_context *l)
 
 /* --- building the JSON sections of a filing's review page ------------------------------------- */
 
-/* Adds to one row of the evidence list the times at which its records were put on the blockchain.
- * The times come from today's `verification`. The row's verdict is left as it was at filing. */
+/* Adds to a row of the evidence list the times at which its records were put on the blockchain,
+ * taken from `verification`. */
 static void add_evidence_recording_times(const json_t *verification, json_t *evidence_row)
 {
     const json_t *records = json_object_get(verification, "records");

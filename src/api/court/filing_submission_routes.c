@@ -103,10 +103,9 @@ static enum gz_err append_filing_status_to_list(void *ctx, const struct filing_r
     return buf_add(l->out, buf_bytes(&f->status));
 }
 
-/* Parses the paging cursor `after`, which is a change number. A cursor that cannot be used restarts
- * the list from the beginning. If it looks real but is newer than any change in the database, an
- * alarm is raised: the database must have been restored from an old backup. This may be the only
- * sign that court decisions were lost. */
+/* Parses the paging cursor `after`, a change number. An unusable cursor restarts the list from the
+ * beginning. A plausible cursor beyond the database's latest change also raises an alarm, because
+ * it suggests that the database was restored from an old backup and has lost data. */
 static enum gz_err parse_cursor(struct db *db, const char *after, uint64_t *out)
 {
     uint64_t last = 0;

@@ -3,6 +3,5 @@
 #include "app/court/desk/case_disputed_issues.h"
 
 /* Builds a new JSON object with what the court must still do in this case (schema SittingCase in
- * data/api/pages/court/sitting.json). It recalculates the claim only for a judge's undecided
- * case. */
+ * data/api/pages/court/sitting.json). */
 enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json_t **out);

@@ -38,12 +38,12 @@ struct overdue_table {
     json_t                   *rules;
     struct { struct supervised_court *all; size_t n; } courts;
     struct { struct overdue_row *all; size_t n; }   rows;
-    const struct supervised_court  *supervisor_court; /* The supervisor's court. */
+    const struct supervised_court  *supervisor_court;
     /* The court of the previously counted suit. It saves lookups, because suits arrive grouped by
      * court. */
     const struct supervised_court  *last_court;
-    /* The suits of the selected table cell, as an array of struct suit_flagged_for_supervisor. Their court
-     * codes point into the parsed filing rules. */
+    /* The suits counted in the selected table cell, as an array of struct
+     * suit_flagged_for_supervisor. */
     struct buf                selected_suits;
     struct memory_pool               pool;
     /* The earliest review deadline among the undecided filings, as a day number; 0 if none. */
@@ -170,8 +170,8 @@ static json_t *overdue_row_json(const struct overdue_row *row)
 
 /* --- listing the suits of the selected table cell --------------------------------------------- */
 
-/* Describes a filing that the court has yet to review. The text uses the filing's latest receipt,
- * because a supplement restarts the review period. */
+/* Describes a filing that awaits the court's review. It shows the date on which material last
+ * arrived, because new material restarts the review period. */
 static json_t *describe_filing_awaiting_review(const struct docket *docket)
 {
     const struct docket_entry *received = docket_find_last_entry(docket, DOCKET_BIT(RECEIVED), 0);

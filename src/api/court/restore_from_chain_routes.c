@@ -8,9 +8,8 @@
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
 
-/* The court's server may recover its own lost entries from the blockchain only while it has stopped
- * writing to the chain. Otherwise an entry still being written would look like one that the
- * database has lost. */
+/* Refuses to import lost entries from the blockchain unless this server has stopped writing to the
+ * chain. Otherwise an entry still being written could be mistaken for a lost entry. */
 static enum gz_err require_chain_publishing_stopped(const struct court_staff_api_context *s,
                                                     struct buf                           *why)
 {

@@ -85,9 +85,9 @@ static json_t *ruling_with_service_json(const struct decoded_suit *c, const stru
 }
 
 /* Lists an undecided case's rulings, newest first, each with the dates on which the parties were
- * served. The list is empty for a decided case. It leaves out:
- * - a remand, because the appeal court serves it;
- * - older rulings of the kind RULING_OTHER, because service is tracked only for the newest. */
+ * served. The list is empty for a decided case. Remands are left out, because the appeal court
+ * serves them. Of the miscellaneous rulings (RULING_OTHER) only the newest is listed, because
+ * service is not tracked for older ones. */
 static json_t *rulings_with_service_json(const struct decoded_suit *c)
 {
     const struct court_case_progress *progress = &c->status.progress;

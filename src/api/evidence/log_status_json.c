@@ -13,8 +13,8 @@ void log_seen_take(const struct bank *bank, struct log_seen *out)
 
 static const char *log_state_name(enum log_state s)
 {
-    /* The API's name for each state of the evidence log. "asking" appears twice, because the API
-     * does not distinguish the two states in which the log does not yet accept entries. */
+    /* The API's names for the states of the evidence log. Two internal states share the name
+     * "asking". */
     static const char *const names[] = {"asking", "running", "contradicted", "failed", "asking"};
     return names[s];
 }

@@ -128,9 +128,9 @@ static const struct http_upload *find_evidence_upload_handler(struct bytes path)
     return NULL;
 }
 
-/* Checks a request body's headers and decides whether to buffer the body. Nothing may be stored as
- * evidence before the body's digest is verified. A multipart body is streamed, because its handler
- * stores it only at the end. Every other body is buffered in memory. */
+/* Checks the content headers and decides how to receive the body. Nothing may be stored before the
+ * body's digest is verified, so the body is buffered in memory. Only multipart uploads are
+ * streamed, because their handler stores nothing until the end. */
 static enum gz_err check_headers_and_choose_buffering(struct signed_request_state *c)
 {
     const char    *type = http_header(&c->request, "Content-Type");

@@ -12,8 +12,8 @@
 
 enum {
     UNMATCHED_PAGE_ROWS = 50,
-    /* The most records without a matching loan that one request examines. Fewer may be shown,
-     * because many belong to other sub-branches. */
+    /* The most unmatched records that one request scans. The user may see fewer, because other
+     * sub-branches' records are hidden. */
     UNMATCHED_EXAMINED_MAX = 5000,
 };
 
@@ -46,8 +46,8 @@ static enum gz_err add_unmatched_record_if_visible(const struct bank *bank, stru
     return json_append(rows, row);
 }
 
-/* Parses the query parameters `after` (for paging) and `batch` (an uploaded file's ID). If nothing
- * was read from that file, the resulting query matches no records. */
+/* Parses the query parameters `after` (for paging) and `batch`, which limits the list to the
+ * records from one uploaded file. */
 static enum gz_err parse_unmatched_record_filter(struct db *db, struct page_call *call,
                                                  struct unmatched_record_filter *out)
 {
@@ -91,8 +91,8 @@ static enum gz_err get_unmatched_records(void *ctx, struct page_call *call, json
     return *answer == NULL ? GZ_MEMORY : mask_customer_data_in_json(&call->who, *answer);
 }
 
-/* Stores a correction or annotation that a user enters by hand. Unlike a batch file, a manual entry
- * is allowed only for a loan that the user may look up. */
+/* Stores a correction or annotation that a user enters by hand. The user must be allowed to look up
+ * the loan. */
 static enum gz_err post_manual_correction_or_annotation(void *ctx, struct page_call *call,
                                                         json_t **answer)
 {

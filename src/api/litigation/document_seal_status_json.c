@@ -23,7 +23,7 @@ struct stamping_status_json_context {
     const struct stamping_status_request_context *page;
     const struct suit_seal_checklist             *seals;
     /* True if it is too late to put the bank's official seal on the documents of this suit or
-     * motion. Ignored if `is_approved_and_sendable`. */
+     * motion. */
     bool                                          is_past_sealing;
     /* The documents are approved, and can still be sent to a court. */
     bool                                          is_approved_and_sendable;
@@ -193,8 +193,8 @@ static json_t *buttons_to_stamp_documents_json(const struct stamping_status_json
     return actions;
 }
 
-/* Appends each document with its seal status to `list`. Scans of hand-stamped documents uploaded
- * before `since_ms` belong to an earlier version of the suit. */
+/* Appends each document to `list`, saying whether it bears the bank's seal. Stamped scans uploaded
+ * before `since_ms` count as outdated. */
 static enum gz_err add_document_seal_rows(struct stamping_status_json_context *r, int64_t since_ms,
                                           json_t *list)
 {

@@ -152,8 +152,8 @@ static enum gz_err append_court_document_json(void *ctx, const struct court_docu
     return append_filing_file_as_base64(x->list, x->f->reference, p->name, buf_bytes(&content));
 }
 
-/* Appends the court's second receipt for a filing, if it has issued one, as it may after losing the
- * filing. The first receipt still proves the filing date. */
+/* Appends the replacement receipt that a court issues if it has lost and re-received a filing. The
+ * original receipt still proves the filing date. */
 static enum gz_err append_reissued_court_receipt(const struct filing *f, json_t *list)
 {
     DEFER(court_status_fini) struct court_status status = {0};
@@ -244,8 +244,8 @@ static enum gz_err mark_filing_task_done(struct db *db, struct bytes reference, 
     const enum filing_staff_task     named = filing_staff_task_from_name(task);
     enum gz_err                      e = GZ_MISSING;
     TRY(filing_get(db, reference, &f));
-    /* For a suit filed on a court's website, the bank gets no report of a fee payment or a
-     * withdrawal. So the event is recorded when a staff member closes the matching task. */
+    /* A court's website does not report fee payments or withdrawals to the bank. They are therefore
+     * recorded when staff mark the related to-do task as done. */
     if (named == FILING_TASK_FEE) e = website_filing_mark_fee_paid(db, f.id, clock_now());
     if (named == FILING_TASK_WITHDRAWN || named == FILING_TASK_DEEMED_WITHDRAWN)
         e = website_filing_mark_withdrawn(db, f.id, filing_staff_task_name(named), clock_now());

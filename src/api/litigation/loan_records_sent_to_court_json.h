@@ -4,8 +4,7 @@
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 
-/* Adds to `answer` how far the bank has got in sending the loan's records to the court. Before
- * filing, "delivery_notice" warns that they will be sent. After filing, "records" is the court's
- * report and "delivery" the bank's own status. */
+/* Adds to `answer` the progress of sending the loan's evidence records to the court. Before the
+ * suit is filed, it adds only a notice that they will be sent. */
 enum gz_err add_status_of_sending_records_to_court(const struct litigation_context *l,
                                                    struct loaded_suit *s, json_t *answer);

@@ -1,6 +1,5 @@
-/* The staff's actions that split a loan's repayments into principal and interest. One splits a
- * newly entered total. The other re-splits recorded repayments by the contract's rules, if their
- * wrong splits block a suit. */
+/* The staff's actions for splitting a loan repayment into principal and interest: splitting a new
+ * repayment, and correcting wrong splits that block a suit. */
 #pragma once
 #include "api/page_site.h"
 #include "app/evidence/enter_record_by_hand.h"
@@ -10,9 +9,8 @@
 
 #define RESPLIT_KEY "resplit"
 
-/* Inserts two fields among the n fields of the repayment form: the total, and how to split it. The
- * array needs space for both. The fields for principal, interest and so on then appear only if the
- * user chooses to copy the split from the bank's books. */
+/* Adds two fields to the repayment form: the total amount, and how to split it into principal and
+ * interest. `fields` has n elements and needs space for two more. */
 void        repayment_form_add_total_and_split_fields(struct form_field *fields, size_t n);
 /* Splits a repayment's total into principal and interest, and describes the split in *preview. If
  * the user chose to split by the contract, the amounts are written to `body`, a copy of call->body.

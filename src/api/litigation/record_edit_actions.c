@@ -30,7 +30,7 @@ enum { ADDED_FIELDS_MAX = 20 };
  * =LABEL the form shows the field under this label */
 static const struct new_record_form_definition {
     const char *key, *kind, *name, *explanation, *fields;
-    const char *channel; /* A fixed value for the record's field "channel"; NULL if none. */
+    const char *channel; /* The payment channel to store in the new record; NULL if none. */
 } additions[] = {
     {"loan.repayment", "loan.repayment", "还款",
      "核心系统未报送的一笔还款。已有裁判的，欠款按判项抵充。",
@@ -106,9 +106,8 @@ static struct form_field form_field_from_record_field(const struct kind_field *f
 
 /* --- correcting one field of a loan's record -------------------------------------------------- */
 
-/* Returns whether staff may correct this field on the loan's page. Only the bank's business records
- * qualify. Records that this program or a court created are regenerated instead, and scans are
- * corrected on the page of scans. */
+/* Returns whether staff may correct this field on the loan's page. Only the bank's own loan,
+ * identity and credit records can be corrected there. */
 static bool is_correctable_on_page(const struct kind *kind, const struct kind_field *field,
                                    const struct loan_facts *f, const struct voucher_record *r)
 {
@@ -162,8 +161,8 @@ static bool loan_status_needs_no_review(const struct kind *kind, struct bytes en
            kind_field_has_choice(kind_field_named(kind, BYTES_LIT("status")), status);
 }
 
-/* Returns whether correcting this field could undo the bank's buy-back of a sold debt. Changing the
- * buy-back record's status, date or loan note may leave the earlier sale in force. */
+/* Returns whether this is the status, date or loan note number of a record that says the bank
+ * bought back a sold debt. Correcting such a field could undo the buy-back. */
 static bool may_undo_debt_buy_back(const struct loan_facts *f, const struct voucher_record *r,
                                    const struct kind_field *field)
 {
@@ -380,8 +379,8 @@ static struct manual_record_context manual_record_context_of(const struct litiga
     return (struct manual_record_context){l->bank, l->db, &call->who, &call->permit, call->now};
 }
 
-/* Submits a loan's sale or write-off for review. A sale must name its buyer. Older clients are
- * exempt: they send no field "buyer", so the record's party, if any, is taken as the buyer. */
+/* Submits a loan's sale or write-off for review. A sale must name its buyer, unless it comes from
+ * an older client that has no field "buyer". */
 static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigation_context *l,
                                                             const struct loan_facts         *f,
                                                             struct page_call                *call,

@@ -296,8 +296,8 @@ static enum gz_err add_suit_drafting_outcome_row(struct bulk_suit_drafting_state
     }
     if (!should_report) return GZ_OK;
     json_t    *row = suit_draft_outcome_json(&g->draft, outcome, &g->why);
-    /* The row's flag "waits" means that the loan's records still await the courts' cosignatures.
-     * Nothing needs fixing, and the user can retry drafting later. */
+    /* Mark the row as waiting if drafting failed only because the courts have not yet cosigned the
+     * loan's records on the blockchain. The user can simply retry later. */
     const bool is_for_courts = g->error == GZ_BUSY && object_store_trouble() == NULL;
     if (g->has_recorded_exhibits ? is_for_courts : loan->facts.rows.unpublished > 0)
         json_object_set_new(row, "waits", json_true());

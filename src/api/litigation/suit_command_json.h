@@ -10,7 +10,6 @@ struct suit_problems {
     struct screening_results findings;
     struct suit_changes      changes; /* The loan's changes since drafting. */
 };
-/* Frees the contents; for use with DEFER. */
 void        suit_problems_fini(struct suit_problems *c);
 /* Finds the current problems of a stored suit, such as changes to the loan since drafting.
  * GZ_ERASED: the loan's data were destroyed. */

@@ -139,9 +139,8 @@ static enum gz_err run_command_to_stamp_suit_documents(const struct suit_command
         command_request_string_field(request, "paper"), .replacement_scan = buf_bytes(&scan)};
     const bool        is_again = json_member_bool(request, "again");
     const enum gz_err in_hand = suit_check_sealing_allowed(c->l, &s, why);
-    /* GZ_CONFLICT means that the suit is already filed. That is an error only if the user sends a
-     * stamped scan or asks to seal again (--again). Otherwise the command just reports the state of
-     * the documents' seals. */
+    /* If the suit is already filed (GZ_CONFLICT), the command may still report which documents bear
+     * the bank's seal. It fails only if the user asks to stamp them or sends a stamped scan. */
     if (in_hand != GZ_CONFLICT || word.document.n > 0 || is_again) TRY(in_hand);
     why->n = 0;
     if (word.document.n > 0)

@@ -41,9 +41,9 @@ struct case_site {
     /* Makes the background job fetch this bank's list of filings from the court, and waits for it
      * to finish. */
     void (*list_court)(void *ctx);
-    /* `wants_import` returns whether the bank's database was restored from an older backup and
-     * lacks newer data. `import` imports that data (POST /control/import), or returns GZ_CONFLICT
-     * if nothing is missing. */
+    /* Returns whether the bank's database was restored from an older backup and lacks newer data.
+     * The callback `import` then fetches that data; it returns GZ_CONFLICT if nothing is
+     * missing. */
     bool (*wants_import)(void *ctx);
     enum gz_err (*import)(void *ctx, const json_t *order, json_t **answer);
 };

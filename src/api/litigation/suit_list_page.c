@@ -53,9 +53,8 @@ static enum gz_err add_undraftable_loan_row(json_t *rows, const char *loan_id, c
     return json_append(rows, row);
 }
 
-/* Adds a loan to `chosen`, or its refusal to `rows`. A loan that already has a suit is refused,
- * because a new draft would undo an approval given meanwhile. Redrafting is done on the suit's
- * page. */
+/* Adds a loan to the list `chosen` for drafting, or the reason for refusing it to `rows`. A loan
+ * that already has a suit is refused, because a new draft would undo that suit's approval. */
 static enum gz_err validate_and_select_loan_to_draft(const struct litigation_context *l,
                                                      const struct page_call          *call,
                                                      const char *loan_id, json_t *chosen,

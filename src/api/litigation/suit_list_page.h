@@ -15,8 +15,8 @@
 
 enum { DRAFTS_MAX = 50 /* the most loans for which one request may draft suits */ };
 
-/* The state that the bank's litigation pages share. If `board`, the cached list of suits, is NULL,
- * litigation is not set up on this server and every operation is refused. */
+/* The state shared by the bank's litigation pages. If litigation is not set up on this server, the
+ * cached list of suits is NULL and every operation is refused. */
 struct litigation_pages_context {
     const struct bank         *bank;
     struct case_site          *site;

@@ -11,8 +11,8 @@
 #include "host/json_text.h"
 #include "host/turn.h"
 
-/* The public statistics are cached for this multiple of the time that they took to compute. So
- * visitors cannot make the server spend more than a fiftieth of its time on them. */
+/* The public statistics stay cached for 50 times as long as they took to compute, so that visitors
+ * cannot overload the server. */
 enum { REST_FACTOR = 50 };
 
 enum gz_err about_page_open(struct about_page *page, struct buf *why)

@@ -15,8 +15,9 @@ struct about_page {
     struct buf                      cached_response;
     int64_t                         fresh_until_ms;
 };
-/* Loads the declaration that the service's operator publishes. The caller first sets the first
- * three members of *page. If the declaration is invalid, *why lists its errors. */
+/* Loads the regulatory declaration that the service's operator shows on the About page. The caller
+ * first sets the first three members of *page. If the declaration is invalid, *why lists its
+ * errors. */
 enum gz_err about_page_open(struct about_page *page, struct buf *why);
 void        about_page_close(struct about_page *page);
 

@@ -16,8 +16,8 @@ struct case_detail_rows_builder {
     bool                                  is_for_customer;
 };
 
-/* Adds a row labelled `name` to the page. Its value is the content of the buffer s->text followed
- * by `text`, and the buffer is then emptied. An empty row is left out. */
+/* Appends `text` to the buffer s->text, then moves the buffer's content into a new page row
+ * labelled `name`. An empty row is left out. */
 static enum gz_err append_detail_row(const struct case_detail_rows_builder *s, const char *name,
                                      const char *text)
 {

@@ -83,9 +83,8 @@ static enum gz_err add_case_history(const struct compliance_page_context *v,
     return GZ_OK;
 }
 
-/* Builds a dummy event that is never stored. It only tests whether a compliance case, such as a
- * customer complaint, would now accept this kind of event. If the event must name a shutdown step
- * or an incident report, the dummy names the next one due. */
+/* Builds a dummy event, never stored, to test whether a compliance case such as a customer
+ * complaint would currently accept this kind of event. */
 static struct procedure_event dummy_event_to_test_if_action_allowed(
     const struct compliance_page_context *v, const struct procedure *p, unsigned event_kind)
 {

@@ -91,9 +91,7 @@ static json_t *indicator_json(const struct metric_definition *row, const char *k
         format_indicator_value(row, value), "level", strcmp(level, "none") == 0 ? NULL : level);
 }
 
-/* Returns whether the monitoring indicator with this key ("METRIC:LABEL") raised the alarm. The
- * alarm's subject is compared with the whole key, or with LABEL alone for a plain numeric metric
- * (METRIC_FIGURE). */
+/* Returns whether the monitoring indicator with this key ("METRIC:LABEL") raised the alarm. */
 static bool is_alarm_from_indicator(const char *key, const struct alarm *a)
 {
     for (enum metric m = 0; m < METRICS; m++) {
@@ -105,8 +103,7 @@ static bool is_alarm_from_indicator(const char *key, const struct alarm *a)
     return false;
 }
 
-/* Copies the severity of an alarm to the row of the monitoring indicator that raised it. A plain
- * numeric metric (METRIC_FIGURE) has no severity of its own. */
+/* Copies an alarm's severity to the table row of the monitoring indicator that raised the alarm. */
 static void copy_alarm_level_to_indicator(json_t *row, const struct alarm_list *list)
 {
     for (const struct alarm *a = list->alarms; a < list->alarms + list->n; a++)
@@ -114,8 +111,8 @@ static void copy_alarm_level_to_indicator(json_t *row, const struct alarm_list *
             (void)json_object_set_new(row, "level", json_string(alarm_level_name(a->cause)));
 }
 
-/* Returns whether the alarms page shows this metric in its panel on failover between the primary
- * and standby servers. That panel has all failover metrics except the count of takeovers. */
+/* Returns whether this metric belongs in the alarms page's failover panel. All failover metrics do,
+ * except the count of takeovers. */
 static bool is_in_failover_panel(enum metric m)
 {
     return m != METRIC_PAIR_TAKEOVERS &&

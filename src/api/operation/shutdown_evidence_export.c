@@ -80,8 +80,8 @@ static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *ca
     struct shutdown_package_inputs p = {.bank = bank, .db = db};
     TRY(text_from_hex(bytes_str(call->who.name), person, sizeof person));
     TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
-    /* The evidence package includes the notice of the service's shutdown. That notice is
-     * confidential until it is sent, so a customer who has not been sent it gets no package. */
+    /* Refuse customers who have not yet been notified of the service's shutdown. The package
+     * contains that notice, which is confidential until sent. */
     TRY(add_message_if_error_matches(
         customer_counts.unsent == customer_counts.customers_n ? GZ_MISSING : GZ_OK, GZ_MISSING,
         "您没有收到服务终止的通知，因此没有证据包。", &call->why));

@@ -158,8 +158,8 @@ static struct api_caller_status_caption status_caption_of_caller(const struct ca
     return caption;
 }
 
-/* Returns the date on which an active calling system's keys or security assessment expire, or NULL
- * for an inactive system. Also tracks the earliest key expiry in v. */
+/* Returns the date on which a registered API client's keys or security assessment expire, or NULL
+ * if the client is inactive. Also updates the earliest key expiry of all clients in `v`. */
 static json_t *caller_expiry_json_and_track_earliest(struct api_callers_page_builder *v,
                                                      const struct caller             *c)
 {

@@ -43,9 +43,8 @@ enum gz_err audit_object_resolve_search_term(struct audit_log_case_number_lookup
                                : audit_search_add_name_to_match(&search->subjects, search->object);
 }
 
-/* Returns whether the object of an audit log line means something to a reader: an account, a
- * calling system, a list's name, or a serial number such as T20261230-001. Random loan IDs, hashes
- * and row numbers do not. */
+/* Returns whether the ID in an audit log line is meaningful to a person, like an account name or
+ * the serial number T20261230-001. Random IDs and hashes are not. */
 static bool has_human_readable_object(const json_t *line)
 {
     const struct bytes act = json_member_bytes(line, "act");

@@ -20,8 +20,8 @@ struct audit_log_case_number_lookup {
     struct deadline_cache  *deadlines;
     /* Caches of contract numbers, cases, and the case numbers that staff have typed in. */
     json_t                 *contracts, *cases, *entered_case_numbers;
-    /* The loan that the auditor searched for by contract number. Only its number is shown
-     * unmasked. */
+    /* The loan whose contract number the auditor typed. All other loans' contract numbers are shown
+     * masked. */
     char                    typed_loan[AUDIT_NAME_SIZE];
     /* True once the auditor's search term has matched a loan or a case. */
     bool                    has_search_match;

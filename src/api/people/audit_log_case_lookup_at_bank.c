@@ -68,9 +68,8 @@ static enum gz_err add_loan_if_suit_has_searched_case_number(
     return add_loan_if_case_number_matches(ctx, m->history->id, m->suit->case_number);
 }
 
-/* Finds the loans whose suit has the case number that the auditor typed. The loans' histories are
- * searched, because a suit that was filed on paper and never drafted here is recorded nowhere
- * else. */
+/* Finds the loans whose suit has the case number that the auditor typed. It searches the loans'
+ * histories, so that suits filed on paper are found too. */
 static enum gz_err find_loans_by_searched_case_number(struct audit_log_case_number_lookup *o,
                                                       struct audit_search                 *search)
 {

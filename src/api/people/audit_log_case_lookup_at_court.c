@@ -18,8 +18,8 @@ static enum gz_err suit_is_about_contract(struct suit_list_context     *l,
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     DEFER(json_unref) json_t                *line = NULL;
-    /* This quick match against cached search terms also accepts names and identity numbers, which
-     * an auditor may not search for. So a hit is checked against the contract number below. */
+    /* First filter quickly by the cached search terms. They include names and identity numbers,
+     * which auditors may not search for, so confirm each hit against the contract number. */
     TRY(listed_suit_matches_search(l, row, normalised_contract_no, is_match));
     if (!*is_match) return GZ_OK;
     TRY(filing_row_get_by_id(l->desk.db, row->id, &suit));
@@ -47,8 +47,8 @@ static enum gz_err find_suits_of_contract(struct audit_log_case_number_lookup *o
     return GZ_OK;
 }
 
-/* Extends an audit log search to everything that the suit's defendants and their agents did. Their
- * log lines do not name the suit, so they are matched by user: each such user belongs to only one
+/* Extends an audit log search to the actions of the suit's defendants and their agents. Their log
+ * lines do not name the suit, so the search matches their user IDs, which are specific to one
  * suit. */
 static enum gz_err add_suit_parties_to_search(struct db *db, int64_t suit_id,
                                               struct audit_search *search)

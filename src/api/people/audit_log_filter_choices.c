@@ -44,8 +44,8 @@ static bool action_can_occur_on_server(const struct audit_action_display_name *n
      * occur at a court. */
     const bool is_shared = name->group == AUDIT_GROUP_SIGN_IN || name->group == AUDIT_GROUP_ACCOUNT;
     const unsigned listeners = is_court ? COURT_LISTENERS : ~(unsigned)COURT_LISTENERS;
-    /* Actions on suits occur only at the bank. They are excluded here, because one of them, handing
-     * over suits, uses a route that courts serve too and would pass the check below. */
+    /* Actions on suits occur only at the bank. The route check below would miss this for suit
+     * handovers, whose route also exists at courts. */
     if (is_court && name->group == AUDIT_GROUP_CASE) return false;
     for (const char *const *key = name->keys; *key != NULL; key++)
         if (strchr(*key, '/') != NULL ? is_route_served_by_listeners(*key, listeners)

@@ -89,8 +89,9 @@ static json_t *refused_or_expired_offer_json(const struct repayment_settlement *
                      m->text);
 }
 
-/* Returns why the borrower cannot propose a settlement in the mobile app, or NULL. Proposing shows
- * the debt, so it is refused while that would reveal a court decision that is not yet served. */
+/* Returns why the borrower cannot propose a settlement in the mobile app, or NULL. One reason is
+ * that the debt shown in the form would reveal a judgment that has not yet been served on the
+ * borrower. */
 static const char *why_cannot_propose_settlement(const struct customer_loan_with_suit  *p,
                                                  const struct settlement_being_updated *c)
 {
@@ -137,8 +138,8 @@ static enum gz_err check_may_propose_settlement(struct borrower_settlement_conte
     return refuse(why, GZ_CONFLICT, obstacle);
 }
 
-/* Requires a recent identity check before a binding action. A borrower's own offer counts as
- * agreement, so it is binding too. */
+/* Requires a recent identity check before a borrower proposes or accepts a settlement, because both
+ * are binding. */
 static enum gz_err require_id_check_for_binding_offer(struct db *db, struct page_call *call)
 {
     uint8_t person[PERSON_HASH_SIZE];
@@ -156,8 +157,8 @@ enum gz_err customer_app_post_settlement_action(void *site, struct page_call *ca
     TRY(require_id_check_for_binding_offer(o.litigation->db, call));
     if (call->permit.act == ACT_SETTLEMENT_PROPOSE)
         TRY(check_may_propose_settlement(&o, &call->why));
-    /* This permission is not limited to a sub-branch, because a borrower belongs to none. That is
-     * safe: the signed-in customer has already been found among the loan's parties. */
+    /* A borrower belongs to no sub-branch, so this permission covers all of them. That is safe,
+     * because the customer was already verified as a party to this loan. */
     const struct permission_request permit =
         account_build_permission_request(&call->who, ACT_PHONE_READ);
     struct settlement_request r = {

@@ -14,8 +14,8 @@
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
 
-/* Builds the context of a request about consents or personal data. It notes whether the request
- * came from the mobile app, the only place where customers may use their permissions. */
+/* Builds the context of a request about consents or personal data, noting whether it came from the
+ * customers' mobile app. */
 static enum gz_err init_privacy_request_context(const struct privacy_pages *p, struct db *db,
                                                 struct page_call               *call,
                                                 struct privacy_request_context *x)
@@ -103,9 +103,8 @@ static enum gz_err open_data_subject(const struct privacy_request_context *x,
     TRY(open_loan_for_staff(x, call->path_values[0], &out->loan));
     TRY(data_subject_read_nth_person_of_loan(
         x, &out->loan, (uint64_t)parse_id_from_path(call->path_values[1]), &out->subject));
-    /* The URL selects the person by position among the loan's parties. Positions shift when a
-     * party's record is replaced, so a request that changes data must also give the ID of that
-     * person's record. */
+    /* The URL identifies the person only by position among the loan's parties, and positions can
+     * shift. A request that changes data must therefore also give the ID of the person's record. */
     if (x->body != NULL &&
         !bytes_eq(json_member_bytes(x->body, "party"), out->subject.party.party->id))
         return refuse(x->why, GZ_CONFLICT, "当事人已变更：请刷新页面");

@@ -69,8 +69,8 @@ static json_t *agreement_text_json(struct all_consent_agreement_versions *texts,
                      consent_items_json(t.optional_items));
 }
 
-/* Adds to `out` the fields shown for both a customer's consent and a loan contract: the ID of its
- * evidence record, and the version and text of the agreement. Returns `out`. */
+/* Adds to `out` the version and text of an agreement that the customer signed, and the ID of its
+ * evidence record. Returns `out`. */
 static json_t *add_agreement_version_and_text_to_json(const struct data_subject             *s,
                                                       struct all_consent_agreement_versions *texts,
                                                       enum agreement                         a,

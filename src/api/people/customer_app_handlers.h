@@ -29,11 +29,10 @@ struct customer_loan_with_suit {
      * served. */
     json_t                     *debt;
 };
-void customer_loan_with_suit_fini(
-    struct customer_loan_with_suit *s); /* Frees the contents; for use with DEFER. */
+void customer_loan_with_suit_fini(struct customer_loan_with_suit *s);
 
-/* Loads the customer's loan history, served suit and amount to pay. *facts is moved into *out,
- * which must start as {0}. */
+/* Loads a customer's loan history, the suit served on the customer (if any) and the amount owed.
+ * Takes ownership of *facts. *out must start as {0}. */
 enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, struct time now,
                                          struct loan_facts                *facts,
                                          const struct person_role_in_loan *customer,

@@ -110,8 +110,7 @@ static enum gz_err add_loan_row_to_home(struct customer_home_page_builder    *h,
         TRY(customer_app_add_settlement_summary(h->context, f, loan.overdue_since.year != 0, row));
     if (p->served.suit != NULL) TRY(json_put(row, "suit", json_string(p->served.reference)));
     if (!is_judged_on_merits(&p->served.party_status)) return GZ_OK;
-    /* Once a court has decided the suit, show the debt under that decision. The principal in the
-     * bank's books is no longer what the customer owes. */
+    /* After a judgment, show the debt under the judgment, not the principal in the bank's books. */
     json_t *judged = json_pack("{s:O?}", "owed", json_path_get(p->debt, "owed/today"));
     return json_put(row, "judged", judged);
 }
@@ -185,8 +184,8 @@ static enum gz_err add_service_shutdown_notice_flag(struct db *db, const uint8_t
     return json_put(home, "has_exit_notice", json_true());
 }
 
-/* Sets "has_warning" if the bank has warned this customer of an incident. The home page repeats the
- * warning, because the bank's app may not have shown it, or no webhook may be configured. */
+/* Sets "has_warning" if the bank has sent this customer a warning about an incident. The home page
+ * shows the warning too, in case the notification never arrived. */
 static enum gz_err add_flag_if_customer_warned_of_incident(struct db *db, const uint8_t *person,
                                                            json_t *home)
 {

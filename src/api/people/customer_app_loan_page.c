@@ -103,9 +103,9 @@ static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result
     return json_object_update_new(loan, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Adds the amount that is overdue under the contract. Court costs are left out, because they would
- * reveal a suit that is not yet served. Nothing is added under a settlement plan or a court's
- * decision, or if the debt was sold. */
+/* Adds the amount that is overdue under the loan contract, unless a settlement plan or judgment
+ * applies or the debt was sold. Court costs are left out, so that the customer does not learn of a
+ * suit before it is served. */
 static enum gz_err add_overdue_sum(const struct customer_loan_with_suit *p,
                                    struct customer_loan_query query, json_t *loan)
 {

@@ -9,8 +9,7 @@ struct customer_app_loan {
     struct loan_facts           facts;
     struct person_role_in_loan  customer;
 };
-void customer_app_loan_fini(
-    struct customer_app_loan *l); /* Frees the contents; for use with DEFER. */
+void customer_app_loan_fini(struct customer_app_loan *l);
 
 enum loan_record_filter { RECORDS_PUBLISHED, RECORDS_ALL };
 /* Opens the loan that the path names. Another person's loan gets the same refusal as one that does

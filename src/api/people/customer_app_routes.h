@@ -18,8 +18,7 @@
 struct customer_app_context {
     const struct bank      *bank;
     struct settings_shelf  *shelf; /* The current litigation settings; may be NULL. */
-    /* Resources for working on suits, which the handlers for settlement offers borrow; may be
-     * NULL. */
+    /* The pool of litigation contexts, needed to handle settlement offers; may be NULL. */
     struct litigation_pool *litigations;
     void                   *ctx;
     /* Signals that there is a new record to publish on the chain; may be NULL. */

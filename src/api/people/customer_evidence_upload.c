@@ -1,4 +1,4 @@
-/* The evidence files that a customer saves with a loan (留存我的证据). */
+/* Lets a customer upload evidence files for a loan (留存我的证据, "save my evidence"). */
 #include "api/page_form_upload.h"
 #include "api/people/customer_app_loan_page.h"
 #include "app/form/input_form.h"

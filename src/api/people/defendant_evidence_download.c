@@ -36,8 +36,8 @@ static struct document_viewer_identity identity_of_customer(const struct custome
     return reader;
 }
 
-/* Returns an item's title in the suit's list of evidence. The title is exact only for identity
- * documents, because it is used only to recognise those. */
+/* Returns the title of an item in the suit's list of evidence. The result is reliable only for
+ * recognising identity documents. */
 static struct bytes name_in_evidence_list(const struct customer_loan_with_suit *p,
                                           const json_t                         *item)
 {
@@ -57,9 +57,9 @@ static struct bytes name_in_evidence_list(const struct customer_loan_with_suit *
     return is_identity ? BYTES_LIT("身份材料") : called;
 }
 
-/* Returns whether the loan record `r` shows the identity document of somebody other than the
- * customer. `item_record` is the evidence item's record, and `r` is that record or one that it
- * cites. Both may be NULL. */
+/* Returns whether the loan record `r`, which is part of the evidence `item`, shows the identity
+ * document of somebody other than the customer. `item_record` is the item's main record. Both
+ * records may be NULL. */
 static bool shows_other_persons_id_document(const struct customer_loan_with_suit *p,
                                             const json_t                         *item,
                                             const struct voucher_record          *item_record,
@@ -98,9 +98,9 @@ bool evidence_is_others_id_document(const struct customer_loan_with_suit *p, con
     return false;
 }
 
-/* Returns how soon after its event an evidence item was recorded on the chain. The court's finding
- * is preferred. Without one, the bank's own calculation is shown only if it is a warning, because
- * the defendant's phone cannot verify it. */
+/* Returns the delay between an event and the recording of its evidence on the chain, as determined
+ * by the court. If the court has not determined it, the bank's figure is used, but only when
+ * unfavourable to the bank: the defendant's phone cannot verify that figure. */
 json_t *customer_app_evidence_recording_delay_json(const struct customer_app_request    *s,
                                                    const struct customer_loan_with_suit *p,
                                                    const json_t *evidence_item)

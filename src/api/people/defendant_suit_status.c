@@ -45,9 +45,8 @@ static json_t *service_date_of_earlier_suit_json(const struct suit_served_on_def
                      defendant_case_stage_name(s->earlier_stage));
 }
 
-/* A court may enter a date of service that is still in the future, in which case deadlines count
- * from the day of entry. Returns that future date for display, or JSON null if this did not
- * happen. */
+/* Returns the date of service if the court entered it in advance, otherwise JSON null. Such a date
+ * is only displayed: deadlines count from the day on which the court made the entry. */
 static json_t *postdated_service_date_json(const struct suit_served_on_defendant *s)
 {
     DOCKET_EACH(e, &s->on_file.status.progress.docket) {

@@ -188,9 +188,8 @@ static json_t *penalty_start_date_json(const json_t *suit)
     return first == NULL ? json_null() : json_copy((json_t *)(uintptr_t)first);
 }
 
-/* Returns the date since which the penalty interest per day has been the amount that continues
- * after the claim's cutoff date. Returns JSON null if the daily amount changes on the cutoff date
- * itself. */
+/* Returns the date since which the daily penalty interest has been at its current amount. Returns
+ * JSON null if the amount changes on the last day of the claim's calculation. */
 static json_t *current_daily_penalty_since_json(const json_t *suit)
 {
     const char   *cutoff = json_member_str(json_object_get(suit, "claim"), "cutoff"), *since = "";

@@ -15,8 +15,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* The context of one request on the page that manages staff accounts. Only organisation-wide staff
- * may use the page, so the organisation's name is taken from the user's own unit. */
+/* The context of one request on the page that manages staff accounts. */
 struct accounts_request {
     struct page_call             *call;
     struct staff_organisation     organisation;

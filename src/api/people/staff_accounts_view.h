@@ -1,4 +1,4 @@
-/* Encodes the staff and permissions page (人员与权限) as a worklist
+/* Builds the JSON of the page that lists staff accounts and their permissions
  * (data/api/pages/bank/process.json). */
 #pragma once
 #include "api/people/suit_handover_on_staff_change.h"

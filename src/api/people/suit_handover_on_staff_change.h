@@ -11,8 +11,7 @@ struct staff_suit_assignments {
     struct officer_caseloads      load;
     struct new_officer_candidates successors;
 };
-void staff_suit_assignments_fini(
-    struct staff_suit_assignments *c); /* Frees the contents; for use with DEFER. */
+void staff_suit_assignments_fini(struct staff_suit_assignments *c);
 
 enum suit_handover_cause {
     HANDOVER_STAFF_LEAVES, /* The person leaves, so all their open suits are handed over. */
@@ -27,8 +26,8 @@ enum suit_handover_cause {
 enum gz_err suit_handover_list_suits(const struct staff_suit_assignments *c,
                                      const struct staff_member *s, enum suit_handover_cause cause,
                                      struct buf *out);
-/* If the person has suits that need a successor, appends a sentence about them to *message. If
- * somebody can take them over, also adds the field for the successor to the form. */
+/* If the staff member has open suits that need a successor, says so in *message. If a colleague can
+ * take them over, also adds a form field for choosing the successor. */
 enum gz_err suit_handover_add_successor_field(const struct staff_suit_assignments *c,
                                               const struct staff_member           *s,
                                               enum suit_handover_cause cause, struct form *form,
@@ -45,7 +44,7 @@ struct suit_handover_request {
     struct suit_reassignment             reassignment;
 };
 /* Hands a staff member's suits to the successor named in the request, and appends the outcome to
- * *message. The successor may be omitted if the person leaves or moves, so that their access can
- * end at once. Call inside a transaction. */
+ * *message. A successor is optional for staff who leave or transfer, so that revoking their access
+ * need not wait. Call inside a transaction. */
 enum gz_err suit_handover_to_successor(const struct suit_handover_request *x, struct buf *message,
                                        struct buf *why);

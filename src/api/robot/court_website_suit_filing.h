@@ -8,7 +8,7 @@
 enum { SITE_TOGETHER_MAX = 1000 /* suits filed in one request */ };
 
 struct website_filing_context {
-    /* The context shared by all robot tasks. Its database session is not used here. */
+    /* The settings and resources needed to create robot tasks. */
     const struct robot_task_context *task_context;
     struct litigation_pool          *suits;
     bool  has_filing_api; /* True if the bank's configuration names the courts' filing platform. */

@@ -51,9 +51,9 @@ static enum gz_err convert_picture_to_pdf(struct website_upload_file *file)
     return buf_add(&file->pdf, buf_bytes(&page));
 }
 
-/* Builds the parameters of the robot's script. The motion's remark on the website carries a marker
- * by which a robot finds the motion again in the website's list. The marker ends in a full stop, so
- * that motion 1 does not match motion 10. */
+/* Builds the parameters of the robot script that files a motion. They include the bank's reference
+ * number, by which the robot later finds the motion on the website. A full stop follows the number,
+ * so that 1 does not match 10. */
 static json_t *motion_script_parameters(const struct robot_order_to_file_on_website *order)
 {
     const struct website_filing_package *p = order->package;

@@ -1,5 +1,5 @@
-/* Checks and creates the robot task that files a motion on a court's website. `task_context` is a
- * struct robot_task_context. The functions use the session `db`, not the one in that struct. */
+/* Creates the robot task that files a motion on a court's website. `task_context` must point to a
+ * struct robot_task_context. All queries use the parameter `db`. */
 #pragma once
 #include "app/litigation/filing/file_suit.h"
 

@@ -236,7 +236,7 @@ typedef enum gz_err (*staff_action_fn)(struct robot_task_context *o, const struc
 static const struct {
     const char     *route;
     robot_action_fn own;
-    /* The handler of an action that needs a signed-in user; otherwise NULL. */
+    /* The handler if the command comes from signed-in staff; otherwise NULL. */
     staff_action_fn staff;
 } acts[] = {
     {"POST /control/robots:lease", handle_lease_task, NULL},

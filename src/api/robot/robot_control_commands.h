@@ -37,9 +37,8 @@ struct robot_route_context {
     struct website_filing_context
         door; /* The context with which robots file suits on courts' websites. */
 };
-/* The two handlers of /control/robots, whose ctx is a struct robot_route_context *.
- * robot_handle_robot_socket_request serves the robots' own socket and accepts only their requests;
- * robot_handle_bank_socket_request serves the bank's command socket. */
+/* The handlers of /control/robots: the first for requests from robots, the second for commands from
+ * staff. Their ctx is a struct robot_route_context *. */
 enum gz_err robot_handle_robot_socket_request(void *ctx, const struct http_request *r,
                                               struct http_reply *reply);
 enum gz_err robot_handle_bank_socket_request(void *ctx, const struct http_request *r,

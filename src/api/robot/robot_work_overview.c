@@ -249,7 +249,8 @@ static enum gz_err add_stopped_task_to_list(struct robot_overview_totals *x, jso
     return json_append(list, task);
 }
 
-/* Lists the robot scripts (flows) whose tasks are held up by something that no robot can fix. */
+/* Lists the robot scripts whose waiting tasks cannot start, each with the reason and the number of
+ * tasks. */
 static enum gz_err list_robot_scripts_with_blocked_tasks(const struct robot_overview_totals *x,
                                                          json_t                             *list)
 {

@@ -74,9 +74,8 @@ static void add_data_conflicts_to_json(const struct screening_results *findings,
                 json_array_append_new(conflicts, screening_result_json(one));
 }
 
-/* Returns whether a robot read a value with this label from the source. If the label ends in a
- * document's position within a multi-document file, that suffix is dropped, and the stored value
- * must equal `value` too. */
+/* Returns whether a robot read a value with this label from the source system. If the label has a
+ * page or document number as a suffix, the stored value must also equal `value`. */
 static bool was_label_read_from_source(const json_t *source_values, const char *label,
                                        const json_t *value)
 {

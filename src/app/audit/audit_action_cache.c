@@ -2,8 +2,9 @@
 
 #include "host/turn.h"
 
-/* The values cached for an audit log line: not read yet, an action without a name, or CODE_FIRST
- * plus the action's index in audit_names. */
+/* The cache stores one code per audit log line: CODE_UNREAD if the line was not read yet,
+ * CODE_UNNAMED if its action is unknown, or else CODE_FIRST plus the action's index in
+ * audit_names. */
 enum { CODE_UNREAD, CODE_UNNAMED, CODE_FIRST };
 /* A line more than this far beyond the cache's end is not cached, so that a forged line number
  * cannot exhaust memory. Searches read such lines from the database. */

@@ -1,6 +1,6 @@
-/* Caches the action of each audit log line in two bytes, so that a search by action need not read
- * the lines. A database column cannot do this, because stored lines never change while the names of
- * actions may. The log's verification fills the cache at each start. Thread-safe. */
+/* Caches in memory which action each audit log line records, so that a search by action need not
+ * read the lines. The action is not stored in a database column, because stored lines never change
+ * while action names may. The cache is filled when the log is verified at start-up. Thread-safe. */
 #pragma once
 #include <pthread.h>
 

@@ -60,8 +60,8 @@ static void report_log_alteration(struct audit_log_integrity *s, enum audit_chai
 struct log_verification_progress {
     struct audit_log_integrity *state;
     struct audit_action_cache  *action_cache;
-    /* The number of the newest audit log line with a sensitive action, which requires putting the
-     * log's hash on the chain at once. */
+    /* The number of the newest audit log line about a sensitive action. After such an action, the
+     * log's hash is put on the blockchain at once. */
     int64_t                     last_urgent_line;
 };
 
@@ -111,8 +111,8 @@ static void schedule_putting_log_hash_on_chain(struct audit_integrity_monitor   
         w->anchor_due_ms = clock_monotonic_ms();
 }
 
-/* Checks the audit log against one anchor: a line count and that line's hash, recorded earlier. The
- * lines up to `last_intact_line` are known to be unchanged. */
+/* Checks that an audit log line still has the hash that was recorded for it earlier (`head`). Lines
+ * up to `last_intact_line` are already known to be unchanged. */
 static enum gz_err check_log_against_recorded_hash(struct db *db, struct audit_chain_head head,
                                                    int64_t                     last_intact_line,
                                                    struct audit_log_integrity *s)
@@ -167,8 +167,8 @@ enum gz_err audit_monitor_verify_whole_log(struct audit_integrity_monitor *w)
     return GZ_OK;
 }
 
-/* Records the audit log's line count and last hash on the chain, if that is due. A database that
- * was restored from an old backup must first catch up with the chain. */
+/* Records the audit log's line count and last hash on the chain, if that is due. This is postponed
+ * while the database, after a restore from a backup, lacks entries that the chain has. */
 static enum gz_err put_log_hash_on_chain_if_due(struct audit_integrity_monitor *w, struct db *db)
 {
     bool is_behind = false;

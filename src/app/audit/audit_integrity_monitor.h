@@ -12,7 +12,8 @@ struct audit_log_integrity {
     /* The number and hash of the last audit log line that was verified */
     struct audit_chain_head        last_verified;
     struct time                    verified_at;
-    /* When the log was last compared with all its hashes on the chain; 0 if never */
+    /* When the audit log was last checked against all of its hashes recorded on the blockchain; 0
+     * if never. */
     struct time                    compared_at;
     /* The newest record of the audit log's line count and hash that the courts have cosigned. Its
      * line count is 0 if there is none. */

@@ -50,8 +50,8 @@ enum gz_err audit_log_store_hash_for_chain(const struct bank *bank, struct db *d
     DB_BEGIN(db);
     TRY(record_make(bank, db, &item, 0, now, &answer));
     TRY(db_commit(db));
-    /* Find the new record's ID by its unique event number. Unlike taking the ID from the insert,
-     * this also works if an identical record already existed. */
+    /* Look up the record's ID by its unique event number, because nothing is inserted if an
+     * identical record already exists. */
     *record_id = 0;
     TRY(search_by_event(db, item.source, item.event_number, capture_record_id, record_id));
     return *record_id == 0 ? GZ_MALFORMED : GZ_OK;

@@ -1,6 +1,6 @@
-/* Puts the audit log's line count and last hash on the chain, so that later tampering can be
- * detected. Call these functions outside a transaction, and without holding the lock declared in
- * key_gate.h. */
+/* Puts the audit log's line count and last hash on the blockchain, so that later tampering can be
+ * detected. Call these functions outside a transaction, and without holding the lock on the
+ * encryption keys (key_gate.h). */
 #pragma once
 #include "app/bank.h"
 #include "compliance/audit_log_hash_chain.h"

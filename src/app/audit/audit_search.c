@@ -9,8 +9,8 @@
 
 /* --- parsing the auditor's search criteria ---------------------------------------------------- */
 
-/* Maps the names under which the audit log stores callers without a staff account to their Chinese
- * display names. A stored name that ends with a colon is followed by an ID. */
+/* Chinese display names for the audit log's actors who are not staff, such as customers and robots.
+ * In the log, a name that ends with a colon is followed by an ID. */
 static const struct {
     const char *stored, *shown;
 } actor_labels[] = {{"customer:", "客户 "}, {"party:", "被告 "}, {"agent:", "诉讼代理人 "},

@@ -18,11 +18,11 @@ struct audit_search {
      * by one of the `parties` (defendants and their agents). The caller fills both, as arrays of
      * char[AUDIT_NAME_SIZE]. */
     struct buf                 subjects, parties;
-    /* At a court, the IDs (int64_t) of the filings searched for. If there are any, lines about
-     * other filings are left out, even if those filings have the same reference. */
+    /* At a court, the IDs (int64_t) of the filings to which the search is restricted; empty for no
+     * restriction. */
     struct buf                 filings;
 };
-void        audit_search_fini(struct audit_search *s); /* Frees its contents. Use with DEFER. */
+void        audit_search_fini(struct audit_search *s);
 /* Parses the search criteria from these optional JSON fields: `account` (a login or a person's
  * name), `action` (a permission), `group` and `name` (action labels, see compliance/audit_name.h),
  * `thing` (the audited object), `from` and `to` (dates), and `before`. The caller sets the query's

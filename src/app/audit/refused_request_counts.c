@@ -65,8 +65,9 @@ static struct refused_request_counter new_refusal_counter(const struct audit_ent
     return row;
 }
 
-/* Finds the counter for the same group of refused requests as `wanted`. If there is none, returns
- * NULL and sets *n to the number of counters of this kind for the same listener. */
+/* Finds the counter of refused requests for the same account or network as `wanted`. If there is
+ * none, returns NULL and sets *n to the number of existing counters of that kind on that
+ * listener. */
 static struct refused_request_counter *find_refusal_counter(
     const struct refused_request_counts_of_hour *t, const struct refused_request_counter *wanted,
     size_t *n)

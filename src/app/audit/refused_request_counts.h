@@ -6,9 +6,9 @@
 #pragma once
 #include "app/audit_entry.h"
 
-/* Refused requests are counted per client network and per customer account. These limits cap the
- * number of such counters for each HTTP listener and hour. Beyond them, accounts are counted by
- * network, and networks share one counter. */
+/* The most client networks and customer accounts that get their own counter of refused requests,
+ * per HTTP listener and hour. Further accounts are counted under their network, and further
+ * networks share one counter. */
 enum { TALLY_NETWORKS_MAX = 50, TALLY_CUSTOMERS_MAX = 50 };
 
 /* Stands for the client's address in an audit log line that counts refusals from several
@@ -21,8 +21,8 @@ struct refused_request_counts_of_hour {
 };
 void refused_request_counts_fini(struct refused_request_counts_of_hour *t);
 
-/* Counts a refused request. If audit log lines are due, this and the functions below append them to
- * *audit_entries, as struct audit_entry. */
+/* Counts a refused request. Any audit log lines that must be written as a result are appended to
+ * *audit_entries, an array of struct audit_entry. */
 enum gz_err refused_request_counts_add(struct refused_request_counts_of_hour *t,
                                        const struct audit_entry              *refusal,
                                        struct buf                            *audit_entries);

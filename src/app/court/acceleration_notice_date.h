@@ -4,6 +4,7 @@
 
 #include "base/bytes.h"
 
-/* Returns the notice's delivery date, such as "2026年10月24日", borrowed from `elements`. Empty if
- * the filing does not state it in the wording of our own complaint template. */
+/* Returns the date on which the loan acceleration notice was delivered, such as "2026年10月24日",
+ * borrowed from the complaint's fields (`elements`). Empty unless the complaint uses our template's
+ * wording. */
 struct bytes acceleration_notice_day_text(const json_t *elements);

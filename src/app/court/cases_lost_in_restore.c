@@ -83,7 +83,8 @@ struct search_for_case_lost_in_restore {
     json_t                     *cases;
     /* Sequence number of the case system event that reported the newest of the lost cases. */
     uint64_t                    last_event_seq;
-    /* The case that the clerk has named; its event_seq is 0 if there is none */
+    /* The lost case whose number the clerk entered. Its event_seq is 0 if no such case was
+     * found. */
     struct case_lost_in_restore found;
 };
 
@@ -118,7 +119,7 @@ enum gz_err lost_cases_apply_match_chosen_by_clerk(struct db *db, const struct f
     if (a.found.event_seq == 0)
         return refuse(why, GZ_MISSING, "待匹配申请的案件中无此案号：请核对案号，或刷新后重试");
     handover->is_received = true;
-    /* Never poll the case system for this suit's case number, which is known */
+    /* The suit's case number is already known, so never poll the case management system for it. */
     handover->next_ms = INT64_MAX;
     return lost_case_link_to_suit(db, &a.found, suit->id);
 }

@@ -70,9 +70,8 @@ static void add_field_to_record_draft(struct court_chain_record_draft *item,
     item->values[item->n++] = v;
 }
 
-/* Starts a new chain record about a suit. The buffer `matter` receives the internal key that groups
- * all records of this suit. The chain shows a different ID for the group, which reveals nothing
- * about the suit. */
+/* Starts a new blockchain record about a suit. `matter` receives the key that groups all of the
+ * suit's records; this key itself never appears on the chain. */
 static struct intake_item new_chain_record_for_suit(const struct filing_row *f,
                                                     const struct kind       *kind,
                                                     char                     matter[MATTER_SIZE])

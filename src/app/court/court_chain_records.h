@@ -21,8 +21,7 @@ enum gz_err court_receipt_create_signed(const struct court *c, const struct fili
 /* The file attached to a record that the court platform puts on the chain. */
 struct court_record_attachment {
     const char         *record_kind;
-    /* The file's name, media type and content. Its member `field` is set when the file is
-     * stored. */
+    /* The attached file's name, media type and content. */
     struct intake_value file;
 };
 struct court_record_attachment court_attachment_of_receipt(struct bytes receipt);
@@ -57,8 +56,8 @@ enum gz_err party_exhibit_put_on_chain(const struct court *c, struct db *db,
 enum gz_err verification_report_put_on_chain(const struct court *c, struct db *db,
                                              const struct filing_row *f, const char *verdict,
                                              struct bytes report, struct time now);
-/* Finds the fingerprint of the record that verification_report_put_on_chain made at this time.
- * GZ_MISSING: there is none. */
+/* Finds the hash of the blockchain record for the filing's evidence verification report made at
+ * time `at`. GZ_MISSING: there is none. */
 enum gz_err verification_report_find_fingerprint(struct db *db, int64_t filing_id, struct time at,
                                                  struct hash *out);
 struct court_decision {

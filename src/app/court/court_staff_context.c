@@ -34,8 +34,8 @@ bool staff_court_is_appeal_court_for(const struct court_staff_context *d,
     return staff_court_hears_appeals_from(d, bytes_str(f->court));
 }
 
-/* The higher court may enter docket steps only once an appeal against the judgment has been sent
- * up. An earlier appeal against a procedural ruling gives it read access only. */
+/* An appellate court may add docket entries only after an appeal against the judgment has been
+ * referred to it. An appeal against a procedural ruling gives it read access only. */
 uint64_t staff_allowed_docket_codes(const struct court_staff_context *d,
                                     const struct filing_row          *suit,
                                     const struct court_case_progress *progress)
@@ -103,8 +103,8 @@ static enum gz_err collect_filing_if_accessible(void *ctx, const struct filing_r
     if (s->filer_id != 0 && f->filer_id != s->filer_id) return GZ_OK;
     bool is_seen = may_user_access_court(s->desk, bytes_str(f->court));
     if (!is_seen) TRY(is_appeal_referred_to_users_court(s->desk, f, &is_seen));
-    /* Another court's filing counts as not found. If the user's court transferred it there, the
-     * search remembers that fact. */
+    /* Another court's filing counts as not found. Only check whether the user's court transferred
+     * the filing to that court. */
     if (!is_seen)
         return filing_transfer_list(s->desk->db, f->id, detect_transfer_from_users_court, s);
     s->n++;

@@ -19,7 +19,8 @@ struct court_staff_context {
     struct permission_request
         permit; /* what the user asks to do, for permission checks within the user's court */
     struct time               now;
-    /* A filer whose decryption key is already loaded, which speeds up long lists. May be NULL. */
+    /* A plaintiff organisation whose decryption key is already loaded, so that listing its filings
+     * is faster. May be NULL. */
     const struct court_filer *filer;
 };
 struct staff_action_request {
@@ -35,23 +36,23 @@ struct staff_action_request {
     struct bytes  target_court; /* for a transfer: the receiving court */
     struct bytes  pdf;          /* a PDF: the judge's ruling, or the clerk's notice */
     uint64_t      version;      /* the filing version that the user saw; 0: any version */
-    /* The ID of a docket entry that was lost in a database restore and is to be entered again. 0
-     * selects the first such entry that this user may enter. */
+    /* The ID of the docket entry to re-enter after it was lost in a database restore. 0 selects the
+     * first lost entry that this user may re-enter. */
     int64_t       entry_id;
-    /* For `accept` after a database restore: the number of the case that the case system already
-     * has for this suit, or "new" if it has none. */
+    /* Used when staff accept a suit again after a database restore: the case number that the
+     * court's case management system already gave the suit, or "new" if it gave none. */
     struct bytes  case_number;
-    /* For the action `correct`: the clerk's corrections, as {JSON pointer: new text}. That action
-     * takes exactly one of `changes`, `target_court` and `is_for_judge` (ask a judge whether the
-     * suit should have been accepted). */
+    /* A clerk's corrections to a registered case, as {JSON pointer: new text}. Instead of these, a
+     * correction request may set `target_court` (transfer the case) or `is_for_judge` (ask a judge
+     * to review its acceptance). */
     const json_t *changes;
     bool          is_for_judge;
     /* True if a corrected identity number only fixes a typo, so the defendant stays the same */
     bool          is_same_person;
     /* For the action `docket`: the fields that the user typed (manual_docket_entry.h). */
     const json_t *docket_fields;
-    /* When staff add a docket entry by hand: true if their form has a field for justifying an
-     * unusual decision. */
+    /* True if the client's form for manual docket entries lets staff type a reason for an unusual
+     * decision. */
     bool          can_give_reason;
     bool          text_has_no_names; /* the program wrote `text`, so no names need masking */
 };
@@ -73,8 +74,8 @@ enum gz_err staff_find_filing_for_docket_entry(const struct court_staff_context 
 bool        staff_court_hears_appeals_from(const struct court_staff_context *d, struct bytes court);
 bool        staff_court_is_appeal_court_for(const struct court_staff_context *d,
                                             const struct filing_row          *f);
-/* Returns the docket codes, as a bit set, that the user's court may enter in a suit to which it has
- * access. */
+/* Returns, as a bit set, the kinds of docket entries that the user's court may add to this suit. An
+ * appellate court may add only entries about the appeal. */
 uint64_t    staff_allowed_docket_codes(const struct court_staff_context *d,
                                        const struct filing_row          *suit,
                                        const struct court_case_progress *progress);

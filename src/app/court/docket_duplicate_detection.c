@@ -3,19 +3,19 @@
 #include "host/json_ref.h"
 #include "litigation/case/appeal_status.h"
 
-/* The docket codes for which a new entry supersedes the previous one, whatever its date; a hearing
- * is an example. For a domicile, this applies to each party separately. */
+/* The kinds of docket entries, such as a hearing date, for which a new entry supersedes the
+ * previous one. */
 #define REPLACING                                                                                  \
     (DOCKET_BIT(ACCEPTED) | DOCKET_BIT(ASSIGNED) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(HEARING) |   \
      DOCKET_BIT(DOMICILE))
-/* The docket codes of steps that happen only once, so that a different date does not make a new
- * step. */
+/* The kinds of docket entries that occur only once in a case. A second entry of such a kind is a
+ * duplicate even if its date differs. */
 #define SINGLE                                                                                     \
     (DOCKET_BIT(FEE_PAID) | DOCKET_BIT(CONCLUDED) | DOCKET_BIT(JOINED) | DOCKET_BIT(DROPPED) |     \
      DOCKET_BIT(APPEAL) | DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(ENFORCEMENT))
 
-/* The docket codes of rulings on jurisdiction. They concern all parties, no matter whose challenge
- * they decide. */
+/* The kinds of docket entries that record a ruling on jurisdiction. Such a ruling applies to all
+ * parties, whoever raised the objection. */
 #define RULINGS (DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL))
 
 static bool texts_conflict(const char *a, const char *b)
@@ -23,8 +23,8 @@ static bool texts_conflict(const char *a, const char *b)
     return a[0] != 0 && b[0] != 0 && strcmp(a, b) != 0;
 }
 
-/* Whether the docket entry `e` says nothing that `old` does not. A new result or period counts as
- * information. A courtroom or judge counts only if it contradicts `old`. */
+/* Returns whether the docket entry `e` only repeats information that the entry `old` already
+ * has. */
 static bool entry_adds_nothing_new(const struct docket_entry *e, const struct docket_entry *old)
 {
     return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0) &&
@@ -41,9 +41,8 @@ static bool is_same_step_time(const struct docket_entry *e, const struct docket_
     return date_to_days(docket_entry_event_date(e)) == date_to_days(docket_entry_event_date(old));
 }
 
-/* Whether two docket entries describe the same procedural step. An entry by the filer matches only
- * if it is an appeal. For example, a filer's application for enforcement and the court's
- * registration of it share a code, but are two steps. */
+/* Returns whether two docket entries describe the same procedural step. Except for an appeal, a
+ * plaintiff's application and the court's registration of it count as different steps. */
 static bool is_same_procedural_step(const struct docket_entry *e, const struct docket_entry *old)
 {
     if (old->actor == BY_FILER && old->code != DOCKET_APPEAL) return false;
@@ -80,9 +79,9 @@ static bool earlier_entry_lets_step_happen_again(const struct docket_entry *new_
 
 enum duplicate_search_scope { SEARCH_ALL, SEARCH_MANUAL_ENTRIES };
 
-/* Searches the docket for a duplicate of the draft, from the newest entry back.
- * SEARCH_MANUAL_ENTRIES also finds entries that staff have since replaced, because the case system
- * may report a hearing that staff have already rescheduled. */
+/* Searches the docket for a duplicate of `draft`, newest entry first. The scope
+ * SEARCH_MANUAL_ENTRIES includes superseded entries, because the case management system may still
+ * report a hearing that staff have rescheduled. */
 static const struct docket_entry *find_duplicate_entry(const struct docket             *d,
                                                        const struct docket_entry_draft *draft,
                                                        enum duplicate_search_scope      scope)
@@ -108,9 +107,9 @@ const struct docket_entry *docket_find_duplicate_entry(const struct docket      
     return find_duplicate_entry(d, e, SEARCH_ALL);
 }
 
-/* Finds the docket entry that staff made by hand for a step that the case system now reports.
- * Exception: a report that an appeal was accepted is no duplicate while the case has not been sent
- * to the appellate court, because this report then grants that court its access. */
+/* Finds a docket entry that staff made by hand for the step that the case management system now
+ * reports. The acceptance of an appeal is never a duplicate until the case has been referred to the
+ * appellate court, because that court needs the entry to get access. */
 const struct docket_entry *docket_find_duplicate_manual_entry(const struct docket             *d,
                                                               const struct docket_entry_draft *e)
 {

@@ -5,7 +5,7 @@
 
 struct court_filer {
     int64_t          id;
-    char             name[FILER_NAME_MAX + 1]; /* the organisation's name */
+    char             name[FILER_NAME_MAX + 1];
     struct vault_key encryption_key;
 };
 void        court_filer_fini(struct court_filer *f); /* Wipes the key. Use with DEFER. */

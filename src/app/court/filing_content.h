@@ -7,7 +7,8 @@
 
 struct filed_party {
     int                  position; /* 1-based position among the participants */
-    enum case_party_role role;     /* CASE_NO_PARTY for an agent */
+    /* CASE_NO_PARTY if the participant is only a party's legal agent. */
+    enum case_party_role role;
     bool                 is_person;
     /* An amendment has dropped the party, who keeps his position in the list. */
     bool                 is_dropped;
@@ -67,7 +68,7 @@ struct filing_content {
     struct memory_pool pool;
 };
 /* clang-format on */
-void filing_content_fini(struct filing_content *l); /* Frees its contents. Use with DEFER. */
+void filing_content_fini(struct filing_content *l);
 
 /* Decodes a filing's JSON, and takes its own reference to `stored`. *out starts as {0}, and needs
  * filing_content_fini even after an error. */

@@ -44,9 +44,9 @@ enum gz_err court_file_stage_encrypted(const struct court *c, struct db *db,
 enum gz_err court_file_add_to_filer_uploads(const struct court *c, struct db *db,
                                             const struct court_filer *filer,
                                             const struct court_file *file, struct upload *out);
-/* Storing a document for the docket of filing `f` takes two calls. court_document_stage_file writes
- * the content before the transaction. court_document_link_to_filing links it inside the
- * transaction, and sets *files to [{slot, name, sm3}]. */
+/* Writes the content of a document for the docket of filing `f`; call this before the transaction.
+ * Inside the transaction, court_document_link_to_filing then attaches the document and describes it
+ * in *files. */
 enum gz_err court_document_stage_file(const struct court *c, struct db *db,
                                       const struct filing_row *f, struct staged_files *staged,
                                       struct court_file *file);

@@ -21,8 +21,8 @@ struct docket_entry_draft {
     const json_t *extra_fields; /* an object with further fields for the entry; NULL: none */
 };
 
-/* Returns the entry's JSON as a new reference, or NULL if out of memory. Does not consume
- * e->files. */
+/* Returns the docket entry as a new JSON object, or NULL if out of memory. The caller keeps
+ * ownership of e->files. */
 json_t     *docket_entry_json(const struct docket_entry_draft *e);
 /* filing_status_new builds a new status for the filing `f` with this receipt, and
  * filing_status_load parses the stored one. Both return a new reference, or NULL if memory runs out
@@ -33,13 +33,12 @@ json_t     *filing_status_load(const struct filing_row *f);
  * status has an unknown state. */
 enum gz_err filing_status_decode_case_progress(const json_t *status, const json_t *parties_json,
                                                struct court_case_progress *out);
-/* Adds the docket entry to `status`, updates the status from `f`, and serialises it into f->status.
- * The filing's version number and its position in the feed of changes both advance, based on the
- * entry's time. */
+/* Records a change to the filing `f`: adds the docket entry `e` to the JSON `status`, advances the
+ * filing's version, and stores the serialised result in f->status. */
 enum gz_err filing_status_apply_change(struct filing_row *f, json_t *status,
                                        const struct docket_entry_draft *e);
-/* Like filing_status_apply_change, but for a minor change: staff who opened the filing before it
- * may still act without reloading. If e->code is NULL, neither function adds a docket entry. */
+/* Records a minor change to a filing, which does not force staff who have the filing open to reload
+ * it before acting. If e->code is NULL, no docket entry is added. */
 enum gz_err filing_status_apply_minor_change(struct filing_row *f, json_t *status,
                                              const struct docket_entry_draft *e);
 /* Whether the filing has had only minor changes, or none, since `version`. If so, a staff member

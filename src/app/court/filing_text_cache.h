@@ -24,7 +24,7 @@ struct text_cache_key {
 
 struct filing_text_cache;
 enum gz_err filing_text_cache_new(struct filing_text_cache **out);
-void filing_text_cache_free(struct filing_text_cache **k); /* Frees the cache. Use with DEFER. */
+void        filing_text_cache_free(struct filing_text_cache **k);
 
 /* Appends the cached text to *out. GZ_MISSING: there is none, or it was derived from other inputs
  * (key->inputs_hash differs). */

@@ -4,9 +4,9 @@
 #pragma once
 #include "app/court/filing_content.h"
 
-/* Returns a warning for the judge, as a new JSON string, if the request was filed late; otherwise
- * NULL. `content` is the request's decoded filing; if it is NULL, renewals of a freeze are not
- * checked. */
+/* Returns a warning for the judge, as a new JSON string, if a follow-up filing such as an appeal
+ * was late; otherwise NULL. `content` is needed only to check requests to extend an asset freeze,
+ * and may be NULL. */
 json_t                    *late_filing_warning_json(const struct court_case_progress *c,
                                                     const struct filing_row          *request,
                                                     const struct filing_content      *content);

@@ -87,7 +87,7 @@ enum gz_err remember_upload_if_filing_status(const struct court *c, struct db *d
     return index_upload_if_it_is_filing_status(c, db, filer, u.id, buf_bytes(&text));
 }
 
-/* --- finding the filer's status copy for a resubmitted filing --------------------------------- */
+/* --- reading the copy of a filing's status that the filer has uploaded ------------------------ */
 
 static enum gz_err read_status_copy(const struct court *c, const struct court_filer *filer,
                                     const struct upload                    *u,

@@ -19,11 +19,11 @@ struct filing_status_uploaded_by_filer {
     struct time received_at;
     char        receipt_id[ENTRY_ID_SIZE + 1];
 };
-void filing_status_uploaded_by_filer_fini(
-    struct filing_status_uploaded_by_filer *h); /* Frees its contents. Use with DEFER. */
+void filing_status_uploaded_by_filer_fini(struct filing_status_uploaded_by_filer *h);
 
-/* Inspects a completed upload. If it is a filing's status with a receipt that this platform signed
- * for the filer, remembers it under the filing's reference. Other files are ignored. Idempotent. */
+/* If a completed upload is the filer's copy of a filing's status, with a receipt signed by this
+ * platform, indexes it so that the filing can be recovered after a database restore. Other files
+ * are ignored. Idempotent. */
 enum gz_err remember_upload_if_filing_status(const struct court *c, struct db *db,
                                              const struct court_filer        *filer,
                                              const struct court_upload_chunk *chunk);

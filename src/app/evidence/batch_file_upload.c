@@ -51,8 +51,8 @@ enum gz_err batch_upload_create_folder(const char *root, int64_t account,
     return folder_make(path, FOLDER_MODE);
 }
 
-/* Returns the path of an upload folder. GZ_MISSING also for any name that
- * batch_upload_create_folder did not give to this account. */
+/* Returns the path of an upload folder. GZ_MISSING: the folder does not exist, or does not belong
+ * to this account. */
 static enum gz_err find_upload_folder_path(const char *root, int64_t account, const char *folder,
                                            char path[PATH_MAX])
 {
@@ -284,9 +284,9 @@ static bool is_upload_folder_idle(const char *path, struct time now)
            files.st_mtime + UPLOAD_FOLDER_IDLE_S < now.s;
 }
 
-/* Checks whether the upload folder was recently submitted for import, although this database has no
- * row for it. The server may have been started with an older database by mistake, so such a folder
- * is kept until the right database is back. */
+/* Checks whether the upload folder was recently submitted for import but is unknown to the
+ * database. Such a folder must not be deleted, because the server may have been started with an
+ * older database by mistake. */
 static enum gz_err is_recent_upload_missing_from_database(struct db *db, const char *path,
                                                           const char *name, struct time now,
                                                           bool *out)

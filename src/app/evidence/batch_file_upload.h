@@ -16,7 +16,8 @@ enum {
     UPLOAD_RETAIN_DAYS = 30,
 };
 
-/* batch_upload_folder_prefix returns the prefix of an account's folder names, such as "12-". */
+/* The buffer size for the prefix, such as "12-", with which an account's upload folders are
+ * named. */
 enum { UPLOAD_PREFIX_SIZE = 24 };
 struct bytes batch_upload_folder_prefix(int64_t account, char out[UPLOAD_PREFIX_SIZE]);
 /* Returns the account that owns an upload folder, or 0 if the file was not uploaded in the web
@@ -55,15 +56,15 @@ enum gz_err batch_upload_preview(const struct bank *bank, const char *root, int6
                                  json_t **out);
 
 /* Queues the batch files of a completely uploaded folder for import. The queue survives a restart.
- * In each of the n `files`, the caller sets `name`, `person`, `file` and `mends` (the ID of an
- * earlier file that it corrects), and gets back the ID. GZ_MISSING: the folder or one of those
- * files does not exist. */
+ * For each of the n `files`, the caller sets `name`, `person`, `file` and, if it corrects an
+ * earlier file, that file's ID in `mends`. Each file's new ID is filled in. GZ_MISSING: the folder
+ * or a file does not exist. */
 enum gz_err batch_upload_queue_for_import(struct db *db, const char *root, int64_t account,
                                           const char *folder, struct delivery *files, size_t n);
 
 /* Imports the first queued file, and then removes its folder unless another queued file needs it.
- * Between groups of rows, a small file of another folder may be imported if it does not depend on
- * earlier rows. GZ_MISSING: the queue is empty. If submit_batch fails, the file stays queued. */
+ * Small files from other uploads may be imported in between, so that they need not wait.
+ * GZ_MISSING: the queue is empty. If the import fails, the file stays queued. */
 enum gz_err batch_upload_import_next_file(const struct bank *bank, struct db *db, const char *root);
 /* Removes idle upload folders that no queued file needs. */
 enum gz_err batch_upload_remove_idle_folders(struct db *db, const char *root, struct time now);

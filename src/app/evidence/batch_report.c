@@ -115,9 +115,9 @@ static enum gz_err add_error_note_cell(struct buf *sheet, const json_t *row, con
     return workbook_add_cell(sheet, buf_bytes(&note), WORKBOOK_NOTE);
 }
 
-/* Writes a rejected row and its error note. If the row has more or fewer cells than the header, the
- * note goes further right than the note column, so that the row is rejected again until someone
- * aligns its cells. */
+/* Writes a rejected row and its error note to the spreadsheet. If the row has the wrong number of
+ * cells, the note is placed beyond the usual note column, so that uploading the row unrepaired
+ * fails again. */
 static enum gz_err write_rejected_row_to_sheet(struct buf *sheet, const json_t *row,
                                                const struct raw_batch_row *source_row,
                                                size_t                      columns_n)

@@ -37,14 +37,13 @@ enum gz_err batch_report_store(const struct batch_report *r, const struct bank *
                                const struct mapping *m, struct bytes content,
                                const struct delivery *d);
 
-/* Returns a stored report: {"columns": […], "rows": [{"line", "cells": […], "defects": [{"cell",
- * …}]}], "noticed": [like "rows"], "control": …, "read_as": …}. "cell" is an index into "cells", or
- * null. GZ_MISSING: the report does not exist or has expired. */
+/* Returns the stored report on an imported batch file as JSON. It has the file's "columns", its
+ * rejected "rows" with their errors, and the rows with warnings ("noticed"). GZ_MISSING: the report
+ * does not exist or has expired. */
 enum gz_err batch_report_read(const struct bank *bank, struct db *db, int64_t delivery_id,
                               int64_t *until_ms, json_t **out);
-/* batch_report_rejected_workbook returns the rejected rows as a workbook of text cells
- * (intake/workbook.h). Wrong cells are highlighted, and a last column with this heading explains
- * the errors. */
+/* The heading of the last column in the spreadsheet of rejected rows. That column explains each
+ * row's errors. */
 #define REPORT_NOTE "要改什么（这一列不用删）"
 enum gz_err batch_report_rejected_workbook(const struct bank *bank, struct db *db,
                                            int64_t delivery_id, struct buf *out);

@@ -10,13 +10,13 @@ struct interrupted_import {
     struct interrupted_import *next;
 };
 
-/* Held while the state of an interrupted import is updated, so that a file that is being read again
- * is not reset twice. */
+/* Ensures that each interrupted import is reset only once. A second reset could hit a file whose
+ * import has already restarted. */
 static pthread_mutex_t            reset_lock = PTHREAD_MUTEX_INITIALIZER;
 static struct interrupted_import *first_cut;
 
-/* Remembers an interrupted import. If memory runs out, it is not remembered, and
- * batch_file_delivery_reset_interrupted resets it at the program's next start. */
+/* Remembers an interrupted import, so that its state can be reset later. If memory runs out, the
+ * reset happens only at the program's next start. */
 void cut_deliveries_add(const struct delivery *d)
 {
     struct interrupted_import *cut = malloc(sizeof *cut);

@@ -11,9 +11,8 @@
 /* Only this many of the most recently submitted batch files are searched for a similar name. */
 enum { RECOGNISED_AMONG = 2000 };
 
-/* Guesses the type of each batch file in `names`. *out has one object for each. Its "name" is the
- * name to submit the file under, or null if the user must choose the type. "mends" is the ID of an
- * earlier file whose rejected rows it corrects; only files in folders that begin with
- * `folder_prefix` are considered for that. */
+/* Guesses the type of each batch file from its name. *out has one object per file. Its "name" is
+ * the name to submit the file under, or null if the user must choose the type. If the file corrects
+ * an earlier upload in a folder that starts with `folder_prefix`, "mends" is that upload's ID. */
 enum gz_err batch_types_detect_by_name(const struct bank *bank, struct db *db, const json_t *names,
                                        struct bytes folder_prefix, json_t **out);

@@ -120,8 +120,8 @@ static enum gz_err assign_manual_record_to_loan(const struct manual_record_conte
 }
 
 /* Gives the new record the same source system and loan as the record `record_id`, which it refers
- * to. GZ_CONFLICT: it would correct a record about a deadline or judgment, on which an ordinary
- * correction has no effect. */
+ * to. GZ_CONFLICT: the new record corrects a judgment or an event that affects deadlines; these
+ * cannot be corrected in this way. */
 static enum gz_err inherit_source_system_and_loan(const struct manual_record_context *x,
                                                   struct bytes                        record_id,
                                                   const char                       *reference_field,
@@ -176,7 +176,8 @@ static enum gz_err normalise_typed_value(const struct kind_field *f, json_t *val
     return failed == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* If only a date was typed in a time field, moves it to the kind's matching date field, if any. */
+/* If the user typed only a date into a date-and-time field, moves the value to the corresponding
+ * date-only field, provided that the record has one. */
 static enum gz_err move_date_only_value_to_date_field(const struct manual_record_draft *entry,
                                                       const char                       *time_field)
 {

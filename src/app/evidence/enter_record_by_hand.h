@@ -64,9 +64,9 @@ struct manual_loan_record {
     /* If set, the record names mobile banking (手机银行) as its source system. */
     bool                             is_by_customer;
 };
-/* Adds a hand-entered record to a loan, with "page" (the web UI) as its source. If the user gave a
- * date without a time, it is stored in occurred_on or delivered_on; if the record's kind lacks that
- * field, the time is 00:00:00. After GZ_OK, *why holds any warnings for the user. */
+/* Adds a record that staff have typed in the web UI to a loan. A date without a time goes into the
+ * record's date-only field, or is taken as midnight if there is none. After GZ_OK, *why holds any
+ * warnings for the user. */
 enum gz_err enter_loan_record_by_hand(const struct manual_record_context *x,
                                       const struct manual_loan_record    *a,
                                       char id[ENTRY_ID_SIZE + 1], struct buf *why);

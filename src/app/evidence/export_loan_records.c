@@ -40,8 +40,7 @@ static void record_with_certificate_free(struct record_with_certificate **r)
 
 static bool may_disclose_field_in_export(struct bytes kind, struct bytes field)
 {
-    /* Records of the kind operation.step disclose nothing, because they are internal to the staff
-     * who handle a procedure. */
+    /* Export no fields from records of the staff's internal workflow steps. */
     if (bytes_eq(kind, BYTES_LIT("operation.step"))) return false;
     return bytes_starts(field, BYTES_LIT("file/")) || court_may_see_record_field(kind, field);
 }

@@ -24,10 +24,10 @@ struct record_export_request {
     struct voucher_closing   statement_footer; /* The closing section of the repayment statement. */
 };
 
-/* Appends one PDF with each chosen record's original files and certificate. A drawdown without a
- * file gets a generated loan note (借据). PRINT_REPAYMENTS adds a repayment statement.
- * For this function and records_export_packages, *why explains GZ_MALFORMED, GZ_LIMIT, GZ_CORRUPT
- * and GZ_MISSING (a record is not in the loan, or not yet cosigned by the courts). */
+/* Appends one PDF with each chosen record's original files and certificate. A loan note (借据) is
+ * generated for a drawdown without a file, and a repayment statement if the repayments were chosen.
+ * Here and in records_export_packages, *why explains GZ_MALFORMED, GZ_LIMIT, GZ_CORRUPT and
+ * GZ_MISSING (a record is not in the loan, or not yet confirmed on the chain). */
 enum gz_err records_export_pdf(const struct record_export_request *p, struct buf *out,
                                struct buf *why);
 /* Appends the certificate of one record as a PDF, without its originals. */

@@ -33,7 +33,7 @@ struct file_turns *file_turns_take_large(struct file_turns *t, const char *path)
 /* Releases the lock for reading a large file. Use with DEFER. */
 void               file_turns_give_large(struct file_turns **t);
 
-/* Whether the batch file at `path` may be imported ahead of earlier files. It must be small, and
- * its rows must not depend on earlier ones, as corrections and records that need a consent do. `m`
- * is the file's column mapping, or NULL. */
+/* Whether the batch file at `path` may jump the import queue. The file must be small, and must not
+ * hold rows that depend on earlier files, such as corrections. `m` is the file's column mapping, or
+ * NULL. */
 bool file_may_pass(const struct mapping *m, const char *path);

@@ -9,8 +9,8 @@ struct intake_lots {
     struct db              *db;
     struct record_pipeline *pipeline;
 };
-/* Records all n intake requests in one transaction, and fills in each request's answer and record.
- * GZ_CONFLICT: an event or an idempotency key is already known. An error does not identify the
- * request that caused it. */
+/* Records the evidence of n API requests in one transaction, and fills in each request's result.
+ * GZ_CONFLICT: one of the events or idempotency keys was already recorded. Errors do not say which
+ * request caused them. */
 enum gz_err intake_lots_record(const struct intake_lots *l, struct intake_request **group,
                                size_t n);

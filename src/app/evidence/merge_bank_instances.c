@@ -15,8 +15,8 @@ static_assert((int)RECORDS_AT_ONCE <= (int)SUBMISSION_ITEMS_MAX);
 
 struct bank_merge_context {
     const struct bank_merge_request *request;
-    /* The sorted hashes (fingerprints) of records that were already submitted to the evidence log,
-     * but that the surviving bank instance does not store. */
+    /* The sorted hashes of records that were sent to the evidence log but are not in the database
+     * being merged into. */
     struct buf                       submitted;
     struct submission_item           queued[RECORDS_AT_ONCE];
     uint32_t                         queued_n;
@@ -27,7 +27,7 @@ static void bank_merge_context_fini(struct bank_merge_context *w)
     buf_fini(&w->submitted);
 }
 
-/* --- sending the other bank instance's fingerprints to the evidence log ----------------------- */
+/* --- sending the merged records' original hashes to the evidence log -------------------------- */
 
 static int fingerprint_cmp(const void *a, const void *b)
 {
@@ -52,8 +52,8 @@ static enum gz_err load_fingerprints_of_submission(struct bank_merge_context *w,
     return GZ_OK;
 }
 
-/* Loads the record hashes that the merge need not send to the evidence log again, because the
- * courts have cosigned them or an earlier merge has queued them. */
+/* Loads the hashes of the records that are already in the evidence log or queued for it, so that
+ * the merge does not send them again. */
 static enum gz_err load_submitted_fingerprints(struct bank_merge_context *w)
 {
     uint64_t last = 0;
@@ -127,8 +127,8 @@ static enum gz_err has_erasure_order(struct db *db, int64_t matter_id, bool *is_
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Reports a record that both bank instances have but only the other one has destroyed, so that the
- * record does not remain unnoticed in the surviving instance. */
+/* Reports a record that was ordered destroyed in the installation being merged, but is still kept
+ * in the installation that stays in use. */
 static enum gz_err report_if_erased_only_in_other_instance(const struct bank_merge_request *o,
                                                            const struct record *other_record,
                                                            const struct record *existing_record)
@@ -145,9 +145,9 @@ static enum gz_err report_if_erased_only_in_other_instance(const struct bank_mer
                                   origin.number, explain_unreadable_record(GZ_ERASED)});
 }
 
-/* Copies one record from the other instance of the bank's system, unless this instance already has
- * it. If the two instances' hashes of it differ, the other's is queued for the evidence log unless
- * it was already sent. */
+/* Copies one record from the installation being merged, unless it is already here. The record's
+ * original hash is queued for the evidence log if that hash is neither stored here nor already
+ * sent. */
 static enum gz_err merge_record_of_other_instance(struct bank_merge_context *w, int64_t id)
 {
     DEFER(record_fini) struct record other_record = {0}, existing_record = {0};

@@ -1,8 +1,8 @@
-/* Merges two instances of one bank's system that have recorded evidence in parallel
- * (docs/dev/chain.md). Neither may run meanwhile.
- * The surviving instance imports each record that it lacks, under the same evidence number. The
- * copy gets a new position in its loan's sequence of records, and so a new hash. The old hash is
- * sent to the evidence log too, because a receipt may have been issued for it. */
+/* Merges two installations of one bank's system that have both been recording evidence
+ * (docs/dev/chain.md). Both must be stopped.
+ * The installation that stays in use imports each record that it lacks, under the same evidence
+ * number. An imported record gets a new sequence number within its loan, which changes its hash.
+ * The original hash is also sent to the evidence log, because a receipt may already quote it. */
 #pragma once
 #include "app/evidence/read_record_of_other_instance.h"
 
@@ -12,8 +12,9 @@ struct unmerged_record {
     const char *why; /* The reason in Chinese, without personal data. */
 };
 struct bank_merge_request {
-    /* The two instances of the bank's system. The surviving one moves to the new evidence log, and
-     * must be able to sign submissions. */
+    /* The two installations of the bank's system to merge: the one that stays in use, and the one
+     * whose records are copied into it. `surviving` must be able to sign submissions to the
+     * evidence log. */
     struct bank_instance surviving, other;
     struct bytes         operator_name;
     struct time          now;
@@ -30,6 +31,6 @@ struct bank_merge_result {
     /* The number of the other instance's record hashes that were queued for the evidence log. */
     uint64_t queued_fingerprints;
 };
-/* Merges the other bank instance's records into the surviving one, committing in batches. A second
- * run only handles the records and fingerprints that the first did not. */
+/* Copies the records of another installation of the bank's system into the installation that stays
+ * in use. It commits in batches, and a second run skips what is already merged. */
 enum gz_err merge_bank_instances(const struct bank_merge_request *o, struct bank_merge_result *out);

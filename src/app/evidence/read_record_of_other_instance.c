@@ -108,8 +108,8 @@ static enum gz_err parse_field_values_from_lines(struct other_instance_record_re
     return GZ_OK;
 }
 
-/* Decrypts and parses the record's values. Each is first stored at the index of its field, so that
- * they end up in the order of the record kind's fields. */
+/* Decrypts and parses the record's field values, and puts them in the order in which the record's
+ * kind defines its fields. */
 static enum gz_err decrypt_record_field_values(struct other_instance_record_reader *w)
 {
     struct other_instance_record *r = w->result;
@@ -132,9 +132,9 @@ static enum gz_err decrypt_record_field_values(struct other_instance_record_read
     return GZ_OK;
 }
 
-/* Recovers the reference by which the source system identified the loan. The database only has its
- * keyed hash, so each of the record's values is tried. If none matches, the contract number is
- * used, which finds the same loan. */
+/* Recovers the ID by which the source system identified the loan. The database stores only a keyed
+ * hash of that ID, so each of the record's values is hashed and compared. The contract number is
+ * the fallback. */
 static enum gz_err recover_loan_id_used_by_source_system(struct other_instance_record_reader *w)
 {
     struct other_instance_record *r = w->result;
@@ -172,9 +172,9 @@ static void flag_values_hardcoded_in_column_mapping(const struct mapping *mappin
     }
 }
 
-/* Works out which of the record's values were fixed defaults of a batch import and not in the file,
- * so that the row is still recognised as a duplicate if imported again. It tries each column
- * mapping until one gives the hash that the other instance has stored. */
+/* Works out which of the record's values came from constants in a batch import's column mapping,
+ * and not from the file. Duplicate detection needs this if the same row is imported again. Each
+ * mapping is tried until one reproduces the stored hash. */
 static enum gz_err detect_values_hardcoded_by_batch_import(struct other_instance_record_reader *w)
 {
     DEFER(item_disclosures_fini) struct item_disclosures made = {0};

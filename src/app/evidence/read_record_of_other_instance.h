@@ -23,11 +23,11 @@ struct other_instance_record {
 /* Wipes and frees the record. Use with DEFER. */
 void other_instance_record_free(struct other_instance_record **r);
 
-/* Reads a record from `other`, another instance of the bank's system, and rebuilds the data as it
- * was first submitted, so that `target_bank` can import it. The record's `entry` and `sealed` must
- * be loaded. Its files are written to the target's file store, uncommitted.
+/* Reads a record from another installation of the bank's system, and rebuilds the data as first
+ * submitted, so that `target_bank` can import it. record->entry and record->sealed must be loaded.
+ * The record's files are copied to the target's file store, uncommitted.
  * GZ_ERASED: the record was destroyed. GZ_CORRUPT: part of it is unreadable. GZ_MALFORMED: the
- * target lacks its kind or a field, or no value identifies the loan. */
+ * target does not know the record's kind or one of its fields, or the loan cannot be identified. */
 enum gz_err other_instance_record_read(struct bank_instance other, const struct record *record,
                                        const struct bank             *target_bank,
                                        struct other_instance_record **out);

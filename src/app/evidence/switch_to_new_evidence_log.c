@@ -33,8 +33,8 @@ static enum gz_err check_submission_is_in_new_log(const struct evidence_log_swit
     DEFER(buf_fini) struct buf                             logged = {0};
     uint64_t                                               our_index = 0, index = 0;
     enum gz_err                                            e = outbox_get(w->db, seq, &stored);
-    /* A submission that is missing from the database is not a mismatch, because a bank's submission
-     * numbers in a log need not start at 1. */
+    /* The bank's submissions to the log need not be numbered from 1, so it is no error if the
+     * database has no submission with this number. */
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     e = outbox_get_index(w->db, seq, &our_index);
     if (e == GZ_OK)

@@ -1,6 +1,6 @@
-/* Writes strays.csv into the folder that is watched for batch files. It lists the imported records
- * that name an unknown contract or loan note, without their field values. This cannot be reported
- * per file, because the contract may arrive in a later file of the same night. */
+/* Writes strays.csv, which lists the imported records that name an unknown contract or loan note,
+ * into the folder where batch files arrive. One list covers all batch files, because a missing
+ * contract may still arrive in a later file. */
 #pragma once
 #include "store/db/db.h"
 

@@ -31,8 +31,9 @@ enum form_type {
     /* A password. The form does not parse it; the caller takes it exactly as typed. */
     TYPED_SECRET,
 };
-/* One option of a choice field. The user's answer may be its label (`word`) or its `code`. The
- * field's value is then the code, or the label if `code` is NULL; the code "" gives no value. */
+/* One option of a choice field: its display label (`word`) and the `code` that is stored when it is
+ * chosen. Input may give either. If `code` is NULL the label is stored, and if it is "" nothing
+ * is. */
 struct form_choice {
     const char *word, *code;
 };
@@ -57,8 +58,7 @@ struct form_field {
     unsigned                                   max, lines_max;
     bool                     may_be_zero;    /* whether an amount (TYPED_MONEY) may be 0 */
     bool                     may_be_unknown; /* for TYPED_PHONE: 不详 (unknown) is accepted */
-    /* Makes the field's JSON for the web page state "optional": false, which a required field
-     * otherwise omits. */
+    /* Adds an explicit "optional": false to the field's JSON for the web page. */
     bool                     is_marked_required;
     const json_t            *options; /* choices known only at run time: an array of strings */
     const struct form_field *columns; /* the columns of a TYPED_ROWS field; ends with {0} */

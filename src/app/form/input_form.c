@@ -107,8 +107,8 @@ enum gz_err form_check_text_length(struct form_value *v, unsigned max_chars)
     return check_length_limit(v, characters, max_chars, "个字");
 }
 
-/* Lists the characters of the text that cannot be printed, each once and at most NAMED_MAX. In
- * staff's input, characters that are reserved in a suit's documents count as unprintable too. */
+/* Lists the text's unprintable characters for an error message, without repeats and up to a limit.
+ * Text from staff must also meet the stricter character rules for a suit's documents. */
 static enum gz_err list_unprintable_characters(const struct form_value *v, struct glyphs *g,
                                                struct buf *out)
 {

@@ -24,7 +24,7 @@ enum form_author { FORM_BY_STAFF, FORM_BY_PARTY };
 
 struct fonts;
 struct form {
-    /* The members from here on are the form's inputs. The caller sets them, and the pointers are
+    /* The caller sets the following members before the form is parsed. The pointers are
      * borrowed. */
     const json_t    *body; /* the answers by key; unknown keys are ignored */
     struct date      today;

@@ -179,8 +179,8 @@ static void declare_liability_limit_fields(struct form                          
     }
 }
 
-/* Adds the fields for a defendant's liability and its limits. A kind of liability that does not fit
- * how he was sued is offered only if it is already the field's initial value. */
+/* Adds the fields for a defendant's liability and its limits. Kinds of liability that do not fit
+ * his role in the suit are left out of the choices, unless already selected. */
 static void declare_defendant_fields(struct form *form, const struct judgment_form_defendant *d,
                                      const json_t *initial_values)
 {

@@ -9,8 +9,8 @@ enum {
     OPERATIVE_OTHER_MAX =
         2000 /* The most characters in the free text for a decision's other orders. */
 };
-/* The options of the field `fee_direct`, which says whether the defendant pays the court fee to the
- * court or directly to the plaintiff. A form without that field means the plaintiff. */
+/* The two ways in which a defendant can pay his share of the court fee: to the court, or directly
+ * to the plaintiff, which is the default. */
 #define FEE_TO_COURT     "向法院交纳"
 #define FEE_TO_PLAINTIFF "直接向原告支付"
 
@@ -45,10 +45,10 @@ struct judgment_orders_form {
 /* Adds the fields for a decision's operative part to the form (form_declare_and_read_field). The
  * caller may add more. */
 void judgment_form_declare_fields(struct form *form, const struct judgment_orders_form *f);
-/* Builds the operative part from form->values; call it after judgment_form_declare_fields. Adds to
- * form->errors each field that contradicts the others. The result is valid only if
- * form_finish_and_report_errors succeeds, and borrows from the form and the pool. If interest runs
- * "as in the contract", the result lists no rates in `continuing_interest`. */
+/* Builds the judgment's orders from the form's values; call it after judgment_form_declare_fields.
+ * Contradictory fields are added to form->errors. The result is valid only if
+ * form_finish_and_report_errors succeeds, and borrows from the form and the pool. It lists no
+ * interest rates if the judge chose interest "as in the contract". */
 struct judgment_orders judgment_form_read_orders(struct form                       *form,
                                                  const struct judgment_orders_form *f,
                                                  struct memory_pool                *pool);
@@ -56,8 +56,8 @@ struct judgment_orders judgment_form_read_orders(struct form                    
 /* Converts an operative part back to the form's answers, as the inverse of
  * judgment_form_read_orders. Returns a new object, or NULL if out of memory. */
 json_t *judgment_orders_to_form_answers(const struct judgment_orders *p);
-/* These two functions prefill the form by replacing some of its `answers`: the first those on the
- * interest rates, the second those on one party's liability. */
+/* These two functions write initial values into `answers`: one for the form's interest rates, the
+ * other for a party's liability. */
 void    judgment_form_prefill_interest_rates(struct continuing_interest_list list,
                                              struct awarded_sums sums, json_t *answers);
 void    judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers);

@@ -24,9 +24,8 @@ enum gz_err litigation_context_acquire(struct litigation_pool *p, struct litigat
 /* Returns the context to its pool. Use with DEFER. *l may be NULL. */
 void        litigation_context_release(struct litigation_context **l);
 
-/* Runs each of the jobs on all cores (parallel_work_run). First sets worker_contexts[i] to the
- * context for thread i: a copy of `l`, or another context from its pool. The caller's lock, if any
- * (l->serial_lock), is released until all the work is done. */
+/* Runs the jobs on all cores, and gives thread i its own litigation context in worker_contexts[i].
+ * The caller's lock, if any (l->serial_lock), is released until all the work is done. */
 void litigation_run_jobs_in_parallel(
     const struct litigation_context *l,
     const struct litigation_context *worker_contexts[PARALLEL_THREADS_MAX],

@@ -98,9 +98,9 @@ void screening_results_override(struct screening_results *f, const json_t *reaso
 
 /* --- converting screening results to and from JSON -------------------------------------------- */
 
-/* Identifies a stored screening result by its "code" and "source" (the check that raised it). Older
- * drafts lack the source. If their code is then ambiguous, the meaning that allows drafting is
- * chosen. */
+/* Finds the kind of a stored screening result from its "code" and "source" (the check that raised
+ * it). Older data has no source; if several kinds then share the code, one that does not block
+ * drafting the suit is chosen. */
 static bool find_code_of_stored_result(const json_t *row, enum screening_finding_code *out)
 {
     const struct bytes code = json_member_bytes(row, "code");
@@ -121,8 +121,8 @@ static const char *json_text_or_default(const json_t *stored, const char *fallba
     return json_is_string(stored) ? json_string_value(stored) : fallback;
 }
 
-/* Restores a screening result from a draft. The stored texts are used, because the officer decided
- * on that wording. The standard texts for the result's kind only fill gaps. */
+/* Loads a screening result that was saved with a draft suit. Its saved message is preferred to the
+ * current standard text, because the bank officer based his decision on that wording. */
 enum gz_err screening_results_add_stored(struct screening_results *f, json_t *row)
 {
     enum screening_finding_code id = SCREENING_CODES_N;

@@ -17,8 +17,8 @@ struct screening_result {
     const char                 *message; /* reason and remedy in one line */
     const char *override_reason; /* the officer's reason for an override; NULL if there is none */
 
-    /* The loan note, guarantor or evidence that the screening result is about. A string that does
-     * not apply is "", and a list is NULL. */
+    /* What the result is about, such as a loan note, a guarantor or an item of evidence. Members
+     * that do not apply are "". */
     const char *note, *guarantor, *missing_field_label, *evidence_kind, *evidence_about,
         *evidence_id;
     const char *party;   /* the name of the defendant whom the result's message mentions */
@@ -26,7 +26,7 @@ struct screening_result {
     /* For contradicting records, an owned array with the {"value","source"} of each. */
     json_t     *values;
 
-    json_t *stored_json; /* owned; this result as a draft suit has stored it, or NULL */
+    json_t *stored_json; /* the JSON from which this result was loaded, or NULL; owned */
 };
 
 struct screening_results {
@@ -35,7 +35,7 @@ struct screening_results {
     size_t                   n;
     /* The numbers of blocking results and of warnings. Informational results count as neither. */
     size_t                   blocking_n, warnings_n;
-    /* True if the suit's court documents have been validated too. */
+    /* True if the results also cover the validation of the documents drafted for the suit. */
     bool                     is_checked;
     struct memory_pool       pool; /* Owns the strings of the screening results. */
 };

@@ -1,9 +1,10 @@
 /* Keeps every version of the bank's settings for suits. Version 0 is the configuration file, and
- * each change in the web UI adds a version. Versions never change and are never freed early, so
- * readers need no lock. All functions are thread-safe.
- * A change is a JSON object. "list" is the table to change: "branches" or "texts". "for" selects
- * its row; an omitted field matches all. "patch" is a merge patch (RFC 7386) that also removes
- * objects which become empty. Other fields are for display. */
+ * each change in the web UI adds a version. Versions are immutable, and all functions are
+ * thread-safe.
+ * A change is a JSON object with these fields:
+ * - "list": the settings table to change, "branches" or "texts";
+ * - "for": the values that select a row of that table;
+ * - "patch": a JSON merge patch (RFC 7386) for the row; objects that become empty are removed. */
 #pragma once
 #include <jansson.h>
 

@@ -29,9 +29,9 @@ static json_t *day_number_to_json(int32_t day)
     return json_of_date(date_of_days(day));
 }
 
-/* Adds the loan note's whole repayment plan to the input of the claim calculation, so that a judge
- * can recalculate for a later date or without the acceleration. The input that the bank uses ends
- * at its cutoff date. It also leaves due dates after an acceleration on holidays. */
+/* Adds the loan note's whole repayment plan, with due dates adjusted for holidays, to the input of
+ * the claim calculation. A judge can then recalculate the claim for a later date or without the
+ * acceleration. */
 static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *note)
 {
     DEFER(json_unref) json_t     *pay_days = json_array();

@@ -51,8 +51,7 @@ static void replace_ocr_name_with_recorded_name(const struct loan_facts *f, json
 void scan_confirm_unclear_fields_from_records(const struct loan_facts *f, json_t *ocr_result)
 {
     JSON_EACH(field, json_object_get(ocr_result, "fields")) {
-        /* The flag "unclear" implies a correct check digit, because a wrong one gets another
-         * flag. */
+        /* OCR marks an identity number as "unclear" only if its check digit is correct. */
         const bool is_unclear = strcmp(json_member_str(field, "check"), RECOGNITION_UNCLEAR) == 0;
         if (json_member_bool(field, "settled_by_name"))
             replace_ocr_name_with_recorded_name(f, field);

@@ -8,16 +8,16 @@
  * a fold. */
 enum { SCAN_MISREAD_MAX = 3 };
 
-/* Resolves doubtful fields of an OCR result with the loan's party records, and removes their
- * warnings. A name with a possibly misread rare character is replaced by the party's recorded name.
- * An unclear identity number is accepted if it is a party's. */
+/* Uses the loan's party records to settle doubtful OCR fields and clear their warnings. A name with
+ * a misread rare character is replaced by the recorded name. A doubtful identity number is accepted
+ * if it equals a party's number. */
 void scan_confirm_unclear_fields_from_records(const struct loan_facts *f, json_t *ocr_result);
 
 /* Returns the party name in the loan's records that matches `name`, a name read by OCR. Rare
  * characters that OCR cannot recognise are ignored. The result is empty if no party matches. */
 struct bytes scan_find_recorded_party_name(const struct loan_facts *f, struct bytes name);
-/* Returns the name that this party's identity card or licence should show. A firm's record holds
- * both the firm's name and its representative's. */
+/* Returns the holder's name that a scanned identity card or business licence of this party should
+ * show. For a firm, the identity card is its representative's. */
 struct bytes scan_expected_id_holder_name(const struct loan_facts             *f,
                                           const struct voucher_record         *party,
                                           const struct identity_document_type *c);

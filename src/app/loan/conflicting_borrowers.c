@@ -19,8 +19,8 @@ static bool has_main_borrower_role(const struct loan_facts *f, const struct vouc
     return false;
 }
 
-/* A party record belongs to the borrower of the loan's first contract if either its identity number
- * or its credit code matches. One match is enough because a firm's representative may change. */
+/* The borrowers count as the same if either the identity number or the credit code matches, because
+ * a firm's representative may change. */
 bool record_names_conflicting_borrower(const struct loan_facts *f, const struct voucher_record *r)
 {
     const bool is_contract = record_is_current_and_of_kind(f, r, "loan.contract");

@@ -22,10 +22,9 @@ static int64_t clamp_unpaid_to_amount_due(int64_t unpaid, int64_t due)
     return unpaid < due ? at_least_zero(unpaid) : due;
 }
 
-/* Returns the unpaid part of a planned instalment, counting repayments against the earliest
- * instalments first. The interest is the amount in the repayment plan, unless the calculated
- * interest differs by more than rounding or an unrecorded rate explains. The due date is the
- * planned one or, once that has passed, the date to which it was postponed. */
+/* Returns the unpaid principal and interest of a planned instalment. Repayments count against the
+ * earliest instalments first. The planned interest is used unless the calculated interest clearly
+ * differs. Once the planned due date has passed, the postponed date is used. */
 struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
     const struct loan_calc_result *a, const struct loan_note *n,
     const struct loan_instalment *instalment, struct date today)
@@ -74,8 +73,8 @@ static bool loan_note_agrees_with_bank_balance(const struct loan_note *n, int64_
     return outstanding_fen <= 0 ? agrees : (agrees || !has_balance) && n->plans_n > 0;
 }
 
-/* Returns whether the checks of the loan's records found a problem, such as a duplicate or
- * unmatched record, that may make the calculated repayments too high or too low. */
+/* Returns whether the loan's records have a problem that may falsify the balance, such as a
+ * duplicate repayment. */
 static bool is_balance_unreliable_due_to_records(const struct loan_calc_result *a)
 {
     static const enum screening_finding_code doubts[] = {
@@ -130,9 +129,8 @@ enum gz_err customer_loan_summary_calculate(const struct customer_loan_query *qu
     return GZ_OK;
 }
 
-/* Returns what is overdue on the loan note `n` at the end of `day`. That is the debt of that
- * morning (`start_of_day`) less the day's payments, since no interest accrues on the day of a
- * payment. */
+/* Returns what is overdue on the loan note `n` at the end of `day`: the debt in `start_of_day` less
+ * that day's payments. */
 static struct loan_sums arrears_of_note(const struct loan_note        *n,
                                         const struct loan_calc_result *start_of_day, int32_t day)
 {

@@ -11,7 +11,8 @@ extern const struct identity_document_type {
     enum ocr_document_type   kind;
     enum collected_item_type page_type;
     const char              *number_field, *name_field;
-    /* The fields of a party's record that hold the document holder's number and name. */
+    /* The names of the fields in a loan party's record that correspond to the document's number and
+     * holder's name. */
     const char              *party_number_field, *party_name_field;
 } identity_document_types[CARD_PAPERS];
 

@@ -146,8 +146,8 @@ static enum gz_err add_search_keys_for_field_value(const struct bank            
     if (!f->is_name) return add_search_index_key(bank, last_digits_of_number(whole), keys);
     TRY(add_name_prefix_keys(bank, own, keys));
     if (own.n < whole.n || !has_more_characters_than(own, PREFIX_MAX + 1)) return GZ_OK;
-    /* A firm's name may start with a place name that has no suffix such as 市 (city). Such a place
-     * name nearly always has two characters, so the name is also indexed without its first two. */
+    /* A firm's name often begins with a two-character place name that users omit. So the name is
+     * also indexed without its first two characters. */
     return add_name_prefix_keys(bank, bytes_slice(own, first_n_characters(own, 2).n, own.n), keys);
 }
 
@@ -160,8 +160,8 @@ struct loan_lender_and_template loan_branch_and_template_of(const struct loan_fa
         loan_field_value(f, first, "template_version")};
 }
 
-/* Reads the loan's records that a search needs. GZ_MISSING: the loan is destroyed or unreadable.
- * Damage is not reported here, but when some other code reads the whole loan. */
+/* Reads the loan's records that a search needs. Returns GZ_MISSING if the loan is destroyed or
+ * damaged, so that the search skips it. */
 static enum gz_err read_searchable_loan_records(const struct bank *bank, struct db *db,
                                                 int64_t loan_id, struct loan_facts *out)
 {
@@ -307,10 +307,9 @@ static enum gz_err add_candidate_loans_from_search_index(const struct loan_searc
     return loan_index_find(s->db, lookup_hash_sought(s->bank, text), c->ids, CANDIDATES_MAX, &c->n);
 }
 
-/* Adds the loans indexed under every variant spelling of a name's beginning, because the index
- * stores names as written. The function recurses over the characters: `chosen_prefix` has the
- * variants chosen so far, and `remaining_characters` the remaining characters in their usual forms.
- */
+/* Looks up every variant spelling of a name's beginning in the search index. Recurses one character
+ * at a time: `chosen_prefix` is the spelling so far, and `remaining_characters` is the rest of the
+ * name. */
 static enum gz_err add_loans_matching_name_spellings(const struct loan_search *s,
                                                      struct buf               *chosen_prefix,
                                                      struct bytes              remaining_characters,
@@ -352,8 +351,8 @@ static enum gz_err collect_candidate_loans(const struct loan_search *s, struct b
     if (text_is_plain(normalised)) return GZ_OK;
     DEFER(wiped_buf_fini) struct buf spelling = {0}, typed = {0};
     TRY(add_loans_matching_name_spellings(s, &spelling, parts[1], c));
-    /* Also look up the text as typed. Older records may contain a look-alike Unicode character
-     * (twin_character.h), which add_loans_matching_name_spellings never produces. */
+    /* Also look up the text exactly as typed, because older records may contain look-alike Unicode
+     * characters that the spelling variants above do not cover. */
     TRY(normalise_for_index(text, &typed));
     if (bytes_eq(buf_bytes(&typed), normalised)) return GZ_OK;
     TRY(add_candidate_loans_from_search_index(s, buf_bytes(&typed), c));

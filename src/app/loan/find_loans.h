@@ -1,11 +1,8 @@
-/* The staff's search for loans. It accepts a name or its beginning (for a firm, also without the
- * leading place name). It also accepts the number of a contract, loan note, identity document,
- * licence or telephone, or at least its last four digits. Spaces, dashes, brackets, character width
- * and case are ignored, and a variant character equals its usual form
- * (base/name_character_variants.h).
- *
- * The index (store/people/loan_index.h) only yields candidate loans, which are then matched against
- * their corrected records. Callers must not hold the lock against key changes. */
+/* Searches loans for staff by the beginning of a name, or by a contract, loan note, identity,
+ * licence or telephone number. A number's last four digits are enough. Punctuation, case and
+ * variant Chinese characters make no difference.
+ * The search index only yields candidates, which are then matched against their corrected records.
+ * Callers must not hold the lock against encryption key changes. */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
 #include "compliance/permission_table.h"

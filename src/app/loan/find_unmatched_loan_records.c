@@ -160,8 +160,8 @@ struct batch_of_records_to_match_to_loans {
     size_t                                      n;
     struct record_to_check_for_unknown_contract records[UNMATCHED_BATCH];
     bool                                        lacks_contract[UNMATCHED_BATCH];
-    /* The loan whose records were most recently checked all together. Its other records in this
-     * batch need no further check. */
+    /* The last loan whose records were all checked at once. Further records of that loan can be
+     * skipped. */
     int64_t                                     last_checked_loan_id;
 };
 
@@ -197,9 +197,8 @@ static enum gz_err store_unmatched_records_of_batch(
     return db_commit(db);
 }
 
-/* Older releases could store one loan in several parts. This function does nothing until all such
- * parts are merged, because a record's contract may be in another part. Unreadable loans are
- * skipped; their error is reported when their amounts are requested. */
+/* Does nothing while loans that older releases stored in several parts are still being merged,
+ * because a record's contract may be in another part. Unreadable loans are skipped. */
 enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
                                                int64_t until_ms, bool *did_work)
 {

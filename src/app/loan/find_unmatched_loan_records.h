@@ -12,9 +12,9 @@
 enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
                                                int64_t until_ms, bool *did_work);
 
-/* Sets *out to the cutoff time for reporting unmatched records. A record received before it is
- * reported, because a night's batch files should by now have supplied its contract or drawdown.
- * `batch_deadline_minute` is the minute of the day (Beijing time) by which those files arrive. */
+/* Sets *out to a cutoff time: a record received earlier that still has no contract or drawdown is
+ * reported. The cutoff is the last time by which the nightly batch files were due.
+ * `batch_deadline_minute` is that time, in minutes after midnight in Beijing. */
 enum gz_err cutoff_ms_for_reporting_unmatched_records(struct db *db, int batch_deadline_minute,
                                                       struct time now, int64_t *out);
 

@@ -20,8 +20,8 @@ enum { JOIN_BATCH = 64 };
 
 /* --- merging two loans ------------------------------------------------------------------------ */
 
-/* When two loans with one contract number are merged, the one with the higher rank absorbs the
- * other, because a suit and its documents cannot be moved. */
+/* Decides which of two loans survives a merge: the higher rank wins. Loans with a suit rank
+ * highest, because a suit cannot be moved to another loan. */
 enum priority_when_merging_loans {
     RANK_RECORDS,
     RANK_CONTRACT,
@@ -85,8 +85,7 @@ static enum gz_err drop_duplicate_suit(struct db *db, const struct suit *first,
     return audit_loan_merge(db, &second->matter, "suit_dropped", s->reference);
 }
 
-/* Merges the loan `other` into `target`. Both loans' cached data for lists and the customer app is
- * cleared, because it was computed from only part of the loan. */
+/* Merges the loan `other` into `target`, and clears the cached data of both loans. */
 static enum gz_err merge_loan_into(struct db *db, const struct loan_merge_candidate *target,
                                    struct loan_merge_candidate *other)
 {

@@ -16,8 +16,8 @@ static void copy_branch_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
     out[name.n] = 0;
 }
 
-/* Reads the loan's lender and sub-branch from its contract. A damaged loan only gives GZ_MISSING,
- * because the damage is reported when the whole loan is read. */
+/* Reads the loan's lender and sub-branch from its contract. GZ_MISSING: the loan is missing,
+ * destroyed or damaged. */
 static enum gz_err read_loan_branch(const struct bank *bank, struct db *db, int64_t matter_id,
                                     struct loan_branch *out)
 {
@@ -94,8 +94,8 @@ static enum gz_err store_loan_branch_batch(struct db                            
     return db_commit(db);
 }
 
-/* Whether no later record in the batch belongs to the same loan as the record at index `index`. A
- * loan is read with all its records, so it is read only once per batch, for its last record. */
+/* Whether the record at `index` is its loan's last record in the batch. Used to read each loan only
+ * once per batch. */
 static bool is_last_record_of_loan_in_batch(const struct loan_branch_cache_batch *batch,
                                             size_t                                index)
 {

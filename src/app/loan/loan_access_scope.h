@@ -11,9 +11,9 @@
  * unreadable contract. */
 enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matter_id,
                            struct loan_branch *out);
-/* Returns whether the user's access scope covers a loan of this branch. A loan without a sub-branch
- * is visible to every sub-branch. With the setting `people: named`, however, only users with
- * branch-wide access see it. */
+/* Returns whether the user may see the loans of this branch. With the setting `people: named`
+ * (personal staff accounts), a loan without a sub-branch needs branch-wide access. Otherwise every
+ * sub-branch sees such a loan. */
 bool loan_branch_is_in_user_scope(const struct permission_request *p, const struct loan_branch *b);
 /* Checks that the user may access the loan. GZ_MISSING: the loan is outside the permit's access
  * scope, does not exist, was destroyed, or has an unreadable contract. */

@@ -41,9 +41,8 @@ enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
  * GZ_MALFORMED: the costs are invalid, as *why explains. */
 enum gz_err loan_claim_restrict_to_notes(struct loan_claim *c, const json_t *numbers, json_t *costs,
                                          struct buf *why);
-/* Determines which of the loan's records count for the claim, and to which loan note each belongs.
- * To include every record, it calculates the claim as of the latest date that the program
- * supports. */
+/* Determines which of the loan's records count for the claim, and to which loan note each belongs,
+ * whatever the records' dates. */
 enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
                                                      struct loan_claim       *out);
 const struct voucher_record *loan_claim_source_record_of_entry(const struct loan_claim *c,
@@ -55,9 +54,9 @@ enum gz_err loan_claim_list_fallback_interest_terms(const struct loan_claim *c, 
 /* Returns a JSON snapshot of the calculated claim and its date ("day"), to be stored with a draft
  * suit. The result is a new reference, or NULL if memory runs out. */
 json_t     *loan_claim_encode_snapshot(const struct loan_claim *c);
-/* Finds what has changed in the claim since a draft suit stored `snapshot`. The optional array
- * `is_new` has one flag per problem that the loan has now. A flag is set if that problem is new and
- * blocks the suit. GZ_CORRUPT: the snapshot is invalid. GZ_LIMIT: the loan is too large. */
+/* Compares the current claim with the `snapshot` saved with a draft suit. `is_new`, if not NULL,
+ * receives one flag per current problem of the loan: true if the problem is new and blocks the
+ * suit. GZ_CORRUPT: the snapshot is invalid. GZ_LIMIT: the loan is too large. */
 enum gz_err loan_claim_changes_since_snapshot(const struct loan_claim              *current,
                                               const json_t                         *snapshot,
                                               struct loan_changes_since_suit_draft *out,

@@ -250,9 +250,9 @@ static bool did_contract_and_party_originally_agree(
         voucher_recorded(contract_and_party[OF_PARTY], bytes_str(field_names[OF_PARTY])));
 }
 
-/* Checks that the party is the contract's borrower, by role and by the originally recorded name and
- * number. The role matters because a guarantor's record may have the borrower's name and number by
- * mistake, and its correction must not change the contract. */
+/* Whether the party record describes the contract's borrower: the role, the original name and the
+ * original identity number all match. The role is compared because a guarantor's record may carry
+ * the borrower's name and number by mistake. */
 static bool is_party_the_contract_borrower(const struct loan_facts           *f,
                                            const struct voucher_record *const contract_and_party[2])
 {
@@ -262,10 +262,10 @@ static bool is_party_the_contract_borrower(const struct loan_facts           *f,
            did_contract_and_party_originally_agree(contract_and_party, twin_fields[1]);
 }
 
-/* The borrower's data appears in two records: the contract and the borrower's party record.
- * contract_and_party[known_index] holds one of them, and this function fills in the other. The
- * other counts only if it has been corrected, and originally had the same value in the fields
- * `field_names`. Returns false if there is no such record. */
+/* Given the loan's contract, finds the borrower's party record, or vice versa. The given record is
+ * contract_and_party[known_index], and the result goes into the other element. Only a record that
+ * was corrected, and that originally agreed in `field_names`, is found. Returns false if there is
+ * none. */
 static bool pair_contract_with_borrower_party_record(
     const struct loan_facts *f, const char *const *field_names, size_t known_index,
     const struct voucher_record *contract_and_party[2])
@@ -283,10 +283,9 @@ static bool pair_contract_with_borrower_party_record(
     return false;
 }
 
-/* The borrower's name, numbers and telephone appear both in the contract record and in the party
- * record, and a correction of one may apply to both. Given one of these records as `r`, returns the
- * other if that is so for *field, else NULL. It also changes *field to the name that the other
- * record uses. */
+/* The borrower's data is in both the contract and the borrower's party record. Given either record
+ * as `r`, returns the other record if its corrections also apply to *field, or else NULL. On
+ * success *field becomes the field's name in the returned record. */
 static const struct voucher_record *find_other_record_holding_borrower_field(
     const struct loan_facts *f, const struct voucher_record *r, const char **field)
 {

@@ -1,6 +1,5 @@
-/* Loads and decrypts a loan's records, and reads their values with corrections applied. Suits are
- * drafted from them. Records that only count the loan's other records (kind loan.tally) are left
- * out. */
+/* Loads and decrypts a loan's records, and reads their values with corrections applied. Bookkeeping
+ * records that only certify that no record is missing (kind loan.tally) are left out. */
 #pragma once
 #include "app/bank.h"
 #include "document/voucher_rows.h"
@@ -59,8 +58,8 @@ static inline uint64_t loan_facts_newest_record_seq(const struct loan_facts *f)
     return f->rows.records_n == 0 ? 0 : f->rows.records[f->rows.records_n - 1].seq;
 }
 /* Returns the newest record of this kind that is not superseded. `loan_note_id` restricts the
- * search to one loan note; 0 means any. A contract record is skipped if it has the same number but
- * another borrower. */
+ * search to one loan note; 0 means any. Contracts that name a different borrower than the loan's
+ * first contract are skipped. */
 const struct voucher_record *loan_newest_record_of_kind(const struct loan_facts *f,
                                                         const char *kind, uint64_t loan_note_id);
 /* Returns the contract that was signed first, or NULL. Court documents cite this contract; later
@@ -70,9 +69,9 @@ const struct voucher_record *loan_first_contract(const struct loan_facts *f);
  * does not replace a record. */
 bool record_is_current_and_of_kind(const struct loan_facts *f, const struct voucher_record *r,
                                    const char *kind);
-/* Returns a field's current value and the correction that set it. The borrower's name, numbers and
- * telephone appear both in the contract's record and in the borrower's party record. If both had
- * the same value, a correction of either applies to both. */
+/* Returns a field's current value and the correction that set it. A correction of the borrower's
+ * data in the contract also applies to the borrower's party record, and vice versa, if both
+ * originally had the same value. */
 struct voucher_text loan_field_value_and_its_correction(const struct loan_facts     *f,
                                                         const struct voucher_record *r,
                                                         const char                  *field);

@@ -39,8 +39,8 @@ bool loan_read_person_role_from_party_record(const struct loan_facts     *f,
     return number.n > 0 && read_person_from_party_record(f, r, number, out);
 }
 
-/* Reads the firm that the party record `r` names as a party. An owner who borrows or guarantees in
- * person may also name a firm, but that firm is not a party. */
+/* Reads a party record whose party is a firm. A firm that is merely mentioned in its owner's
+ * personal record is not a party. */
 bool loan_read_firm_role_from_party_record(const struct loan_facts     *f,
                                            const struct voucher_record *r,
                                            struct person_role_in_loan  *out)

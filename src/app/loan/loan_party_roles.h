@@ -25,8 +25,8 @@ bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_fact
                                  const uint8_t               id_hash[PERSON_HASH_SIZE],
                                  struct person_role_in_loan *out);
 
-/* Updates the index from persons to their loans for the next loan whose parties have changed. Sets
- * *did_work if a loan was processed. If that loan has records that are not yet on the chain,
- * nothing is indexed until they are. */
+/* Takes the next loan whose parties have changed, and updates the index that maps persons to their
+ * loans. Sets *did_work if it did so. Does nothing while that loan has records that are not yet on
+ * the chain. */
 enum gz_err loan_reindex_parties_of_next_changed_loan(const struct bank *bank, struct db *db,
                                                       bool *did_work);

@@ -1,6 +1,5 @@
-/* Classifies a loan's party as a person, sole trader or firm. The numbers alone do not decide this:
- * a firm's record has its representative's identity number, and a firm owner's personal record may
- * have the firm's credit code. The module does no I/O. */
+/* Classifies a loan's party as a person, sole trader or firm. Having an identity number or a credit
+ * code does not settle this, because records of both firms and persons may carry both. */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
 

@@ -51,9 +51,9 @@ bool loan_has_parties_with_same_name(const struct loan_facts *f)
     return false;
 }
 
-/* Several records may describe the same letter, so one that lacks the party's identity number may
- * take it from another. Letters that accelerate or terminate the loan are excluded, because a court
- * recalculates the claim from each such record alone. */
+/* A letter's record that lacks the addressee's identity number may borrow it from another record of
+ * the same letter. Records of acceleration or termination never do, because a court must be able to
+ * evaluate each of them alone. */
 struct bytes record_party_id_number(const struct loan_facts *f, const struct voucher_record *r)
 {
     const struct bytes name = loan_field_value(f, r, "party.name"),
@@ -106,8 +106,8 @@ static bool party_has_or_had_id_number(const struct loan_facts     *f,
            loan_corrected_field_ever_passed_test(f, party, field, equals_id_number, &number);
 }
 
-/* Checks whether the name refers to the person `me` as a firm's representative. A representative is
- * not a party, so a party with the same name takes precedence. */
+/* Whether `name` refers to the person `me` as the representative of a firm. False if the name
+ * belongs to a different person who is a party to the loan. */
 static bool is_name_of_firm_representative(const struct loan_facts          *f,
                                            const struct person_role_in_loan *me, struct bytes name)
 {

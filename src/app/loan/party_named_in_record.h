@@ -12,9 +12,9 @@
 bool loan_has_two_parties_named(const struct loan_facts *f, struct bytes name);
 bool loan_has_parties_with_same_name(const struct loan_facts *f);
 
-/* Returns the identity number of the party that the record is about, or an empty value. If a record
- * about a letter gives only a name that two parties share, the number is taken from another record
- * about the same letter. */
+/* Returns the identity number of the party that the record is about, or an empty value. If a
+ * letter's record has only an ambiguous name, the number is taken from another record of the same
+ * letter. */
 struct bytes record_party_id_number(const struct loan_facts *f, const struct voucher_record *r);
 /* Returns the name of the record's party, with a suffix if needed to tell namesakes apart. The
  * result is the bare name if the record has no identity number, and "" if the record names

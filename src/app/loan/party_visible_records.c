@@ -68,13 +68,13 @@ bool party_may_see_record(const struct loan_facts *f, const struct person_role_i
 
 bool party_may_see_record_field(struct bytes record_kind, struct bytes field)
 {
-    /* For evidence that a customer uploaded, occurred_at is the time of the upload. A verifier
-     * would mistake it for the time at which the evidence was created. */
+    /* Hide occurred_at of a customer's upload: it is the upload time, which a reader would mistake
+     * for the time when the evidence was created. */
     if (IS_AMONG(record_kind, KEPT_KIND)) return !IS_AMONG(field, "occurred_at");
-    /* These fields are hidden because they could expose another person:
-     * - The borrower's identity number, since guarantors see the contract too.
-     * - A repayment's channel, which reveals who paid.
-     * - The identity number on a letter, which may once have been a namesake's. */
+    /* These fields could expose another person, so they stay hidden:
+     * - the borrower's identity number, because guarantors see the contract too;
+     * - a repayment's channel, which reveals who paid;
+     * - the addressee's identity number on a letter, which may belong to a namesake. */
     if (IS_AMONG(field, "borrower.id_number channel " PARTY_NUMBER_FIELD)) return false;
     return court_may_see_record_field(record_kind, field) ||
            bytes_starts(field, BYTES_LIT("file/")) ||

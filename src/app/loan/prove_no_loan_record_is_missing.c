@@ -140,7 +140,7 @@ enum gz_err completeness_marker_append_to_loan(const struct bank *bank, struct d
     DB_BEGIN(db);
     TRY(gather_completeness_marker_values(bank, db, matter_id, &t));
     TRY(store_completeness_marker(bank, db, &t, &answer));
-    /* Storing the marker record fails only if one of the loan's encryption keys is lost. */
+    /* The record can be rejected here only if one of the loan's encryption keys is lost. */
     if (answer.result != INTAKE_ACCEPTED) return GZ_CORRUPT;
     TRY(db_commit(db));
     memcpy(id, answer.record.uuid, ENTRY_ID_SIZE + 1);
@@ -155,9 +155,8 @@ struct loans_due_for_completeness_marker {
     struct end_of_loan_records_marker_schedule plans[BATCH_TALLIES];
 };
 
-/* Returns the day on which to add the next marker record, which certifies that none of the loan's
- * records is missing. A loan whose first record arrived today may get more, so its first marker
- * waits until tomorrow. */
+/* Returns the day on which the loan's records are next certified as complete. A loan whose first
+ * record arrived today waits until tomorrow, because more records may follow. */
 static int64_t next_completeness_marker_day(const struct loans_due_for_completeness_marker   *batch,
                                             const struct end_of_loan_records_marker_schedule *p,
                                             struct loan_record_arrival_times arrivals)
@@ -168,7 +167,7 @@ static int64_t next_completeness_marker_day(const struct loans_due_for_completen
                                                                     : batch->today + 1;
 }
 
-/* A loan that cannot be read is tried again tomorrow, so that it does not block the others. */
+/* Postpones an unreadable loan until tomorrow, so that the other loans are still processed. */
 static enum gz_err postpone_completeness_marker_on_error(
     struct db *db, const struct loans_due_for_completeness_marker *batch, int64_t loan_id,
     enum gz_err e)
@@ -193,8 +192,8 @@ static enum gz_err record_completeness_marker_if_due(
     if (day > batch->today) return postpone_completeness_marker_of_loan(db, p->loan_id, day);
     e = gather_completeness_marker_values(bank, db, p->loan_id, &t);
     if (e != GZ_OK) return postpone_completeness_marker_on_error(db, batch, p->loan_id, e);
-    /* This loan was merged into another, which gets the marker records instead. So stop scheduling
-     * them here. */
+    /* The loan was merged into another loan, which is certified as complete instead. Remove this
+     * loan from the schedule. */
     if (t.main_matter.id != p->loan_id)
         return schedule_completeness_markers_for_loan(db, p->loan_id, 0);
     TRY(store_completeness_marker(bank, db, &t, &answer));
@@ -204,9 +203,8 @@ static enum gz_err record_completeness_marker_if_due(
     return postpone_completeness_marker_of_loan(db, p->loan_id, batch->today + TALLY_DAYS);
 }
 
-/* Adds a completeness marker (proof that no record is missing) to a batch of loans that are due for
- * one. The schedule is read and advanced in the same transaction, so that neither a crash nor a
- * second process adds a marker twice. */
+/* For each loan in the next due batch, adds a record that certifies the loan's records as complete.
+ * The schedule is read and advanced in one transaction, so that no such record is added twice. */
 static enum gz_err add_completeness_markers_to_batch(
     const struct bank *bank, struct db *db, struct loans_due_for_completeness_marker *batch,
     struct completeness_marker_batch_result *out)
@@ -221,9 +219,8 @@ static enum gz_err add_completeness_markers_to_batch(
     return db_commit(db);
 }
 
-/* This function must not certify a loan's records as complete while some may be missing. So it adds
- * nothing while new records are refused, while a database restore awaits the operator's
- * confirmation, or while an upgrade is still merging loans with the same contract number. */
+/* Certifies nothing while a loan's records may be incomplete: while new records are refused, while
+ * a database restore is unconfirmed, or while an upgrade is still merging loans. */
 enum gz_err add_completeness_markers_to_due_loans(const struct bank *bank, struct db *db,
                                                   struct completeness_marker_batch_result *out)
 {
@@ -237,9 +234,9 @@ enum gz_err add_completeness_markers_to_due_loans(const struct bank *bank, struc
     TRY(list_loans_due_for_completeness_marker(db, batch.today, time_to_ms(now), batch.plans, 1,
                                                &batch.n));
     if (batch.n == 0) return GZ_OK;
-    /* After an upgrade, wait until the next daily batch time (the setting files_in_by) before
-     * adding the first marker records. Until then the operator can check that the number of records
-     * is unchanged, and can return to the older release, which cannot read such records. */
+    /* After an upgrade, wait until the next daily run before adding the first of these records.
+     * Older releases cannot read them, so the delay gives the operator time to verify the upgrade
+     * or roll it back. */
     int64_t start_ms;
     TRY(get_time_when_completeness_markers_began(db, &start_ms));
     if (start_ms >= from_ms || publish_stop_why(bank, db) != NULL) return GZ_OK;

@@ -9,8 +9,8 @@
 #include "app/bank.h"
 #include "store/db/db.h"
 
-/* Whether a completeness marker, which marks the end of a loan's records, may be recorded now.
- * Returns false while the clock is not trusted or the disk is full. */
+/* Whether the bank may now add a record that certifies a loan's records as complete. False while
+ * the clock is not trusted or the disk is full. */
 bool        completeness_marker_is_allowed_now(const struct bank *bank);
 /* Appends a marker record to the loan, by which a court can verify that no earlier record is
  * missing. `id` receives the marker's evidence number. GZ_BUSY: the clock is not trusted or the
@@ -21,11 +21,12 @@ enum gz_err completeness_marker_append_to_loan(const struct bank *bank, struct d
 
 struct completeness_marker_batch_result {
     size_t recorded;
-    bool   has_more; /* More loans may be due for such a record. */
+    /* More loans are possibly due for a record that certifies their records as complete. */
+    bool   has_more;
 };
-/* Appends a marker record, which proves that no record is missing, to each loan that is due for
- * one. One call works for about 20 ms. A loan is due when it defaults, and then whenever its newest
- * record is seven days old. Nothing is added before the daily batch time (the setting files_in_by).
- * Call completeness_marker_is_allowed_now first. */
+/* Adds to each due loan a record that lets a court verify that no earlier record is missing. A loan
+ * is due when it defaults, and then whenever its newest record is seven days old.
+ * One call works for about 20 ms, and does nothing before the time of day in the setting
+ * files_in_by. Call completeness_marker_is_allowed_now first. */
 enum gz_err add_completeness_markers_to_due_loans(const struct bank *bank, struct db *db,
                                                   struct completeness_marker_batch_result *out);

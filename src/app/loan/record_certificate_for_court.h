@@ -1,6 +1,6 @@
-/* Issues the certificates that give a court all records of a sued loan. A record that affects the
- * claim discloses the fields that a court may see. A record that counts the loan's records
- * (loan.tally) discloses everything. All other records disclose no fields. */
+/* Issues a certificate for the court for each record of a sued loan. Records that affect the claim
+ * disclose the fields that a court may see. Records that prove that no record is missing
+ * (loan.tally) disclose all fields. All other records disclose none. */
 #pragma once
 #include "app/bank.h"
 #include "store/evidence/record.h"

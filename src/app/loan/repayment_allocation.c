@@ -68,8 +68,8 @@ enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
     return GZ_OK;
 }
 
-/* Deducts one repayment's `amount` from *remaining_sums, which is the principal and interest paid
- * on a whole day. Principal is deducted first. Returns the parts deducted. */
+/* Takes one repayment's `amount` out of *remaining_sums, the day's total payments, starting with
+ * principal. Returns how much was taken from principal and from each kind of interest. */
 static struct loan_sums deduct_repayment_principal_first(struct loan_sums *remaining_sums,
                                                          int64_t           amount)
 {
@@ -85,10 +85,9 @@ static struct loan_sums deduct_repayment_principal_first(struct loan_sums *remai
     return share;
 }
 
-/* Lists the day's repayments whose recorded share of principal differs from what the contract
- * prescribes. The claim calculation merges all repayments of one day into a single payment. So this
- * function shares out that payment's principal and interest among them again, starting with the
- * last. */
+/* Lists one day's repayments whose recorded principal differs from what the contract prescribes.
+ * Only the day's total is calculated, so that total is first divided among the repayments, last
+ * repayment first. */
 static enum gz_err list_misallocated_repayments_of_day(const struct loan_claim            *c,
                                                        const struct loan_note             *n,
                                                        const struct payment_share_of_note *paid,
@@ -121,9 +120,8 @@ enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t
     for (const struct loan_note *n = c.calculation.notes;
          n < c.calculation.notes + c.calculation.notes_n; n++) {
         struct claim_result r;
-        /* Skip the loan note if its last repayment record states the remaining balance. A wrong
-         * balance is then reported by the checks before a suit, where staff can explain it without
-         * changing a record. */
+        /* Skip a loan note whose last repayment states the remaining balance, because the
+         * pre-filing checks already verify that balance. */
         if (!n->is_sued || last_repayment_states_balance(n)) continue;
         const int64_t booked =
             n->drawn - value_timeline_value_on_day(&n->repaid, (int32_t)date_to_days(today));
@@ -167,9 +165,8 @@ static int64_t deduct_without_going_negative(int64_t *balance, int64_t amount)
     return taken;
 }
 
-/* The claim calculation merges a day's repayments into one payment, `paid`. This function shares
- * its principal and interest out among those repayments again, interest first. A waived debt keeps
- * the amounts in its record. A tiny overpayment is taken for a rounding difference and counts as
+/* Divides `paid`, the calculated split of one day's total payments, among that day's individual
+ * repayments, interest first. A waiver keeps its recorded amounts. A tiny overpayment counts as
  * interest. */
 static void allocate_payments_of_one_day(const struct repayment_allocation_context *x,
                                          const struct loan_note                    *n,
@@ -198,8 +195,8 @@ static void allocate_payments_of_one_day(const struct repayment_allocation_conte
     }
 }
 
-/* Splits the loan note's repayments from its default up to `day` into principal and interest.
- * `note_on_day` is the same note as calculated for that day, without that day's own repayments. */
+/* Splits each repayment on a defaulted loan note, up to `day`, into principal and interest.
+ * `note_on_day` is the note's state on that day, before the day's repayments. */
 static enum gz_err allocate_repayments_of_one_note(const struct repayment_allocation_context *x,
                                                    const struct loan_note                    *n,
                                                    const struct loan_note *note_on_day, int32_t day)
@@ -261,9 +258,8 @@ static int32_t last_day_with_unallocated_repayment(const struct repayment_alloca
     return last;
 }
 
-/* Splitting a repayment needs the amount that was overdue then, which today's calculation lacks for
- * a loan note that has been paid off. So the loan is calculated again as of each past day on which
- * a default ended. */
+/* Today's calculation no longer shows what was overdue on a loan note that has been paid off. To
+ * split its repayments, the loan is recalculated for each past day on which a default ended. */
 enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
                                                   const struct loan_calc_result *a,
                                                   int32_t                        since_day,

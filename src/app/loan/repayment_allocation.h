@@ -34,10 +34,9 @@ enum gz_err repayment_list_misallocated(const struct loan_facts *f, const json_t
 struct repayment_allocation {
     int64_t principal, interest, excess;
 };
-/* Splits each recorded repayment from `since_day` on into principal and interest. `q` and `a` are
- * the input and result of the loan's calculation. The zeroed array `out` has one element per entry
- * of `a`, and only those of valid repayments are set. The split stated in the record is kept unless
- * the loan note was in default and has a claim. */
+/* Splits each recorded repayment from `since_day` on into principal and interest. The recorded
+ * split is replaced only for a defaulted loan note with a claim. `q` and `a` are the input and
+ * result of the loan's calculation. `out` is a zeroed array with one element per entry of `a`. */
 enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
                                                   const struct loan_calc_result *a,
                                                   int32_t                        since_day,

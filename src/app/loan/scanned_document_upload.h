@@ -19,8 +19,7 @@
 struct scan_submission {
     int64_t      matter_id;
     struct bytes contract_no, source, name;
-    /* The result of the sender's own OCR run, or NULL. That run detected the document type by
-     * itself. */
+    /* The OCR result that the uploader supplied with the scan, or NULL. */
     json_t      *ocr_result;
 };
 /* Checks by the first bytes whether the file can be a scan. Images that are too large, damaged or

@@ -75,8 +75,8 @@ static bool defendant_may_see_record_field(struct bytes record_kind, struct byte
            !bytes_eq(field, BYTES_LIT(PARTY_NUMBER_FIELD));
 }
 
-/* Whether the record names somebody other than the borrower. That person's identity number can be
- * hidden, because the court needs it only to see whether the record is about the borrower. */
+/* Whether the record names somebody other than the borrower. If so, the name already shows the
+ * court that the record is not about the borrower, and the identity number can stay hidden. */
 static bool is_record_about_someone_but_the_borrower(const struct loan_facts *f, struct bytes id)
 {
     for (size_t i = 0; f != NULL && i < f->rows.records_n; i++) {

@@ -69,8 +69,8 @@ static enum gz_err add_file_to_checksum_list(struct backup_checksum_list *l,
     return GZ_OK;
 }
 
-/* Finishes the hash of the checksum list, and appends the message that the backup's signature
- * covers. */
+/* Finishes hashing the list of checksums, and appends the text to be signed: the backup's label and
+ * that hash. */
 static enum gz_err finish_checksum_list(struct backup_checksum_list *l,
                                         const struct backup_label *label, struct buf *out)
 {

@@ -20,8 +20,8 @@ enum {
     OF_ALL = OF_BANK | OF_COURT | OF_WITNESS | OF_NODE,
 };
 
-/* How each path setting is backed up, in the order of copying. A file is synced before its database
- * row is committed, so copying files after the databases captures every file that they refer to. */
+/* The backup method for each setting that names a path, in the order of copying. Files are copied
+ * after the databases, so that the backup has every file that a copied row refers to. */
 static const struct {
     enum backup_copy_method method;
     const char             *rows;
@@ -39,8 +39,8 @@ static const struct {
      " app_key seal_key ldap_roots ldap_search_password_file"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
      " chat_url_file chat_secret_file object_store_roots database_password_file "},
-    /* The paths in these settings are not backed up. The folder of the setting "submitted" is
-     * instead rebuilt from the restored database, because a backed-up copy would be out of date. */
+    /* The paths in these settings are not backed up. The folder named by the setting "submitted" is
+     * rebuilt from the database after a restore. */
     {BACKUP_NOT_COPIED, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
                         " recognition backup_folder journal_folder shared_folder "},
 };
@@ -49,9 +49,8 @@ struct always_backed_up_file {
     unsigned    process_type_mask;
     const char *name;
 };
-/* The files to back up from a process's data folder. Each is listed before the files that it
- * depends on. Data that can be fetched again is left out, such as the evidence log's entries, which
- * the courts also hold. */
+/* The files to back up from a process's data folder. A file is listed before any file that it
+ * depends on. Data that can be downloaded again from the courts is left out. */
 static const struct always_backed_up_file data_parts[] = {
     {OF_BANK | OF_COURT, "database-engine"},
     {OF_BANK, "handed-in"},
@@ -250,8 +249,8 @@ static int is_log_folder_name(const struct dirent *d)
     return strlen(d->d_name) == 2 * HASH_SIZE;
 }
 
-/* Backs up a witness's proof that an evidence log was tampered with. (A witness is a server that
- * cosigns logs.) It can fetch its copies of the logs again, but nobody else has that proof. */
+/* A witness server cosigns evidence logs and keeps any proof that a log was tampered with. This
+ * function adds those proofs to the backup, because they exist nowhere else. */
 static enum gz_err add_proofs_of_evidence_log_tampering(
     struct backup_plan *p, const struct source_and_restore_path *folder)
 {
@@ -278,8 +277,8 @@ static enum gz_err add_data_folder_files(const struct backup_plan_builder     *p
                                          const struct source_and_restore_path *folder)
 {
     if (p->shared_folder != NULL && p->role == BACKUP_BANK) {
-        /* A primary/standby pair keeps uploaded files in its shared folder. Add them first, because
-         * the backup plan ignores a later source for the same path. */
+        /* With a standby server, uploaded files are kept in a shared folder. Add that folder first,
+         * because the first source of a path wins. */
         struct source_and_restore_path shared = *folder;
         TRY(resolve_path(p->config_folder, p->shared_folder, shared.source));
         TRY(add_subpath_to_plan(p->plan, &shared, "handed-in"));

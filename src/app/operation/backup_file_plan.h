@@ -7,12 +7,12 @@
 #include "app/operation/backup_labels_and_file_names.h"
 #include "host/config.h"
 
-/* The manifest and the configuration, which every backup has. A restore gives the configuration its
- * real file name last, so that no process can start from an interrupted restore. */
+/* The names of the manifest and the configuration inside every backup. A restore renames the
+ * configuration last, so that no server can start from an interrupted restore. */
 #define BACKUP_MANIFEST_FILE "backup.json"
 #define BACKUP_CONFIG_FILE   "backup.config"
-/* This file in a backup says where in the backup journal the later changes begin. It holds secret
- * IDs, so a restore deletes it. */
+/* The file in a backup that says from where the continuous change log (the journal) must be
+ * replayed. A restore deletes the file, because it contains secrets. */
 #define BACKUP_MARK_FILE "backup.mark"
 
 enum backup_copy_method {

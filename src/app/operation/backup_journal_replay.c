@@ -165,7 +165,7 @@ static const struct examined_journal_file *find_undecryptable_file(
     return NULL;
 }
 
-/* Returns the first file that shows a gap in the journal, or NULL. */
+/* Returns the first journal file that is damaged or reveals missing writes, or NULL. */
 static const struct examined_journal_file *find_journal_gap(const struct backup_journal_replayer *l)
 {
     if (l->last_gapless_file->damage != GZ_OK) return l->last_gapless_file;
@@ -266,7 +266,7 @@ static enum gz_err create_replayed_data_file(struct backup_journal_replayer *l, 
     TRY(folder_make(path, FOLDER_MODE));
     *slash = '/';
     file_close(&l->output_fd);
-    TRY(folder_remove(path)); /* the backup may hold a read-only copy of the file */
+    TRY(folder_remove(path)); /* remove any existing file first, since it may be read-only */
     l->result.files++;
     return file_open(path, O_WRONLY | O_CREAT | O_EXCL, mode, &l->output_fd);
 }
@@ -326,9 +326,8 @@ static enum gz_err sync_replayed_files(const struct backup_journal_replayer *l)
     return GZ_OK;
 }
 
-/* Saves the journal's end position for the restored process, which then appends to the same
- * journal. If the data is lost again before the next backup, the same backup can thus be restored
- * once more. */
+/* Saves the journal's end position, so that the restored server appends to the same journal. The
+ * same backup and journal then remain usable for another restore. */
 static enum gz_err write_journal_state_after_replay(const struct backup_journal_replayer *l)
 {
     DEFER(backup_journal_state_dir_close) struct backup_journal_state_dir home = {.fd = -1};

@@ -27,8 +27,8 @@ struct backup_journal_replay_result {
     uint64_t superseded_writes;
     /* The replay stopped at a gap in the journal, which only JOURNAL_UP_TO_GAP allows. */
     bool     has_gap;
-    bool     is_unrelated_to_backup; /* the journal does not continue this backup; also set with
-                                        GZ_CORRUPT */
+    /* The journal does not belong to this backup; set even if the replay returns GZ_CORRUPT */
+    bool     is_unrelated_to_backup;
 };
 /* Replays the journal. The databases must be page-by-page copies (sqlite3_backup), unchanged since
  * and not open. The journal is only read, and is checked completely before anything is changed. A
@@ -42,8 +42,9 @@ struct backup_journal_replay_result {
 enum gz_err backup_journal_replay(const struct backup_journal_replay_options *l,
                                   struct backup_journal_replay_result *out, struct buf *why);
 
-/* Identifies the backup that a journal continues. Every backup starts a new journal file and
- * removes the earlier ones, so the oldest file's start time identifies that backup. */
+/* Who wrote a backup journal, and when its oldest file began. That time identifies the full backup
+ * that the journal continues, because each full backup starts a new journal file and removes the
+ * older files. */
 struct backup_journal_writer_and_start_time {
     /* The type and organisation of the process that wrote the journal, such as "bank ccb.sd". */
     char    owner[ENVELOPE_LABEL_MAX + 1];

@@ -12,8 +12,7 @@
 #include "host/host.h"
 #include "store/db/db_server.h"
 
-/* A file may have been written this many seconds before the database row that refers to it, because
- * uploads can wait for hours. */
+/* An uploaded file may be up to this many seconds older than the database row that refers to it. */
 enum { FILE_EARLIER_S = 24 * 3600 };
 
 static const char own_disk[] =
@@ -138,14 +137,14 @@ static enum gz_err check_journal_file_is_ours(const struct journal_write_in_prog
     TRY(backup_journal_file_path(d->sender->folder, file_number, path));
     if (file_open(path, O_RDONLY | O_NONBLOCK, 0, &fd) != GZ_OK ||
         envelope_read_header(fd, JOURNAL_KIND, &head) != GZ_OK)
-        return GZ_OK; /* A crash cut this file off, so its writer is unknown. */
+        return GZ_OK; /* The header is unreadable, as after a crash, so the file's owner cannot be
+                         checked. */
     return set_message_on_error(d, strcmp(head.label, d->sender->owner) == 0 ? GZ_OK : GZ_DENIED,
                                 anothers);
 }
 
-/* Whether the database lacks rows that were already written to its backup journal. This happens
- * when a machine snapshot is restored, or only the database files are copied back. The journal's
- * saved position still looks current then, so the highest row IDs are compared instead. */
+/* Whether the database lacks rows that its backup journal already has, judging by the highest row
+ * IDs. This happens after a machine snapshot or old database files are put back. */
 static bool is_database_behind_journal(const struct journal_write_in_progress *d)
 {
     const struct backup_journal_sender *s = d->sender;
@@ -154,9 +153,9 @@ static bool is_database_behind_journal(const struct journal_write_in_progress *d
            database_is_older_than_backup_journal(s->folder, d->highest_row_ids);
 }
 
-/* Writes the database's highest row IDs to the progress file in the journal's folder. The file is
- * synced only when a new journal file begins, because only then may the IDs decrease (after a
- * restore or a restart of the journal). */
+/* Writes the database's highest row IDs to the file `.progress` on the backup disk. A lost write
+ * matters only if the IDs have decreased, as after a restore. That always starts a new journal
+ * file, so only then is the write synced. */
 static enum gz_err write_highest_row_ids_file(const struct journal_write_in_progress *d)
 {
     struct backup_journal_sender *s = d->sender;
@@ -169,10 +168,10 @@ static enum gz_err write_highest_row_ids_file(const struct journal_write_in_prog
     return file_sync(s->progress_fd);
 }
 
-/* Resumes the backup journal on a primary/standby pair. The position up to which it was written is
- * saved both in the pair's shared folder and in the database. If the folder's value is lost or
- * older, the database's value is used, so that the last backup stays usable. All data files are
- * then copied again, because a restore ignores what was written past that position. */
+/* Resumes the backup journal on a primary/standby pair. The write position is stored both in the
+ * pair's shared folder and in the database. If the folder's position is missing or older, writing
+ * resumes from the database's position. All data files are then copied again, because a restore
+ * ignores anything written beyond that position. */
 static enum gz_err resume_journal_from_position_saved_in_db(struct journal_write_in_progress *d)
 {
     const struct backup_journal_sender *s = d->sender;
@@ -217,8 +216,8 @@ static enum gz_err check_db_may_append_to_journal(struct journal_write_in_progre
                                                   uint64_t *newest_file_number)
 {
     DEFER(folder_list_fini) struct folder_list files = {0};
-    /* Check that the last journal file is complete. A primary/standby pair does so later, because
-     * it must first find out which file is really the last. */
+    /* With a standby server this check is made later, once it is known which journal file is really
+     * the last. */
     if (!d->sender->is_in_standby_pair)
         TRY(check_last_journal_file_is_complete(d, &d->state_before));
     const enum gz_err e = backup_journal_list_files(d->sender->folder, &files);
@@ -371,10 +370,9 @@ static enum gz_err send_pending_files(struct journal_write_in_progress *d)
 
 /* --- collecting all changes and writing them to the journal atomically ------------------------ */
 
-/* Finds the database pages and files that have changed since they were last copied to the backup
- * disk. It reads the database first and the queue of changed files second, so that no committed row
- * refers to a file that is missed. A new journal starts without earlier data, since no backup
- * depends on it yet. */
+/* Finds the database pages and files that have not yet been copied to the backup disk. The database
+ * is read before the queue of files, so that every file that a committed row refers to is
+ * included. */
 static enum gz_err collect_changes_not_yet_in_journal(struct journal_write_in_progress *d,
                                                       unsigned                          flags)
 {
@@ -413,9 +411,9 @@ static enum gz_err write_changes_to_journal(struct journal_write_in_progress *d)
     return GZ_OK;
 }
 
-/* Whether a database file has changed on disk since the last write to the backup journal. SQLite
- * may then reuse its -wal file from the start, which invalidates older read positions in it. The
- * caller must therefore sync the new read position to disk. */
+/* Whether a database file has changed since the last write to the backup journal. If so, SQLite may
+ * soon overwrite its -wal file, so the caller must sync its current read position in that file to
+ * disk. */
 static bool has_db_file_changed_since_journal_write(const struct journal_write_in_progress *d)
 {
     for (size_t i = 0; i < WAL_TAIL_FILES; i++) {
@@ -427,9 +425,9 @@ static bool has_db_file_changed_since_journal_write(const struct journal_write_i
     return false;
 }
 
-/* Saves how far the backup journal has been written, and then removes the pending-file markers of
- * the files just copied. The state is synced first, so that a crash cannot bring back an older
- * state that still needs those markers. */
+/* Saves how far the backup journal has been written, and then removes the copied files from the
+ * queue. The state is synced first, so that a crash cannot leave a file neither queued nor recorded
+ * as copied. */
 static enum gz_err save_journal_state(const struct journal_write_in_progress *d, unsigned flags)
 {
     const struct backup_journal_state_dir *home = &d->sender->state_dir;
@@ -476,8 +474,8 @@ enum gz_err backup_journal_send_changes(struct backup_journal_sender *s, unsigne
     assert(locked != NULL);
     const enum gz_err e = send_changes_to_journal_holding_lock(s, flags);
     if (e == GZ_OK) s->error_text = NULL;
-    /* Never reuse a journal file after an error: a second sync could succeed although the data was
-     * lost. */
+    /* Close the file after an error, so that the next write starts a new file. A repeated fsync
+     * could report success although data was lost. */
     else backup_journal_file_close(&s->file);
     return e;
 }

@@ -1,5 +1,5 @@
-/* Appends to the backup journal, in one write, everything that any process has committed or marked
- * for copying since the last write. Only the thread in journal.c uses this module. */
+/* Copies new database commits and queued files to the continuous backup (the journal), in one
+ * write. Only the background thread in journal.c uses this module. */
 #pragma once
 #include "app/operation/journal.h"
 #include "app/operation/backup_journal_file.h"
@@ -24,16 +24,16 @@ struct backup_journal_sender {
     struct envelope_recipients         readers;
     struct backup_journal_state_dir    state_dir;
     bool                               is_in_standby_pair;
-    /* On a failover setup: the backup journal's position as stored in the database when this sender
-     * was opened. */
+    /* With a standby server: how far the backup journal had been written according to the database,
+     * when this sender was opened. */
     struct incremental_backup_position stored_position;
-    /* Whether the secret ID of the journal file named in `stored_position` has been decrypted. */
+    /* Whether the journal file ID in `stored_position` has been decrypted and can be used. */
     bool                               has_stored_id;
-    /* Follows SQLite's write-ahead log. NULL on PostgreSQL, where only files are sent. */
+    /* Reads new commits from SQLite's write-ahead log. NULL on PostgreSQL. */
     struct wal_reader                 *tail;
     struct backup_journal_file         file;
-    /* The open file that holds the database's highest row IDs (outdated_database_check.h). It is
-     * reopened for each journal file. */
+    /* The open file that stores the database's highest row IDs, which reveal whether the database
+     * was replaced by an older copy. */
     int                                progress_fd;
     struct backup_journal_state        state; /* the journal's state after the last write */
     const char     *error_text; /* the last write's error message; NULL if it succeeded */

@@ -157,7 +157,8 @@ uint64_t backup_journal_read_max_file_number(const struct backup_journal_state_d
     return is_read ? read_be64(wire) : 0;
 }
 
-/* The file is overwritten in place, so this works on a full disk. */
+/* Stores the highest known journal file number. The number is overwritten in place, which works
+ * even on a full disk. */
 enum gz_err backup_journal_write_max_file_number(const struct backup_journal_state_dir *h,
                                                  uint64_t                               number)
 {
@@ -180,9 +181,9 @@ static void replace_character(char *text, char from, char to)
     for (char *at = text; (at = strchr(at, from)) != NULL;) *at = to;
 }
 
-/* Queues a file for copying by creating an empty marker file named <random>-<data folder
- * number><path, with ':' for '/'>. The random part ensures that removing a marker does not remove a
- * later one for the same file. */
+/* Queues a file for the backup by creating an empty marker file named <random>-<data folder
+ * number><path, with ':' for '/'>. The random part gives a file that is queued twice two separate
+ * markers. */
 enum gz_err backup_journal_queue_file_for_copying(const struct backup_journal_state_dir *h,
                                                   enum backup_journal_data_folder data_folder,
                                                   const char                     *name)

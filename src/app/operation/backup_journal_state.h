@@ -1,6 +1,6 @@
-/* The journal's state on the local disk, in the folder <database>.journal-state, shared by all
- * writing processes. It holds the journal's position, and an empty marker file for each file that
- * has yet to be copied. */
+/* The suffix of a local folder beside the database, shared by all writing processes. The folder
+ * records how far the continuous backup has been written and which files still have to be
+ * copied. */
 #pragma once
 #include <limits.h>
 
@@ -25,8 +25,8 @@ struct backup_journal_source_paths {
     char data_folders[JOURNAL_ROOTS][PATH_MAX];
 };
 
-/* The two files of the backup journal (the continuous log of changes) that were begun for one full
- * backup: `first` before the databases were copied, and `last` afterwards. */
+/* The journal is the continuous log of database changes. A full backup starts one journal file
+ * before copying the databases (`first`) and another afterwards (`last`). */
 struct journal_files_at_backup_start_and_end {
     struct incremental_backup_file_identity first, last;
     /* On PostgreSQL, the name of the backup's last WAL segment. This member is never serialised. */
@@ -77,9 +77,9 @@ enum gz_err backup_journal_state_read(const struct backup_journal_state_dir *h,
 enum gz_err backup_journal_state_write(const struct backup_journal_state_dir *h,
                                        const struct backup_journal_state     *s);
 
-/* Returns the highest number of a journal file that this database has begun or knows of, or 0. The
- * number is synced before that file is created, so a file with a higher number must come from
- * another copy of the database. */
+/* Returns the highest journal file number known to this database, or 0. The number is saved before
+ * its file is created, so any file with a higher number was written by another copy of the
+ * database. */
 uint64_t    backup_journal_read_max_file_number(const struct backup_journal_state_dir *h);
 enum gz_err backup_journal_write_max_file_number(const struct backup_journal_state_dir *h,
                                                  uint64_t                               number);

@@ -17,7 +17,7 @@ enum backed_up_process_type {
     BACKUP_ROLES
 };
 const char *backed_up_process_type_name(
-    enum backed_up_process_type role); /* the process's command name, such as "bank" */
+    enum backed_up_process_type role); /* Returns the name of a type of process, such as "bank". */
 
 struct backup_label {
     enum backed_up_process_type role;
@@ -45,9 +45,8 @@ void backup_file_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE]);
  * process. */
 void backup_partial_file_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE]);
 
-/* Keeps backup names in order of creation even after the clock was wrong. This process's backups
- * that are dated later than the new one, `made`, are renamed to "bank-ccb.sd-0-ahead-20280131-…",
- * which sorts before every date. */
+/* Renames backups that a wrong clock dated later than the new backup `made`, so that they sort
+ * before it. A new name looks like "bank-ccb.sd-0-ahead-20280131-…". */
 enum gz_err backup_rename_future_dated_files(const char *folder, const struct backup_label *made);
 /* Finds the backup that was begun closest to at_ms by the process `owner`, given as its type and
  * organisation ("bank ccb.sd"). GZ_MISSING: none is within ten minutes. */
@@ -56,8 +55,8 @@ enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, i
 /* Finds the newest backup in a folder that holds only one process's backups. GZ_MISSING: it has
  * none. GZ_CONFLICT: it has those of several processes. */
 enum gz_err backup_find_newest_of_sole_process(const char *folder, char path[BACKUP_PATH_SIZE]);
-/* Finds this process's newest backup in the folder by file name alone, so that a damaged one is not
- * silently skipped. GZ_MISSING: there is none. */
+/* Finds this process's newest backup in the folder. Only file names are compared, so a damaged
+ * backup is found too. GZ_MISSING: there is none. */
 enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
                                char path[BACKUP_PATH_SIZE]);
 /* Removes this process's old backups once the new backup `made` exists. It keeps the newest

@@ -76,8 +76,8 @@ static enum gz_err copy_tar_entry(struct pg_basebackup_stream *s, const char hea
     return read_pg_basebackup_output(s, padding, (TAR_BLOCK - size % TAR_BLOCK) % TAR_BLOCK);
 }
 
-/* Copies all members of the tar stream. Then checks the exit status, which is the only sign of a
- * page with a wrong checksum. */
+/* Copies all entries of pg_basebackup's tar stream, and then checks its exit status. Only that
+ * status reveals a database page with a wrong checksum. */
 static enum gz_err copy_tar_entries(struct pg_basebackup_stream *s)
 {
     char        header[TAR_BLOCK + 1] = "";

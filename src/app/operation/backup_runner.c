@@ -116,8 +116,8 @@ static bool is_configured_backup_folder(const struct backup_runner *d, const cha
            a.st_dev == b.st_dev && a.st_ino == b.st_ino;
 }
 
-/* Checks whether the backup folder has disappeared, and sets the alarm. A folder that this process
- * has never used may be missing, because the first backup creates it. */
+/* Raises an alarm and returns true if a backup folder that was used before has disappeared. A
+ * folder that was never used does not count, because the first backup creates it. */
 static bool detect_backup_folder_gone(struct backup_runner *d)
 {
     struct backup_state s = d->state;
@@ -161,9 +161,8 @@ static void postpone_backup(struct backup_runner *d)
     d->next_backup_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
 }
 
-/* Removes the files of the backup journal (the continuous log of changes) that the new backup has
- * made unnecessary. Callers skip this for a backup written outside the configured backup folder,
- * because the backups in that folder still need the files. */
+/* Removes the continuous backup's files that predate the new full backup. Not called for a backup
+ * made outside the configured folder, because that folder's older backups still need the files. */
 static enum gz_err prune_backup_journal_after_backup(const struct backup_runner  *d,
                                                      const struct created_backup *made)
 {
@@ -191,7 +190,8 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
     if (may_remove && (is_shelved || d->options.backup_folder[0] == 0) &&
         prune_backup_journal_after_backup(d, out) != GZ_OK) {
         log_line(LOG_WARNING, "backup", "the older journal cannot be removed");
-        postpone_backup(d); /* otherwise each failed clean-up could trigger a new backup */
+        /* Delay the next backup, which this failure could otherwise trigger at once */
+        postpone_backup(d);
     }
     if (is_shelved || d->options.backup_folder[0] == 0)
         memcpy(s.config_hash, d->config_hash, sizeof s.config_hash);
@@ -223,8 +223,8 @@ static enum gz_err find_backup_to_test(const struct backup_runner *d, const char
     return refusef(why, GZ_MISSING, "%s 中没有本进程的备份：请先运行 guzheng backup", location);
 }
 
-/* Tests a backup. Success is noted only for the newest one, since an older backup proves nothing
- * about the one that a restore would use. */
+/* Tests a backup by a trial restore. A passed test is saved only for the newest backup, which is
+ * the backup that a restore would use. */
 static enum gz_err test_backup_and_save_state(struct backup_runner *d, const char *location,
                                               char                       file[BACKUP_PATH_SIZE],
                                               struct backup_test_result *out, struct buf *why)
@@ -309,9 +309,8 @@ static enum gz_err find_due_backup_task(const struct backup_runner *d, enum due_
         *out = BACKUP_MAKE_DUE;
     if (journal.wal_status.state == JOURNAL_WAL_NO_BACKUP) *out = BACKUP_MAKE_DUE;
     if (strcmp(d->state.config_hash, d->config_hash) != 0) *out = BACKUP_MAKE_DUE;
-    /* No backup is attempted while the disk for the continuous backup is unreachable. The attempt
-     * would fail, and its retry delay would hold up the backup that is due when the disk
-     * returns. */
+    /* Skip the backup while the continuous backup's disk is unreachable. A failed attempt would
+     * only delay the next backup after the disk returns. */
     if (journal.is_disk_bypassed) *out = BACKUP_NOTHING_DUE;
     return GZ_OK;
 }

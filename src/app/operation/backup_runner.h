@@ -43,8 +43,8 @@ enum gz_err backup_runner_test_backup(struct backup_runner *d, const char *locat
 
 /* Makes or tests a backup if one is due. The outcome goes to the log and the alarms. */
 void backup_runner_run_due_task(struct backup_runner *d);
-/* Updates the backup metrics, and raises an alarm if no backup was made since data was destroyed.
- * Does not wait for a running backup. */
+/* Updates the backup metrics. Raises an alarm if the newest backup predates the last deliberate
+ * destruction of loan data. Does not wait for a running backup. */
 void backup_runner_update_metrics(struct backup_runner *d);
 
 enum due_backup_task { BACKUP_NOTHING_DUE, BACKUP_MAKE_DUE, BACKUP_CHECK_DUE };

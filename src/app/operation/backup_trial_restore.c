@@ -66,8 +66,8 @@ static enum gz_err unlock_backup(struct trial_restore *r, struct buf *why)
     return refusef(why, GZ_DENIED, "%s：%s", r->backup.path, reason);
 }
 
-/* Refuses the test if it would fill the disk. The scratch folder is on the process's data disk, and
- * intake stops when that is too full. */
+/* Refuses a backup test that would fill the server's data disk, because the server would then stop
+ * accepting records. */
 static enum gz_err check_scratch_space(const struct trial_restore *r, struct buf *why)
 {
     struct stat st;
@@ -116,8 +116,8 @@ static enum gz_err open_restored_vault(struct trial_restore *r, enum vault_side 
     TRY(vault_state_get(r->db, side, &state));
     struct vault_options o = {
         .folder = folder, .master = r->options->master_key_sources[side], .only_looks = true};
-    /* Use the object store only if the bank already did so when the backup was made. An earlier
-     * backup must contain all evidence files itself. */
+    /* Use the object store only if the backup says that it was in use. Otherwise the backup itself
+     * must contain all evidence files. */
     if (object_store_is_marked(folder)) o.objects = r->options->objects;
     TRY(object_store_check(&o.objects, folder, &r->error_text));
     return vault_open(&o, &state, out, &r->error_text);

@@ -1,6 +1,6 @@
-/* Tests a backup: restores it into a scratch folder, reads everything as `guzheng fsck` does, and
- * issues and verifies certificates from it. The test starts no bank server on the restored data and
- * sends nothing. */
+/* Tests a backup by restoring it into a scratch folder, checking the integrity of all data, and
+ * issuing and verifying sample evidence certificates. The test starts no bank server and sends
+ * nothing. */
 #pragma once
 #include "app/operation/create_backup.h"
 

@@ -28,8 +28,8 @@ enum gz_err update_chain_publishing_delay_metrics(struct db *db, struct time now
     return GZ_OK;
 }
 
-/* Updates the metric of the time since the last full reconciliation. A stored time in the future
- * came from a wrong clock and is replaced. */
+/* Updates the metric of the time since the database was last compared with the chain. A stored time
+ * in the future came from a wrong clock and is replaced. */
 void update_metric_of_time_since_reconciliation(struct file_backed_json *state,
                                                 int64_t last_reconciliation_s, struct time now)
 {

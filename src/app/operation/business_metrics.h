@@ -5,9 +5,9 @@
 #include "base/time.h"
 #include "store/db/db.h"
 
-/* Updates the metrics of how long records wait to be published on the chain (publish_seconds and
- * unpublished_oldest_seconds). Measures the records from position *next_log_index in the evidence
- * log on, and advances that position. Pass UINT64_MAX to start at the log's current end. */
+/* Updates the metrics of how long records wait to get onto the chain. Measures the records from
+ * position *next_log_index of the evidence log, and advances that position. UINT64_MAX means the
+ * log's current end. */
 enum gz_err update_chain_publishing_delay_metrics(struct db *db, struct time now,
                                                   uint64_t *next_log_index);
 /* Sets the metric compared_seconds: the time since the database was last fully compared with the

@@ -115,9 +115,8 @@ static enum gz_err find_last_audited_action_time(const struct commitment_check_c
     return audit_lines_find(s->db, &query, find_time_of_successful_audit_line, &out->at);
 }
 
-/* Finds when a customer's consent was last recorded. The audit log alone is not enough, because
- * consents also arrive from the bank's systems and the customer app, without any action by
- * staff. */
+/* Finds when a customer's consent was last recorded, either by staff (from the audit log) or by one
+ * of the bank's systems. */
 static enum gz_err find_last_consent_time(const struct commitment_check_context  *s,
                                           const char                             *action,
                                           struct evidence_that_commitment_is_met *out)
@@ -129,8 +128,8 @@ static enum gz_err find_last_consent_time(const struct commitment_check_context 
     return GZ_OK;
 }
 
-/* Finds evidence for the bank's commitment to store every record encrypted. The commitment counts
- * as broken if the latest reconciliation of the database with the chain found differences. */
+/* Checks the bank's commitment to keep every record stored and encrypted. The commitment counts as
+ * broken if the latest comparison of the database with the chain found differences. */
 static enum gz_err find_evidence_of_encryption_at_rest(const struct commitment_check_context *s,
                                                        const char *report_number_prefix,
                                                        struct evidence_that_commitment_is_met *out)

@@ -13,8 +13,7 @@ struct commitment_check_context {
     struct audit_log_integrity audit;
     struct time                now;
 };
-/* Appends a JSON object (schema PromiseRow in data/api/pages/bank/about.json) for each of the
- * bank's commitments to its regulator. A commitment counts as met only if stored evidence shows
- * that and no alarm contradicts it. */
+/* Appends to `list` the status of each commitment that the bank has made to its regulator. A
+ * commitment counts as met only if stored evidence proves it and no active alarm contradicts it. */
 enum gz_err regulatory_commitments_to_json(const struct commitment_check_context *sources,
                                            json_t                                *list);

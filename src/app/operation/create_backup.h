@@ -17,7 +17,7 @@ struct process_to_back_up {
     /* The keys that can decrypt the backup. They may include the master key of `bank`. */
     struct envelope_recipients readers;
     struct signer             *signer;
-    /* NULL for a process without a database: a log witness or a chain node. */
+    /* NULL for a process that has no database, such as a chain node. */
     const struct bank         *bank;
     _Atomic bool              *is_stopping; /* becomes true when the process shuts down */
 };

@@ -69,7 +69,8 @@ static int add_alarms_to_sample(json_t *sample)
             alarms, alarm_row_of(code)->code,
             json_pack("{s:I, s:I}", "raised", (json_int_t)c.raised, "ended", (json_int_t)c.ended));
     }
-    /* The loop runs in reverse, so that each alarm code keeps its highest level. */
+    /* The list has the most severe alarms first. Going through it in reverse lets the highest level
+     * of each alarm code win. */
     for (size_t i = list.n; i-- > 0;)
         failed |= json_object_set_new(active_alarms, alarm_row_of(list.alarms[i].code)->code,
                                       json_string(alarm_level_name(list.alarms[i].level)));

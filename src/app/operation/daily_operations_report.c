@@ -96,8 +96,8 @@ static enum gz_err add_master_key_generations_to_report(struct db *db, json_t *c
     return GZ_OK;
 }
 
-/* Adds the newest backup's hash to the report. Once on the chain, that hash distinguishes the real
- * backup from one that was forged with the public backup key. */
+/* Adds the newest backup's hash to the report, which goes on the chain. Anyone with the public
+ * backup key could forge a backup, and the hash proves which backup is genuine. */
 static enum gz_err add_newest_backup_hash_to_report(const struct bank *bank, json_t *content)
 {
     struct backup_state s = {0};

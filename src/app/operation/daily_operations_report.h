@@ -21,7 +21,7 @@ enum gz_err daily_report_load_saved_metrics(struct daily_report_state *d);
 void        daily_report_state_fini(struct daily_report_state *d);
 /* Samples the metrics and alarms, and adds the changes since the last sample to today's totals. */
 enum gz_err daily_report_sample_metrics(struct daily_report_state *d, struct time now);
-/* Records the report of the oldest day that is due and has none. Reports begin with the first day
- * that has a sample. GZ_MISSING: no report is due. */
+/* Records the daily report for the oldest day that still needs a report. Days before the first
+ * metrics sample are skipped. GZ_MISSING: no report is due. */
 enum gz_err daily_report_store_next_as_evidence(struct daily_report_state *d, struct db *db,
                                                 struct time now);

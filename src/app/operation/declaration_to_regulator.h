@@ -4,10 +4,10 @@
 
 #include "host/config.h"
 
-/* Reads the bank's declaration to its regulator from the file that the setting `declaration` names.
- * *out is new JSON in the schema Declaration (data/api/pages/bank/about.json), or NULL without that
- * setting. *why lists every validation error. */
+/* Reads the file in which the bank describes this system to its regulator: purpose, users, risks
+ * and changes. *out is new JSON, or NULL if the setting `declaration` names no file. *why lists all
+ * validation errors. */
 enum gz_err regulatory_declaration_read(const struct config *bank, json_t **out, struct buf *why);
-/* Returns the earliest expiry date among the entries of the setting `expires` whose name contains
- * `keyword`, or NULL. */
+/* The setting `expires` lists items with their expiry dates. Returns the earliest date among the
+ * items whose name contains `keyword`, or NULL. */
 const char *config_earliest_expiry_date(const struct config *bank, const char *keyword);

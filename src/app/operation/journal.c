@@ -48,8 +48,8 @@ struct backup_journal {
     /* Writes to the backup disk are numbered from 1. These are the numbers of the latest write that
      * began, that ended and that succeeded. */
     uint64_t                    last_begun_write, last_ended_write, last_successful_write;
-    /* The requested backup_journal_send_flag bits. They are kept until a write to the backup disk
-     * succeeds. */
+    /* The options (enum backup_journal_send_flag) for the next write to the backup disk. They are
+     * cleared when a write succeeds. */
     unsigned                    pending_flags;
     const char                 *error_text;
     struct backup_journal_state state;
@@ -111,9 +111,9 @@ static bool is_disk_write_stalled_for(const struct backup_journal *j, int64_t ms
            clock_monotonic_ms() - j->sender.progress_ms >= ms;
 }
 
-/* Whether committed data would survive without the backup disk, because a standby database and an
- * object store have copies. This is false until the backup disk has been written once, since the
- * master keys cannot be recovered before that. The caller holds j->lock. */
+/* Whether a standby database and an object store protect committed data even without the backup
+ * disk. Always false until that disk has been written once, because the master keys cannot be
+ * recovered before then. The caller holds j->lock. */
 static bool is_data_safe_without_backup_disk(const struct backup_journal *j)
 {
     return j->has_standby &&
@@ -175,10 +175,8 @@ static enum gz_err await_commit_in_backup_journal(struct db_follower *db_hooks)
                                                                                           : GZ_IO;
 }
 
-/* Waits until all changed files are in the backup journal. On PostgreSQL this must precede a
- * commit, because committed rows would survive the loss of this machine while their files would
- * not. A record submitted again could then be acknowledged as already stored although its file was
- * lost. */
+/* Waits until all changed files are in the continuous backup. On PostgreSQL this must precede a
+ * commit, or the loss of this machine could leave committed rows whose files are gone. */
 static enum gz_err await_files_in_backup_journal(struct db_follower *db_hooks)
 {
     struct backup_journal *j = (struct backup_journal *)db_hooks;
@@ -213,9 +211,9 @@ static enum gz_err sync_queue_of_files_to_back_up(struct db_follower *db_hooks)
     return e;
 }
 
-/* Waits until an uploaded batch file has been copied to the backup disk. Without a standby machine,
- * the upload exists only on this disk until it is processed. So it needs that copy even if a
- * standby database and an object store protect all other data. */
+/* Waits until an uploaded batch file has been copied to the backup disk. An object store does not
+ * hold such a file before it is processed, so this copy is needed unless a standby machine shares
+ * the upload. */
 static enum gz_err await_backup_of_uploaded_batch_file(struct backup_journal *j, const char *path)
 {
     if (!j->has_object_store || j->sender.is_in_standby_pair || access(path, F_OK) != 0)
@@ -377,8 +375,9 @@ void backup_journal_check_db_has_sync_standby(struct db *db)
         j->has_standby = copies.can_read_statistics && copies.waits_for_standby;
 }
 
-/* Saves how far the continuous backup has been written. The position goes into the database first
- * and onto the backup disk second, so the disk's value is never ahead of the database's. */
+/* Saves how far the continuous backup has been written, first in the database and then on the
+ * backup disk. This order ensures that the position on the disk is never ahead of the position in
+ * the database. */
 static enum gz_err save_journal_write_position_in_db(struct backup_journal *j, struct db *db,
                                                      const struct vault *v)
 {
@@ -410,9 +409,9 @@ static enum gz_err write_backup_journal_and_wait(
     return refusef(why, GZ_IO, "%s: %s\n", j->sender.folder, trouble);
 }
 
-/* Detects that the database of a primary/standby pair was replaced by an older copy. The database
- * and the backup disk both store the number of the newest backup journal file. The database is
- * outdated if its number is lower. The disk's number is read first, because it is written last. */
+/* Detects that the database of a primary/standby pair was replaced by an older copy: it then holds
+ * a lower journal file number than the backup disk. The disk's number is read first, because
+ * writers update it last. */
 static enum gz_err check_database_not_outdated(const struct backup_journal *j, struct db *db,
                                                struct buf *why)
 {

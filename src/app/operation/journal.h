@@ -1,11 +1,10 @@
-/* The journal is a continuous backup (docs/dev/architecture.md). Every database commit, and every
- * file that a row refers to, is encrypted and synced to another machine's disk before db_commit or
- * db_sync returns. The journal reads SQLite's -wal files, so it captures all processes' commits.
- * While its disk fails or hangs, new transactions fail with GZ_BUSY and running ones with GZ_IO; it
- * recovers by itself. On PostgreSQL it carries only the files (see postgres_wal_archive_check.h).
- *
- * The disk is optional while commits wait for a PostgreSQL standby and originals go to an object
- * store. Transactions then neither wait for it nor fail with it, and the files are sent later. */
+/* The journal is a continuous backup (docs/dev/architecture.md). Every commit, and every file that
+ * it refers to, is encrypted and synced to another machine's disk before db_commit or db_sync
+ * returns. On SQLite the journal reads the -wal files, so it captures all processes' commits. On
+ * PostgreSQL it copies only the files (postgres_wal_archive_check.h).
+ * While the backup disk is down, new transactions fail with GZ_BUSY and running transactions with
+ * GZ_IO. They continue, however, if a synchronous PostgreSQL standby and an object store already
+ * protect the data. The files are then copied later. */
 #pragma once
 #include "app/operation/postgres_wal_archive_check.h"
 #include "app/operation/backup_journal_state.h"
@@ -42,10 +41,11 @@ struct backup_journal_options {
  * GZ_IO, with a message in *why: the local state folder cannot be used. */
 enum gz_err backup_journal_attach_to_db(struct db *db, const struct backup_journal_options *o,
                                         struct buf *why);
-/* Call this when opening a database with its continuous backup turned off. Once that runs again, it
- * scans all data folders for the changed files that it has missed. */
+/* Makes the continuous backup scan all data folders for changed files when it next runs. Call this
+ * when opening a database with the continuous backup turned off. */
 enum gz_err backup_journal_request_data_folder_scan(const char *database_path);
-/* Makes the next process that writes to this closed database start its continuous backup afresh. */
+/* Resets the state of a closed database's continuous backup, so that the next process to write
+ * starts a new continuous backup. */
 enum gz_err backup_journal_force_fresh_start(const char *database_path);
 
 /* In all functions below, `db` is any connection or session of the database. The functions do
@@ -77,19 +77,19 @@ struct wal_archive_status    backup_journal_check_wal_archive(struct db *db);
 /* Asks PostgreSQL whether commits wait for a standby server, in which case writes can go on without
  * the backup disk. If the server does not answer, its previous answer is kept. */
 void                         backup_journal_check_db_has_sync_standby(struct db *db);
-/* Call this before the first transaction. If another copy of the database has written later files
- * to the backup journal, all transactions are refused until backup_journal_start_over. Otherwise
- * the two copies would diverge, and only one could be restored. */
+/* Makes all transactions fail if another copy of the database has written newer files to the backup
+ * journal, so that the two copies cannot diverge. backup_journal_start_over lifts the block. Call
+ * this before the first transaction. */
 void                         backup_journal_refuse_outdated_db_copy(struct db *db);
 /* Tests the continuous backup by writing to it now. *why explains an error. GZ_IO: the write
- * failed. GZ_CONFLICT: the database of a failover setup was replaced by an older copy. */
+ * failed. GZ_CONFLICT: the database has been replaced by an older copy. */
 enum gz_err                  journal_try(struct db *db, struct buf *why);
 /* Tests the backup disk by writing to it now. If it is unreachable but a standby server keeps the
  * data safe, that is no error and only sets *is_skipped. */
 enum gz_err backup_journal_test_write_to_disk(struct db *db, bool *is_skipped, struct buf *why);
-/* On PostgreSQL, stores in the database, encrypted, how far the continuous backup has been written.
- * Call it at start-up and after backup_journal_start_over and backup_journal_mark_backup_end. May
- * block on the backup disk. A failure is only logged, as the older value usually works. */
+/* On PostgreSQL, saves the continuous backup's write position in the database. Call it at start-up
+ * and after backup_journal_start_over and backup_journal_mark_backup_end. May block on the backup
+ * disk. A failure is only logged, because the previously saved position is usually sufficient. */
 void        backup_journal_save_write_position_in_db(struct db *db, const struct vault *v);
 /* Abandons the continuous backup after its disk was lost, and begins a new one, which needs a new
  * full backup. GZ_IO comes with a message in *why. */

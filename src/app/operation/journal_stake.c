@@ -6,8 +6,8 @@
 #include "store/db/db_server.h"
 
 /* Sets *made_s to the time of the newest backup that can be restored on its own, or to 0. A backup
- * made before a loan's data was destroyed does not count: it can be restored only together with the
- * backup journal, which logs the later changes. */
+ * that predates the destruction of a loan's data does not count, because the later changes must be
+ * replayed on it. */
 static enum gz_err find_usable_backup_time(const struct bank         *bank,
                                            const struct backup_state *backups, int64_t *made_s)
 {

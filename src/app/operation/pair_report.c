@@ -10,8 +10,9 @@ static struct {
     struct failover_status report;
 } published = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
-/* Returns the machine's role according to the failover lease in the database. A machine that
- * restarts after a crash is the standby, even if the lease still also names it as active. */
+/* Returns the machine's role according to the failover lease in the database. After a crash and
+ * restart, the lease may name a machine as both active and standby; it then counts as the
+ * standby. */
 enum failover_role failover_role_from_lease(const struct lease_state *s, const char *machine_id)
 {
     if (s->standby.is_alive && strcmp(s->standby.installation_id, machine_id) == 0)

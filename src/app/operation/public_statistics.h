@@ -11,9 +11,8 @@
  * and up to twelve earlier months. */
 enum gz_err public_statistics_encode(const struct bank *bank, struct db *db, struct time now,
                                      json_t **out);
-/* Records the monthly report for the oldest month that lacks one, once the daily report for that
- * month's last day exists. The caller then triggers publication of the record. GZ_MISSING: no
- * report is due. */
+/* Records the oldest missing monthly report, once the daily report for that month's last day
+ * exists. The caller then has the record put on the chain. GZ_MISSING: no report is due. */
 enum gz_err monthly_report_store_next_as_evidence(const struct bank *bank, struct db *db,
                                                   struct time now);
 /* Finds the evidence number of the report for a month such as "2026-03". GZ_MISSING: there is

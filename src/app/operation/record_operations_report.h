@@ -4,9 +4,10 @@
 #include "app/bank.h"
 
 struct operation_report {
-    const char  *number;         /* a unique event number, such as "day-2026-03-05" */
-    const char  *type, *verdict; /* allowed values: see data/kinds/operation.report.yaml */
-    const char  *subject;        /* the report's subject: a day, or the name of a drill */
+    const char  *number; /* a unique event number, such as "day-2026-03-05" */
+    /* The report's type and outcome; data/kinds/operation.report.yaml lists the values */
+    const char  *type, *verdict;
+    const char  *subject; /* the report's subject: a day, or the name of a drill */
     struct time  occurred_at;
     struct bytes content; /* the attached file, report.json */
 };

@@ -28,7 +28,8 @@ enum { FOLDER_MODE = 0700, FILE_MODE = 0600, SETTINGS_MAX = 256 * 1024 };
 struct restore_target_folder {
     const char *path;
     int         fd;
-    /* clear_on_exit: the folder was empty, so a failed restore may remove all its content. */
+    /* clear_on_exit: the folder was empty before the restore, so it may be emptied again after a
+     * failure. */
     bool        clear_on_exit, was_created;
 };
 
@@ -118,8 +119,8 @@ static enum gz_err mark_data_folder_as_restored(const char *folder, const json_t
     return comeback_record_backup_restore(data);
 }
 
-/* Makes the restored process remember that its backup folder already exists. If that folder's disk
- * is not mounted, the process then reports this instead of starting a new, empty folder. */
+/* Saves the backup folder's ID in the restored data. If the backup disk is later not mounted, the
+ * server then reports the folder as missing instead of creating an empty folder. */
 static enum gz_err save_backup_folder_id_after_restore(const char *folder, const json_t *manifest)
 {
     struct backup_state state = {0};
@@ -182,9 +183,8 @@ static enum gz_err choose_backup_to_restore(const struct backup_restore_options 
     return e;
 }
 
-/* The backup journal logs the changes made since one particular backup. If that backup is in the
- * same folder, any other one is refused. Restoring the other one would leave a gap before the
- * logged changes, and so lose data. */
+/* Refuses the chosen backup if the journal of later changes continues a different backup in the
+ * same folder. Restoring the wrong backup would leave a gap and lose data. */
 static enum gz_err refuse_backup_not_matching_journal(const struct backup_restore_options *o,
                                                       const struct unwrap_key             *key,
                                                       const char *file, struct buf *why)
@@ -201,9 +201,9 @@ static enum gz_err refuse_backup_not_matching_journal(const struct backup_restor
 
 /* --- replaying the changes that were logged after the backup ---------------------------------- */
 
-/* Reads and deletes the restored file backup.mark, which says where in the backup journal the
- * changes after this backup begin. It is deleted because its secret IDs would let anybody forge
- * such changes. */
+/* Reads the restored file backup.mark, which says from where the journal of later changes must be
+ * replayed. The file is then deleted, because its secret IDs would let anybody forge journal
+ * entries. */
 static enum gz_err read_and_delete_journal_range_file(
     const char *folder, struct journal_files_at_backup_start_and_end *out)
 {
@@ -234,9 +234,8 @@ static enum gz_err find_restored_db_and_folder_paths(const char *folder, const j
     return path_join(data, "handed-in", out->data_folders[JOURNAL_UPLOADS], PATH_MAX);
 }
 
-/* Reads the version of the master keys from the restored database. It can be newer than the
- * backup's, because the changes replayed since may include a loan's destruction, which replaces the
- * master keys. */
+/* Reads the version of the master keys from the restored database. Replaying changes made after the
+ * backup may have raised that version, because destroying a loan replaces the master keys. */
 static enum gz_err read_master_key_generation(const char *database, struct restored_backup *r,
                                               struct buf *why)
 {
@@ -301,9 +300,8 @@ static enum gz_err remove_unpacked_postgres_data(const struct backup_restore_opt
 }
 
 /* Refuses a backup made before a loan's data was destroyed, since restoring it would bring that
- * data back. A destruction changes the version of the master keys, so this compares the backup's
- * version with the one in the key escrow file. That file is looked for in every folder where it may
- * be. */
+ * data back. Every destruction raises the master keys' version, so the backup's version is compared
+ * with the version in the key escrow file. */
 static enum gz_err check_no_loan_destroyed_since(const struct backup_restore_options *o,
                                                  const struct restored_backup *r, struct buf *why)
 {
@@ -369,9 +367,8 @@ enum gz_err restore_backup(const struct backup_restore_options *o, struct restor
     if (o->is_files_only) TRY(remove_unpacked_postgres_data(o, out->backup.manifest, why));
     TRY(replay_backup_journal_after_unpack(o, key, out, why));
     if (!o->is_files_only) {
-        /* A restored database holds the loans' encryption keys, and so could bring back a loan that
-         * was destroyed since the backup. Restored files alone cannot, so they need no check for
-         * this. */
+        /* Check for loans destroyed since the backup only when the database is restored, because
+         * only the database holds the loans' encryption keys. */
         if (backup_manifest_postgres_info(out->backup.manifest) != NULL)
             TRY(restore_postgres_data(o, out, why));
         TRY(check_no_loan_destroyed_since(o, out, why));

@@ -1,6 +1,5 @@
-/* Restores a backup into an empty folder. The database schema is not upgraded, so the program
- * version that made the backup can still run on it. The exception is a restore that also replays
- * later changes. */
+/* Restores a backup into an empty folder. Unless later changes are replayed too, the database
+ * schema is not upgraded, so the release that made the backup can still use it. */
 #pragma once
 #include "app/operation/backup_reader.h"
 #include "app/operation/backup_journal_replay.h"

@@ -42,8 +42,8 @@ static json_t *notification_state_of_alarm(const struct alarm_notification_run *
     return json_ensure_object_member(x->alarm_states, alarm_state_key(a, name));
 }
 
-/* Updates the alarm's stored state. An alarm whose level has risen is reported to everybody as new.
- * An acknowledgement survives a restart, although the alarm itself is raised afresh. */
+/* Stores the alarm's level and whether staff have acknowledged it, so that both survive a restart.
+ * An alarm whose level has risen is treated as new. */
 static enum gz_err update_alarm_notification_state(const struct alarm_notification_run *x,
                                                    const struct alarm                  *a)
 {
@@ -117,7 +117,8 @@ static enum gz_err refresh_recipient_roles(const struct alarm_notification_run *
     return GZ_OK;
 }
 
-/* A recipient whose role could never be read gets all alarms, which is safer than none. */
+/* Returns the recipient's roles as a bit mask. If they are unknown, returns all roles, so that the
+ * recipient misses no alarm. */
 static unsigned roles_of_alarm_recipient(const struct alarm_notification_run *x,
                                          const char                          *recipient)
 {

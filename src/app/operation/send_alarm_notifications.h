@@ -1,6 +1,6 @@
-/* Notifies the responsible people of active alarms: one digest to each of them, and one to the
- * group chat (docs/ops/monitoring.md). Roles and sent notifications are held in memory and copied
- * to a file, so that neither a damaged database nor a full disk suppresses or repeats a message. */
+/* Sends digests of the active alarms to the responsible staff and to the group chat
+ * (docs/ops/monitoring.md). The record of sent messages is kept in memory and mirrored to a file,
+ * so notifications keep working when the database or the disk fails. */
 #pragma once
 #include "app/operation/file_backed_json.h"
 #include "app/reminder_mail_and_chat_settings.h"
@@ -16,8 +16,9 @@ enum {
 struct alarm_notification_sender {
     const struct reminder_channels *channels;
     struct db_pool                 *pool; /* for looking up the mail recipients' staff roles */
-    /* The stored record of what was sent to whom: {"roles": {ACCOUNT: roles}, "alarms": {"CODE
-     * SUBJECT": {"level", "since", "noted", "told": {RECIPIENT: [time, roles]}}}} */
+    /* The stored record of which alarms were sent to which recipients:
+     * {"roles": {ACCOUNT: roles}, "alarms": {"CODE SUBJECT": {"level", "since", "noted"
+     * (acknowledged), "told": {RECIPIENT: [time sent, roles]}}}} */
     struct file_backed_json         sent_state;
     /* the names of the alarms that have been active in this process */
     json_t                         *seen_alarms;

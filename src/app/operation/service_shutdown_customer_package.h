@@ -1,6 +1,6 @@
-/* The package that a customer gets when the service ends: a self-verifying file with the notice,
- * the list of data that the bank retains, and the certificates and originals that he may see
- * (party_visible_records.h). */
+/* Builds the evidence package that each customer gets when the bank ends this service. The package
+ * is an HTML file that verifies its embedded evidence in a browser. It also holds the shutdown
+ * notice and lists the data that the bank retains. */
 #pragma once
 #include "app/bank.h"
 #include "store/people/person_loan.h"
@@ -16,9 +16,8 @@ struct shutdown_package_inputs {
 /* Frees the buffers in *p. Use with DEFER. */
 void shutdown_package_inputs_fini(struct shutdown_package_inputs *p);
 
-/* Appends one customer's evidence package. *is_partial says that something was left out, such as a
- * very large file or a loan whose number two borrowers share. The cover page then refers the
- * customer to the branch. */
+/* Appends one customer's evidence package. Sets *is_partial if something had to be left out, such
+ * as a very large file. The cover page then tells the customer to contact the branch. */
 enum gz_err service_shutdown_write_customer_package(const struct shutdown_package_inputs *p,
                                                     const uint8_t person[PERSON_HASH_SIZE],
                                                     struct buf *out, bool *is_partial);

@@ -33,9 +33,10 @@ struct shutdown_export_state {
     const struct shutdown_package_inputs *inputs;
     const char                           *folder;
     struct shutdown_export_totals         totals;
-    /* The texts of kept.txt, which lists the retained data, and of problems.txt. */
+    /* The contents of two exported files: kept.txt, which lists the data that the bank retains, and
+     * problems.txt. */
     struct buf                            retained_list, problems;
-    /* Maps the file name of each customer's evidence package to a remark on the attempt to write
+    /* For each customer's evidence package, keyed by file name: a remark on the outcome of writing
      * it. */
     json_t                               *remarks;
     int                                   fd;
@@ -97,8 +98,9 @@ static enum gz_err read_original_file_bytes(void *original, uint8_t *out, size_t
     return GZ_OK;
 }
 
-/* Adds one original file to the export. It uses the same folder layout as `guzheng certificate
- * --every`, so that this command can add later records. */
+/* Adds one original evidence file to the export. The folder layout matches that of the bulk
+ * certificate export (`guzheng certificate --every`), which can therefore add to the export
+ * later. */
 static enum gz_err export_original_file(const struct shutdown_export_state *x, const char *id,
                                         const struct certificate_file *file)
 {
@@ -139,8 +141,8 @@ static enum gz_err hash_exported_original(const struct shutdown_export_state *x,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Exports a record's certificate and original files. To verify the files, it issues the certificate
- * a second time with their hashes. */
+/* Exports a record's certificate and original files. The certificate is issued twice: first to list
+ * the files, and then to verify the files' hashes. */
 static enum gz_err export_record(const struct shutdown_export_state *x, const char *id)
 {
     DEFER(issued_certificate_fini) struct issued_certificate alone = {0}, whole = {0};
@@ -276,9 +278,9 @@ static enum gz_err copy_id_if_export_report(void *id, const struct record *r)
     return GZ_OK;
 }
 
-/* Looks for the export report wanted_number by trying export-1, export-2 and so on. report_id
- * receives its record ID. If wanted_number is empty, report_id receives the newest report's ID, and
- * `number` the first unused report number. */
+/* Finds the report of an earlier export by its number (export-1, export-2, ...), and writes its
+ * record ID to report_id. If wanted_number is empty, finds the newest report and sets `number` to
+ * the next unused number. */
 static enum gz_err find_export_report_by_number(struct db *db, struct bytes wanted_number,
                                                 char number[EXPORT_NUMBER_SIZE],
                                                 char report_id[ENTRY_ID_SIZE + 1])

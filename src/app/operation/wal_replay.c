@@ -84,8 +84,7 @@ static bool is_wal_of_backup_cluster(const struct wal_replay_state *l)
 
 /* --- copying the received WAL into the backup ------------------------------------------------- */
 
-/* Copies a received WAL file into pg_wal. If the backup already has that file, it is complete and
- * is not overwritten. */
+/* Copies a received WAL file into pg_wal, unless the backup already contains that file. */
 static enum gz_err copy_wal_file(const struct wal_replay_state *l, const char *name)
 {
     DEFER(file_close) int from = -1, to = -1;
@@ -168,9 +167,8 @@ static bool is_wal_record_torn(const struct wal_replay_state *l, uint64_t positi
     return position >= l->end;
 }
 
-/* Returns whether PostgreSQL failed to replay part of the received WAL. If the WAL breaks off
- * inside a record at the end of a complete segment, the next segment is missing, which also counts
- * as such a gap. */
+/* Returns whether PostgreSQL failed to replay part of the received WAL. An incomplete last record
+ * is tolerated only in the segment that was still being received. */
 bool wal_replay_has_gap(const struct wal_replay_state *l, const struct pg_recovery_result *replayed)
 {
     const char *newest = wal_folder_newest_segment(&l->received);

@@ -32,8 +32,7 @@ enum gz_err wal_replay_copy_received_wal(const char *received_wal_folder, const 
  * never acknowledged, and is not a gap. */
 bool        wal_replay_has_gap(const struct wal_replay_state   *l,
                                const struct pg_recovery_result *replayed);
-/* Returns whether pg_receivewal can continue in its existing folder after a restore. It requests
- * its unfinished segment again from the start, which works only if the replay reached that
- * segment. */
+/* Returns whether pg_receivewal can continue in its existing folder after a restore. This requires
+ * that the replay reached the WAL segment that pg_receivewal left unfinished. */
 bool        wal_replay_receiver_can_resume(const struct wal_replay_state   *l,
                                            const struct pg_recovery_result *replayed);

@@ -1,6 +1,6 @@
-/* The actions by which staff manage a caller, which is a system registered for the signed API. The
- * security administrator proposes terms and keys, which take effect when a second person approves
- * them. Stopping a caller or revoking a key needs no approval. */
+/* The actions by which staff manage API callers, the external systems that may send signed
+ * requests. A caller's permissions and keys take effect only after a second person approves them.
+ * Suspending a caller or revoking a key needs no approval. */
 #pragma once
 #include "app/people/api_caller_form.h"
 #include "base/time.h"

@@ -132,8 +132,8 @@ enum gz_err api_caller_form_read_rights_and_quotas(const struct form          *f
     return GZ_OK;
 }
 
-/* Validates a pasted public key. The name in the key becomes the API caller's name, so it may
- * contain only the characters that the gateway accepts in a client certificate's name. */
+/* Validates a pasted public key. The key's name becomes the API caller's name, and so must also be
+ * valid as a name in a TLS client certificate. */
 static enum gz_err check_request_signing_key(struct form_value *v)
 {
     struct key key;

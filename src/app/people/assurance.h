@@ -7,9 +7,8 @@
 #include "store/db/db.h"
 
 struct user_security_state {
-    /* Whether the rules for real-name accounts apply, which require training and one-time codes.
-     * False with the setting `people: open`, for customers and parties, and for accounts created
-     * before the switch to `people: named`. */
+    /* Whether this is a real-name staff account, which requires valid training and one-time codes.
+     * Only staff accounts under the setting `people: named` can be real-name accounts. */
     bool        has_real_name_account;
     /* The last day on which the user's mandatory training is valid. Year 0: no training is
      * recorded. */

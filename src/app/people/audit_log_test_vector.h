@@ -1,5 +1,5 @@
-/* Runs the test vectors of type `log` for `guzheng calc people`. Each one verifies the lines of a
- * hash-chained audit log against the expected last hash. */
+/* Runs test cases that verify a hash-chained audit log against its expected last hash. Part of the
+ * test command `guzheng calc people`. */
 #pragma once
 #include <jansson.h>
 

@@ -40,8 +40,7 @@ struct api_admission_control {
     struct sm2_table             sm2_base;
     struct ed25519_table         ed25519_base;
     struct worker               *worker;
-    /* This mutex serialises reloads of the API callers, so that an older one cannot overwrite a
-     * newer one. */
+    /* Serialises reloads of the API callers, so that older data cannot overwrite newer data. */
     pthread_mutex_t              reload_lock;
     pthread_rwlock_t             callers_lock;
     /* The linked list of registered API callers. Its entries are freed only at shutdown, by
@@ -99,9 +98,9 @@ static int64_t seconds_until_end_of_day(int64_t day, int64_t now_s)
     return beijing_midnight(date_of_days(day)).s + SECONDS_A_DAY - now_s;
 }
 
-/* Sets a metric to the time left until an API caller's key or security assessment expires. It does
- * so only in the last CALLER_WARNING_DAYS days, because the metric's alarm would otherwise start
- * half a year ahead. */
+/* Reports, as a metric, the time left until an API caller's key or security assessment expires. The
+ * metric is set only in the last CALLER_WARNING_DAYS days, so that its alarm is not raised too
+ * early. */
 static void update_expiry_metric(const struct caller *c, const char *expiring_item,
                                  int64_t last_day)
 {
@@ -264,7 +263,8 @@ static enum gz_err verify_signature_with_precomputed_table(
     const uint8_t signature[KEY_SIGNATURE_SIZE])
 {
     const struct caller_pass *p = ctx;
-    /* A key that awaits approval has no precomputed verification table yet. */
+    /* Verify in the ordinary, slower way, because speed-up tables are built only for approved
+     * keys. */
     if (p->is_key_proposed) return key_verify(key, message, signature);
     const union precomputed_key_table *table = &p->caller->tables[p->key_at];
     if (key->suite == SUITE_GM)
@@ -318,9 +318,7 @@ void api_request_count_refusal(struct caller_pass *p)
 {
     if (p->caller == NULL) return;
     TURN_TAKE(p->gate->usage_lock);
-    /* Count the request as a call only if it was not admitted, because admission already counts
-     * it. */
-    if (!p->is_running) {
+    if (!p->is_running) { /* An admitted request has already been counted in `calls`. */
         reset_elapsed_quota_counters(p->caller, p->now_s);
         p->caller->usage.calls++;
     }

@@ -1,5 +1,5 @@
-/* The loans that a customer sees in the phone UI: the customer's own, and those of the firms that
- * the customer represents, according to the bank's app at the latest sign-in. */
+/* The loans that a customer sees on the phone: personal loans, and loans of the firms that the
+ * customer represents. The bank's app reports those firms at each sign-in. */
 #pragma once
 #include "app/loan/loan_party_roles.h"
 
@@ -7,9 +7,8 @@ struct customer_loans {
     size_t  n;
     int64_t ids[PERSON_LOANS_MAX];
 };
-/* customer_loans_list and customer_check_loan_access rely only on the database's index from persons
- * to loans. Use customer_find_role_in_loan to confirm from the loan's records that the customer is
- * a party. */
+/* Lists the customer's loans. Like customer_check_loan_access, it trusts a database index;
+ * customer_find_role_in_loan confirms from the loan's records that the customer is a party. */
 enum gz_err customer_loans_list(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                 struct customer_loans *out);
 enum gz_err customer_check_loan_access(struct db *db, const uint8_t person[PERSON_HASH_SIZE],

@@ -13,7 +13,8 @@ enum { REVEALS_COUNTED_S = 86400, OVER_LIMIT_WARNING_S = 7 * 86400 };
 struct recent_unmask_times {
     int64_t     account;
     size_t      n;
-    struct time unmask_times[2 * REVEALS_PER_DAY]; /* 24 hours span two calendar days. */
+    /* Holds twice the daily limit, because the last 24 hours span two calendar days. */
+    struct time unmask_times[2 * REVEALS_PER_DAY];
 };
 
 static enum gz_err add_recent_unmask_time(void *ctx, int64_t account, struct time at)

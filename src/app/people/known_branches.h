@@ -10,10 +10,11 @@
 struct known_branches {
     /* The bank's own branch, and the open sub-branches named in contracts or settings. */
     json_t *from_contracts;
-    /* The full names of the branches that appear as lenders in contracts. A name that is a suffix
-     * of one of them is taken to mean that branch. */
+    /* The full names of the branches that appear as lenders in contracts. Users may abbreviate such
+     * a name by leaving out its beginning. */
     json_t *lender_names;
-    /* The units (branches and sub-branches) of existing accounts, which may be new or misspelt. */
+    /* The branch and sub-branch names found in staff accounts. Some may be misspelt or not yet in
+     * any contract. */
     json_t *from_accounts;
     /* A sorted array of the open branches and sub-branches that contracts, settings or staff
      * accounts mention. */

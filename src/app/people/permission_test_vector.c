@@ -8,8 +8,8 @@
 #include "compliance/hide_small_statistics_groups.h"
 #include "host/json_type_conversions.h"
 
-/* A test vector identifies accounts by name, but the permission check uses IDs. Only the account
- * that asks for permission needs an ID, which is ASKER. */
+/* ASKER is the account ID given to the user whose permission a test case checks. Test cases
+ * identify accounts only by name. */
 enum { ASKER = 1, LINE_LIST_MAX = 1000 };
 
 static enum role read_test_vector_role(const json_t *user_json)

@@ -1,6 +1,5 @@
-/* Runs two types of test vector for `guzheng calc people`: `allow` tests the permission rules, and
- * `groups` tests the hiding of small groups in statistics. GZ_MALFORMED: a JSON field is
- * invalid. */
+/* These functions each run one JSON test case: the first for the permission rules, the second for
+ * hiding small groups of people in statistics. GZ_MALFORMED: a JSON field is invalid. */
 #pragma once
 #include <jansson.h>
 

@@ -13,12 +13,12 @@
  * once per process or command, before any listener starts. `totp_vault` is the encrypted store used
  * for one-time code secrets, and is not copied. */
 void        real_name_login_configure(bool requires_real_names, const struct vault *totp_vault);
-/* Sets the database pool from which people_refresh reads whether real-name accounts (`people:
- * named`) have become required. The pool is not copied. */
+/* Sets the connection pool, which is borrowed, through which people_refresh reads the current
+ * sign-in requirements for staff. */
 void        real_name_login_set_database_pool(struct db_pool *pool);
-/* Checks in the database whether staff sign-in has begun to require one-time codes or real-name
- * accounts (`people: named`). Call it before admitting a user. If the database cannot be read, the
- * last known requirements stay. */
+/* Reloads from the database whether staff sign-in requires one-time codes or real-name accounts.
+ * Call it before admitting a user. If the database cannot be read, the last known requirements
+ * stay. */
 void        people_refresh(void);
 /* Returns whether at least some users sign in with a one-time code. */
 bool        some_users_sign_in_with_totp(void);
@@ -38,8 +38,7 @@ void totp_set_issuer_name(const struct totp_issuer *issuer);
 struct totp_enrolment {
     char      secret[TOTP_TEXT_SIZE];
     struct qr qr; /* The QR code of the otpauth:// URI. */
-    /* The LDAP directory checks this person's password, so the person chooses none.
-     * staff_start_totp_enrolment sets this flag. */
+    /* True if the person's password is kept in LDAP, so no local password has to be chosen. */
     bool      uses_directory;
 };
 /* staff_enrol_totp_secret gives the person a new secret, and staff_verify_totp_code verifies a
@@ -49,11 +48,10 @@ enum totp_verdict staff_verify_totp_code(struct staff_member *s, struct bytes ty
                                          struct time now);
 
 bool        staff_is_locked(const struct staff_member *s, struct time now);
-/* Returns whether this person signs in with a one-time code, whether or not real-name accounts are
- * required. */
+/* Returns whether this person signs in with a one-time code. */
 bool        staff_has_second_factor(const struct staff_member *s);
-/* Returns whether the rules for real-name accounts (`people: named`) apply to this person, whose
- * actions then also require one-time codes and training. */
+/* Whether this person has a real-name staff account, which requires one-time codes and valid
+ * training. Always false without the setting `people: named`. */
 bool        staff_has_real_name_account(const struct staff_member *s);
 /* Counts a successful or failed sign-in attempt and stores *s, in the caller's transaction. Does
  * nothing for an account that is locked or not in use. */

@@ -9,7 +9,8 @@ struct lock_held_during_sign_in {
     void (*retake)(void *ctx);
     void *ctx;
 };
-/* Notes which lock this thread holds while it checks credentials. {0} means none. */
+/* Registers the lock that this thread holds during a sign-in, so that the lock can be released
+ * temporarily. {0} means none. */
 void register_lock_held_for_sign_in(struct lock_held_during_sign_in lock);
 /* release_lock_held_for_sign_in gives up this thread's sign-in lock, and
  * retake_lock_held_for_sign_in takes it again. Both do nothing if the thread holds no such lock. */

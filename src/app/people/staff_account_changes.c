@@ -127,9 +127,9 @@ static const char *account_refusal_text(enum event_refusal refusal)
                : "账号的当前状态不允许此操作：请刷新页面";
 }
 
-/* Updates the account's database row to match its lifecycle state. An account from before the
- * switch to real-name accounts stays unchanged until its invitation is approved. The row is written
- * only if it changes, because each write makes the server rebuild every to-do list. */
+/* Updates the account's row to match its lifecycle state. An existing account that is being
+ * converted to a real-name account stays unchanged until the conversion is approved. Needless
+ * writes are avoided, because each write makes the server rebuild every to-do list. */
 static enum gz_err sync_account_row_with_lifecycle_state(struct db *db, struct staff_member *s,
                                                          const struct staff_account_status *before)
 {
@@ -181,11 +181,11 @@ static enum gz_err apply_account_event_effect(struct staff_change_context   *o,
     switch (effect) {
     case DO_HAND_CODE: return issue_activation_code(o, s);
     case DO_END_SESSIONS: return session_end_all_of_user(o->db, s->account.id);
-    /* No code is needed to hand back a user's tasks: a task is on an account's to-do list only
-     * while the account's current role and unit qualify for it (account_may_take_todo). */
+    /* Nothing to do: tasks leave a user's to-do list by themselves once the user's role or branch
+     * no longer qualifies (account_may_take_todo). */
     case DO_HAND_BACK_TASKS:
-    /* The three notifications below need no code here, because staff_add_account_reminders builds
-     * them from the stored accounts and their history. */
+    /* Nothing is sent for these notifications. Users see them as reminders, which
+     * staff_add_account_reminders derives from the stored accounts. */
     case DO_TELL_ALLOWER_ASKED:
     case DO_TELL_HOUSE_RESCUED:
     case DO_TELL_SECURITY_LOCKED: break;
@@ -223,8 +223,8 @@ static enum gz_err deactivate_account_if_unused(struct staff_change_context *o,
         s->account.is_disabled = true;
         return account_update(o->db, &s->account);
     }
-    /* Sign-ins are recorded only since real-name accounts became required. So no account counts as
-     * dormant until DORMANT_AFTER_DAYS have passed since then. */
+    /* Sign-ins have been recorded only since personal staff accounts became mandatory. No account
+     * counts as dormant in the first DORMANT_AFTER_DAYS after that switch. */
     if (account_is_active_or_locked(&s->lifecycle) && named_days < DORMANT_AFTER_DAYS) return GZ_OK;
     if (account_is_last_administrator(&o->roster, &s->lifecycle)) return GZ_OK;
     const enum gz_err e =

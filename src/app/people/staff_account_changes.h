@@ -26,16 +26,16 @@ struct staff_change_context {
     /* Output: an array of struct staff_invitation, one for each invitation that was issued. */
     struct buf invitations;
 };
-/* Loads all accounts, as staff_apply_account_event needs for every event except ACCOUNT_ACCEPT,
- * ACCOUNT_SIGN_IN_FAILED and ACCOUNT_SIGNED_IN. */
+/* Loads all staff accounts into *o. Call this before staff_apply_account_event, except for the
+ * events ACCOUNT_ACCEPT, ACCOUNT_SIGN_IN_FAILED and ACCOUNT_SIGNED_IN. */
 enum gz_err staff_change_load_accounts(struct staff_change_context *o);
 void        staff_change_context_fini(struct staff_change_context *o);
 /* Applies the event to the staff account *s on behalf of o->actor, and stores the account.
  * GZ_CONFLICT with *why: the event is refused. */
 enum gz_err staff_apply_account_event(struct staff_change_context *o, struct staff_member *s,
                                       struct account_event e, struct buf *why);
-/* Checks that a new staff member may use this login name, and prepares the account in *out. If the
- * person already had an account before real names became required, it is reused. GZ_CONFLICT with
+/* Checks that a new staff member may use this login name, and prepares the account in *out. Reuses
+ * the person's existing account from before real-name accounts were required. GZ_CONFLICT with
  * *why: the login name belongs to someone else. */
 enum gz_err staff_prepare_account_for_login_name(struct db *db, const char *name,
                                                  const char *person, struct staff_member *out,
@@ -46,7 +46,8 @@ bool        staff_has_password(const struct staff_member *s);
 /* Hashes a typed activation code, ignoring case, spaces and hyphens. */
 struct hash activation_code_hash(struct bytes typed);
 
-/* Marks unused accounts as dormant, once a day, if real-name accounts are required. A role's last
- * administrator is exempt, because nobody could reset two dormant administrators. Accounts from
- * before that requirement are disabled after FORMER_ACCOUNT_DAYS. Runs its own transaction. */
+/* Marks unused staff accounts as dormant, at most once a day and only if real-name accounts are
+ * required. The last administrator of each role is exempt, so that somebody can still reactivate
+ * accounts. Accounts without a real name are disabled after FORMER_ACCOUNT_DAYS. Runs its own
+ * transaction. */
 enum gz_err staff_mark_dormant_accounts(struct db *db, struct time now);

@@ -9,8 +9,8 @@
 #include "host/json_ref.h"
 #include "store/people/closed_sub_branch_registry.h"
 
-/* OTHER_UNIT is the form's choice for a newly founded sub-branch. In an imported file,
- * NEW_UNIT_MARK follows the name of such a sub-branch instead. */
+/* Two ways to say that a sub-branch is newly founded: a choice in the web form (OTHER_UNIT), and a
+ * suffix to its name in an imported file (NEW_UNIT_MARK). */
 #define OTHER_UNIT    "其他机构（新设）"
 #define NEW_UNIT_MARK "（新设）"
 
@@ -84,9 +84,9 @@ static bool strip_new_sub_branch_suffix(struct bytes *unit)
     return false;
 }
 
-/* Validates the name of a staff member's branch, sub-branch or court. Typing only the end of the
- * branch's full name would give access to the whole branch. Such input is therefore stored as the
- * branch itself, so that the approver sees what is being granted. */
+/* Validates the name of a staff member's branch, sub-branch or court. A shortened name of the
+ * top-level branch also grants branch-wide access, so it is replaced by that branch's standard name
+ * for the approver to see. */
 static enum gz_err validate_branch_or_court_name(struct form_value *v, bool is_new)
 {
     const struct staff_organisation *site = v->form->ctx;

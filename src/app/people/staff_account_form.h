@@ -10,8 +10,8 @@ struct staff_organisation {
     bool         is_court;
     /* The name of the top-level branch or court, to which the administrators belong. */
     struct bytes top_unit;
-    /* Returns the full name of the court or bank branch to which `unit` (such as a sub-branch)
-     * belongs. An unknown court gives the same result as "". The callback is NULL if there are no
+    /* Returns the full name of the court or bank branch to which `unit`, such as a sub-branch,
+     * belongs. An unknown court is treated like an empty `unit`. NULL if the organisation has no
      * sub-units. */
     struct bytes (*branch_or_court_name)(void *ctx, struct bytes unit);
     void                        *ctx;
@@ -35,9 +35,9 @@ enum gz_err staff_form_read(const struct staff_organisation *organisation,
 /* Appends the labels of the staff roles at this bank or court, joined by `separator`. */
 enum gz_err staff_append_role_labels(const struct staff_organisation *organisation,
                                      const char *separator, struct buf *out);
-/* Whether to search current or departed staff. staff_find_by_staff_number also accepts a number
- * without its leading zeros, which spreadsheets drop, if the person's name matches. GZ_MISSING: no
- * account matches. */
+/* Selects whether staff_find_by_staff_number searches current or departed staff. That search
+ * tolerates leading zeros lost in a spreadsheet if the person's name matches, and returns
+ * GZ_MISSING if no account matches. */
 enum staff_employment_status { STAFF_CURRENT, STAFF_DEPARTED };
 enum gz_err staff_find_by_staff_number(const struct staff_change_context *o,
                                        const struct staff_form_answers   *a,

@@ -4,8 +4,8 @@
 
 #include "store/people/staff_account_lifecycle.h"
 
-/* Appends the user's reminders to the array. Everyone sees the last week's emergency resets,
- * approvers see pending requests, and the security administrator sees locked accounts. An account
- * that predates real-name accounts (`people: named`) sees its expiry date. */
+/* Appends reminders about staff accounts to `list`: recent emergency resets for everyone, pending
+ * requests for approvers, and locked accounts for the security administrator. A user whose account
+ * lacks a real name is also told when the account expires. */
 enum gz_err staff_add_account_reminders(struct db *db, const struct account *user, struct time now,
                                         json_t *list);

@@ -11,8 +11,8 @@
 #include "host/worker.h"
 
 enum {
-    /* Each password check occupies a listener's thread, so only a few may wait for an unresponsive
-     * LDAP directory at once. */
+    /* Limits concurrent password checks, so that an unresponsive LDAP server cannot tie up all
+     * request threads. */
     CHECKS_MAX = 4,
     PLACE_WAIT_MS = 300,
     PROBE_EVERY_MS = 30 * 1000,

@@ -31,8 +31,8 @@ bool staff_ldap_holds_passwords_for_role(const struct account *a);
 /* Returns whether the LDAP directory checks this account's password. It also does so for a person
  * who has become an administrator and has not yet chosen a local password. */
 bool staff_ldap_checks_password_of(const struct account *a);
-/* Returns whether the account needs a local password but has only the placeholder
- * DIRECTORY_PASSWORD_MARK. */
+/* Returns whether the account needs a local password but is still marked as having its password in
+ * LDAP. */
 bool staff_lacks_local_password(const struct account *a);
 
 /* Checks the password at the first LDAP server that works. Call it outside any transaction. The

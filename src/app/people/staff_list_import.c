@@ -14,9 +14,8 @@ enum { TEMPLATE_COLUMNS = 7, REMARKS_LISTED = 100 };
 #define TEMPLATE_HELP "填写说明"
 #define EXAMPLE_MARK  "（示例）"
 
-/* The staff list is read by the same parser as files of evidence records, and these definitions
- * describe its columns. The parser needs a unique key for each row, so the staff number (工号) is
- * used. */
+/* The columns of the staff list, defined for the parser that also imports files of evidence
+ * records. The staff number (工号) serves as each row's unique key. */
 #define HEADER(text)                                                                               \
     {                                                                                              \
         (const uint8_t *)(text), sizeof(text) - 1                                                  \

@@ -6,7 +6,8 @@
 
 enum { STAFF_FILE_MAX = 4 * 1024 * 1024, STAFF_ROWS_MAX = 5000 };
 
-/* Appends a workbook with the header row, an example that the import skips, and the roles. */
+/* Appends an Excel template for the staff list, with a header row, an example row and the list of
+ * valid roles. */
 enum gz_err staff_list_write_excel_template(const struct staff_organisation *organisation,
                                             struct buf                      *out);
 

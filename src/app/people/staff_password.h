@@ -12,7 +12,6 @@ enum gz_err staff_password_check_and_hash(struct db *db, const struct staff_memb
 /* Stores the new password's hash and the staff account *s, in the caller's transaction. */
 enum gz_err staff_password_store(struct db *db, struct staff_member *s,
                                  const char hash[PASSWORD_HASH_SIZE], struct time now);
-/* Replaces the local password with the placeholder that says that the LDAP directory checks the
- * password, in the caller's transaction. A password that its owner no longer uses must not become
- * valid again when the settings or the role change. */
+/* Replaces the local password with a placeholder that means "checked by LDAP", in the caller's
+ * transaction. Otherwise the old password would work again after a change of settings or role. */
 enum gz_err staff_switch_from_local_password_to_ldap(struct db *db, struct staff_member *s);

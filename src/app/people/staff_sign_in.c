@@ -156,10 +156,9 @@ static enum gz_err check_password_not_expired(const struct sign_in_attempt *t)
 }
 
 /* Signs in with a password and a one-time code. A failure counts towards locking the account only
- * if one of the two was right. So an attacker with neither cannot lock anyone out, and an attacker
- * with one gets five guesses at the other.
- * The account is read again in the transaction, so that parallel guesses are all counted. If the
- * user must also choose a new password, the code is used up only once that is accepted. */
+ * if the password or the code was right, so a stranger cannot lock anyone out.
+ * The account is read again inside the transaction, so that parallel guesses are all counted. If
+ * the user must choose a new password, the code stays valid until that password is accepted. */
 static enum gz_err authenticate_by_password_and_totp(struct sign_in_attempt *t)
 {
     const struct account tried = t->staff.account;
@@ -192,9 +191,8 @@ static enum gz_err verify_activation_code(const struct sign_in_attempt *t)
     return is_held ? GZ_OK : refuse(t->why, GZ_DENIED, INVITATION_REFUSED);
 }
 
-/* Signs in with an activation code. A user whose password is in the LDAP directory must give that
- * password too, which shows that both accounts belong to the same person before the code is used
- * up. */
+/* Signs in with an activation code. A user whose password is kept in LDAP must also give that
+ * password, to prove that he owns the LDAP account. */
 static enum gz_err authenticate_by_invitation(struct sign_in_attempt *t)
 {
     TRY(verify_activation_code(t));

@@ -18,8 +18,8 @@ struct credentials {
  * one-time code is rejected. */
 enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct time now,
                           struct account *who, struct buf *why);
-/* Gives the holder of an activation code a secret for the authenticator app. Each call makes a new
- * secret, so the approver, who has seen the activation code, cannot learn the one that the owner
- * enrols. */
+/* Issues a secret for the authenticator app to the holder of an activation code. The account's
+ * approver also knows that code, so every call makes a new secret and never reveals an earlier
+ * secret. */
 enum gz_err staff_start_totp_enrolment(struct db *db, const struct credentials *c, struct time now,
                                        struct totp_enrolment *out, struct buf *why);

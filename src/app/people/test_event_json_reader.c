@@ -122,8 +122,8 @@ void *event_field_take_list(struct event_field_reader *r, const char *name, size
     return items;
 }
 
-/* An unknown role is not a format error. It becomes ROLE_NOBODY, which no event allows, so the
- * event is refused for its role. */
+/* An unknown role becomes ROLE_NOBODY, so the event is refused for lack of permission and not as
+ * malformed. */
 static enum role role_from_event_text(struct bytes role_text)
 {
     if (bytes_eq(role_text, BYTES_LIT("customer"))) return ROLE_BORROWER;

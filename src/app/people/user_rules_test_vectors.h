@@ -1,5 +1,5 @@
-/* Implements `guzheng calc people`, which runs the rules for accounts, permissions and consents on
- * one line of JSON (docs/dev/court.md). */
+/* A command-line test tool (`guzheng calc people`) that runs one JSON test case per line through
+ * the rules for accounts, permissions and consents (docs/dev/court.md). */
 #pragma once
 #include "base/buf.h"
 

@@ -203,8 +203,8 @@ enum gz_err agreement_discard_draft(const struct privacy_request_context *x, int
 const struct form_field agreement_return_fields[] = {
     {"objection", "退回理由", TYPED_LONG, .is_marked_required = true}, {0}};
 
-/* Notifies all customers of a new version of an agreement, unless it is the first version or an old
- * one that is entered late. */
+/* Notifies all customers when a new version of an agreement replaces the version in force. A
+ * version with an earlier effective date than the current version causes no message. */
 static enum gz_err notify_customers_of_new_agreement_version(
     const struct privacy_request_context *x, struct published_agreement_versions earlier,
     const struct agreement_version *t)

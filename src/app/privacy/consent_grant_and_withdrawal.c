@@ -135,9 +135,8 @@ static enum gz_err add_consent_record(struct consent_action_state *w, const char
     return GZ_OK;
 }
 
-/* Withdraws each of the person's consents to this agreement that is still in force. This also
- * happens when a new consent replaces them, because incoming records would otherwise still be
- * accepted under the old ones. */
+/* Withdraws all of the person's current consents to this agreement. Also called when the person
+ * consents anew, so that the replaced consents no longer authorise any records. */
 static enum gz_err add_consent_withdrawal_records(struct consent_action_state *w)
 {
     static const char *const copied[] = {"consent_no", "subject.name", "subject.id_number",
@@ -211,8 +210,8 @@ static enum gz_err apply_consent_event_effect(struct consent_action_state   *w,
         TRY(add_consent_withdrawal_records(w));
         return add_consent_grant_record(w);
     case DO_RECORD_WITHDRAWAL: return add_consent_withdrawal_records(w);
-    /* The DO_STOP effects need no code here. Once the withdrawal of consent is recorded,
-     * check_consent.h rejects every incoming record that needs this consent. */
+    /* Stopping these uses of personal data needs no code here. Once the withdrawal is recorded,
+     * every incoming record that needs this consent is rejected (check_consent.h). */
     case DO_STOP_ENTERPRISE_INQUIRY:
     case DO_STOP_PERSONAL_INQUIRY:
     case DO_STOP_RECOGNITION:
@@ -268,8 +267,9 @@ static bool is_same_as_granted_consent(const struct consent_action_state *w,
            has_same_purposes(voucher_recorded(g->record, BYTES_LIT("purposes")), w->event.items);
 }
 
-/* Returns whether a consent given on the phone only repeats the consents in force. A renewal at the
- * counter is always recorded, because it comes with a newly signed document. */
+/* Returns whether a consent given in the phone UI is identical to the one already in force, and so
+ * needs no new record. A renewal at the bank's counter is always recorded, because it comes with a
+ * newly signed document. */
 static bool is_unchanged_consent_renewal(const struct consent_action_state *w)
 {
     bool has_live = false;

@@ -53,8 +53,8 @@ static enum gz_err add_consent_if_given_by_subject(const struct privacy_request_
     return pool_check_for_failed_allocation(&s->pool);
 }
 
-/* Finds the person's firm in any party record. A person may be recorded twice, as a guarantor and
- * as the borrowing firm's representative. */
+/* Finds the firm that the person represents. All of the loan's records about the person are
+ * searched, because the person may appear both as a guarantor and as the firm's representative. */
 static void find_company_of_data_subject(struct data_subject *s)
 {
     for (size_t i = 0; i < s->loan->rows.records_n && s->credit_code.n == 0; i++) {

@@ -1,6 +1,5 @@
-/* One person in one loan, with the consents that this person has given. The consents' state is read
- * from the table that also validates incoming records, so the UI always agrees with that
- * validation. */
+/* One person in one loan, with the consents that this person has given. The UI and the validation
+ * of incoming records read the consents from the same table, so they always agree. */
 #pragma once
 #include "app/loan/loan_party_roles.h"
 #include "app/privacy/privacy_request_context.h"
@@ -18,7 +17,7 @@ struct data_subject {
     struct person_role_in_loan party;
     uint8_t                    person_hash[PERSON_HASH_SIZE];
     struct bytes               name, firm, credit_code; /* firm and credit_code may be empty. */
-    bool               has_ambiguous_borrower; /* Different borrowers have this contract number. */
+    bool               has_ambiguous_borrower; /* The loan's records name more than one borrower. */
     struct memory_pool pool;
     struct {
         struct granted_consent *all;
@@ -40,6 +39,7 @@ enum gz_err data_subject_read_nth_person_of_loan(const struct privacy_request_co
 const struct granted_consent *data_subject_latest_consent(const struct data_subject *s,
                                                           enum agreement             a);
 bool                          agreement_concerns_company(enum agreement a);
-/* Returns false for an agreement about a firm if the person, such as a guarantor, has no firm. */
+/* Returns whether the person can give this consent. Consent on behalf of a company needs a company,
+ * which a guarantor, for example, may not have. */
 bool         data_subject_may_consent_to(const struct data_subject *s, enum agreement a);
 struct bytes data_subject_contract_no(const struct data_subject *s);

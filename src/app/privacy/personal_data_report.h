@@ -1,6 +1,5 @@
-/* Reports which data the bank keeps about a person in one loan, and which staff have viewed it.
- * Neither report reveals a suit, of which the person may learn only when it is served.
- * data/api/pages/phone/consents.json describes both results. */
+/* Reports which data the bank keeps about a person in one loan, and which staff have viewed it. The
+ * reports never reveal a lawsuit, because the person must not learn of it before being served. */
 #pragma once
 #include "app/privacy/data_subject.h"
 

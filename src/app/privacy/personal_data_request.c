@@ -120,8 +120,8 @@ static enum gz_err apply_data_request_effect(const struct privacy_request_contex
     switch (effect) {
     case DO_TELL_PROTECTION_ASKED: return create_staff_todo_for_data_request(x, r);
     case DO_TELL_CUSTOMER_ANSWERED: return notify_customer_of_answer(x, r);
-    /* No code is needed for these two effects. A to-do item tells staff to mark or unmark the
-     * customer's credit report by hand, in the credit bureau's system. */
+    /* Marking or unmarking a dispute on the customer's credit report is manual work. A to-do item
+     * tells staff to do it in the credit bureau's system. */
     case DO_MARK_CREDIT:
     case DO_UNMARK_CREDIT:
     /* The effects below never result from a data request. They belong to consents, which
@@ -136,8 +136,8 @@ static enum gz_err apply_data_request_effect(const struct privacy_request_contex
     return GZ_OK;
 }
 
-/* Encrypts and stores the request, and carries out its effects. Call it inside the key gate (the
- * lock that keeps encryption keys from being replaced) and a transaction. */
+/* Encrypts and stores a personal data request, and carries out its side effects. Call it in a
+ * transaction, holding the lock that blocks key rotation. */
 static enum gz_err store_data_request(const struct privacy_request_context    *x,
                                       struct personal_data_request             r,
                                       const struct consent_event_side_effects *effects)
@@ -242,9 +242,8 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
     if (field[0] == 0 || value[0] == 0)
         return refuse(x->why, GZ_MALFORMED, "同意更正的，须填写“更正项目”和“更正为”");
     TRY(loan_facts_read_without_size_limit(x->bank, x->db, bytes_str(r->loan), &loan));
-    /* The requester is not found among the loan's parties if their identity number was corrected
-     * after the request. An explanatory note can then still be attached to the loan contract's
-     * record instead. */
+    /* The requester cannot be found if their identity number was corrected after the request. If
+     * only an explanatory note is to be added, attach it to the loan contract's record instead. */
     if (!loan_find_person_by_id_hash(x->bank, &loan, r->row.person_hash, &me))
         me.party = is_note ? loan_first_contract(&loan) : NULL;
     if (me.party == NULL)
@@ -265,8 +264,8 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
         x->why);
 }
 
-/* The bank must not promise an erasure that the command for destroying a loan's data
- * (`destroy-matter`) would refuse. */
+/* Refuses to grant a request for erasure while the loan's retention period is still running,
+ * because the data cannot be destroyed before it ends. */
 static enum gz_err check_retention_period_ended(const struct privacy_request_context *x,
                                                 int64_t                               loan_id)
 {

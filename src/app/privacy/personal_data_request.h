@@ -17,8 +17,8 @@ struct personal_data_request {
     const char *loan, *name, *contract_no, *text, *entered_by, *answer_text, *answered_by, *record;
 };
 typedef enum gz_err (*data_request_visitor)(void *ctx, const struct personal_data_request *r);
-/* Visits the matching data requests on loans that the user may access. For the phone UI no access
- * is checked, so the caller must check whose request it is. */
+/* Visits the matching personal data requests on loans that the user may access. For calls from the
+ * customers' phone UI, the caller must itself check that a request is the customer's own. */
 enum gz_err personal_data_requests_each(const struct privacy_request_context *x,
                                         enum personal_data_request_filter     filter,
                                         int64_t filter_value, data_request_visitor visit,
@@ -31,7 +31,6 @@ enum gz_err personal_data_request_submit(const struct privacy_request_context *x
 /* Adds the fields of the bank's answer to the form. */
 void        personal_data_request_add_answer_fields(struct form                    *form,
                                                     enum personal_data_request_type type);
-/* Stores the bank's answer to a request about personal data. If the answer grants a correction,
- * that is recorded in the same transaction, and the caller must then trigger its publication on the
- * chain. */
+/* Stores the bank's answer to a request about personal data. A granted correction is recorded as
+ * evidence in the same transaction, and the caller must then trigger submitting it to the chain. */
 enum gz_err personal_data_request_answer(const struct privacy_request_context *x, int64_t id);

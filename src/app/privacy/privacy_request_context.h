@@ -1,6 +1,5 @@
-/* The context of one request about agreements, consents or personal data. Call the functions that
- * take it outside a transaction and outside the key gate (the lock that keeps encryption keys from
- * being replaced). */
+/* The context of one request about agreements, consents or personal data. Functions that take it
+ * must be called outside a transaction, and without holding the lock that blocks key rotation. */
 #pragma once
 #include <jansson.h>
 

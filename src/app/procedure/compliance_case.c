@@ -108,8 +108,8 @@ static enum gz_err fill_evidence_fields_of_case_event(const struct kind         
     const char                      *state = compliance_case_state_info(&f->state_machine)->code;
     char                             at[TIME_TEXT_SIZE];
     TRY(append_json_line(event, &details));
-    /* For a customer, the field "by" holds only the word "customer", because the account name would
-     * link that customer's loans to each other. */
+    /* Customers are recorded only as "customer", because an account name in the evidence would
+     * reveal which loans belong to the same person. */
     const char *by =
         json_member_is(event, "role", "customer") ? "customer" : json_member_str(event, "by");
     DEFER(json_unref)
@@ -159,9 +159,9 @@ enum gz_err compliance_case_store_deadline(struct db *db, const struct complianc
     return work_item_deadline_put(db, &due);
 }
 
-/* Initialises the evidence record for one event of a compliance case. The record is assigned to the
- * case's loan, or to the system's own operating records if the case has no loan. *out points into
- * *matter. */
+/* Initialises the evidence record for one event of a compliance case. The record is filed under the
+ * case's loan or, if there is none, with the records about the system's own operation. *matter must
+ * outlive *out. */
 static enum gz_err init_evidence_record_for_case_event(const struct bank *bank, struct db *db,
                                                        const struct procedure_row *row,
                                                        struct matter              *matter,
@@ -207,9 +207,8 @@ enum gz_err compliance_case_append_event(const struct bank *bank, struct db *db,
     item.values = v.values;
     TRY(record_make(bank, db, &item, 0, now, &answer));
     if (answer.result != INTAKE_ACCEPTED) return GZ_CONFLICT;
-    /* Only events about one customer's notice of the service's shutdown have a "customer" field.
-     * They are not linked to the case, because each customer's notice dates are stored
-     * separately. */
+    /* An event with a "customer" field notifies one customer of the service's shutdown. Such events
+     * are tracked for each customer, so they are not added to the case's history. */
     if (json_object_get(event, "customer") == NULL)
         TRY(compliance_case_link_evidence_record(db, f->row.number, answer.record_id));
     f->row.state = f->state_machine.state;

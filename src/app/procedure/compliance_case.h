@@ -13,40 +13,39 @@ struct compliance_case {
     struct procedure_row row;
     /* The state of the case's state machine. Its strings point into `events` below. */
     struct procedure     state_machine;
-    /* The case's events, in the input format of `guzheng calc operation`, each with its record's ID
-     * in "record". */
+    /* The case's events as a JSON array, oldest first. Each event has the ID of its evidence record
+     * under the key "record". */
     json_t              *events;
 };
-/* Releases what the argument owns. Use with DEFER. */
 void compliance_case_fini(struct compliance_case *f);
 
-/* compliance_case_load and compliance_case_replay_events both load the events and state of the case
- * in f->row. Call compliance_case_load outside the key gate (the lock that keeps encryption keys
- * from being replaced), and compliance_case_replay_events inside it. */
+/* Loads the events and state of the case in f->row. compliance_case_load takes the lock that blocks
+ * key rotation. A caller that already holds this lock uses compliance_case_replay_events
+ * instead. */
 enum gz_err compliance_case_load(const struct bank *bank, struct db *db, struct compliance_case *f);
 enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db,
                                           struct compliance_case *f);
 struct procedure_event compliance_case_event_at(const struct compliance_case *f, size_t i);
 
-/* Encrypts and stores the attachment of the case's next step, before the step's transaction. Call
- * it inside the key gate (the lock that keeps encryption keys from being replaced). The caller
- * fills all of *attachment except `field`. */
+/* Encrypts and stores the file attached to a compliance case's next event, before that event's
+ * transaction. The caller must hold the lock that blocks key rotation, and must fill all of
+ * *attachment except `field`. */
 enum gz_err compliance_case_stage_attachment(const struct bank *bank, struct db *db,
                                              const struct procedure_row *row,
                                              struct staged_files        *staged,
                                              struct intake_value        *attachment);
-/* Stores the record of an applied event, the case's row and its deadline. Call it inside the key
- * gate (the lock that keeps encryption keys from being replaced) and a transaction. `attachment` is
- * NULL or comes from compliance_case_stage_attachment. */
+/* Stores an event of a compliance case as evidence, and updates the case's state and deadline. Call
+ * it in a transaction, holding the lock that blocks key rotation. `attachment` is NULL or comes
+ * from compliance_case_stage_attachment. */
 enum gz_err compliance_case_append_event(const struct bank *bank, struct db *db,
                                          struct compliance_case *f, json_t *event,
                                          const struct intake_value *attachment);
 /* Stores only the case's deadline. Call it in a transaction. */
 enum gz_err compliance_case_store_deadline(struct db *db, const struct compliance_case *f);
 
-/* Finds a compliance case by its number. The bank's compensation fund is kept as a case too, under
- * FUND_NUMBER, and is always found. For the service's shutdown (PROCEDURE_EXIT), an empty number
- * finds the current case. */
+/* Finds a complaint, compensation, incident or service shutdown by its case number. An empty number
+ * finds the current shutdown. FUND_NUMBER, the case that tracks the bank's compensation fund,
+ * always exists. */
 enum gz_err compliance_case_find_by_number(struct db *db, enum procedure_kind kind,
                                            struct bytes number, struct procedure_row *out);
 /* Formats a time like 2026-03-05T09:30:00+08:00. */

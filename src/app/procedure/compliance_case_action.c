@@ -110,8 +110,8 @@ static const uint8_t *person_hash_from_hex(const char *hex, uint8_t out[PERSON_H
     return text_from_hex(bytes_str(hex), out, PERSON_HASH_SIZE) == GZ_OK ? out : NULL;
 }
 
-/* Stores the day on which the notice that the service ends was sent or received, for one customer
- * or all. The change is rolled back if the state machine then refuses the event. */
+/* Stores the day on which one customer, or all customers, were sent or received the notice of the
+ * service's shutdown. */
 static enum gz_err store_date_of_service_shutdown_notice(struct compliance_case_change *t)
 {
     struct db     *db = t->user->db;
@@ -197,8 +197,8 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
     case THEN_TELL_CUSTOMERS: return notify_customers_of_case_event(t, NULL, page);
     case THEN_OPEN_COMPENSATION: t->opens_compensation = true; break;
     case THEN_CLOSE_INTAKE: t->closes_intake = true; break;
-    /* Notifying staff needs no action: the case is already on the to-do list of the role that acts
-     * next, and compliance_update_alarms raises an alarm if the compensation fund is short. */
+    /* Staff get no separate message, because the case already appears on their to-do list. A
+     * shortfall in the compensation fund is reported by an alarm (compliance_update_alarms). */
     case THEN_TELL:
     /* The four effects below need no code here. Staff perform them by hand, following the
      * instructions on the case's page (compliance_case_detail_rows.c). */
@@ -210,18 +210,18 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
      * stored in the case's database row, where new_business_stopped_since finds it. */
     case THEN_STOP:
     case THEN_RESUME:
-    /* No code is needed here: complaint_and_incident_statistics.c computes the statistics from the
-     * stored steps. */
+    /* Counting the case in the statistics needs no code here, because they are computed later from
+     * the stored events. */
     case THEN_COUNT:
-    /* This effect needs no code, because the event's evidence record is published on the chain like
-     * any other record. */
+    /* Publishing the report needs no code here, because the event's evidence record goes on the
+     * chain like any other record. */
     case THEN_PUBLISH_REPORT: break;
     }
     return GZ_OK;
 }
 
-/* Detects a repeat of a customer's last addition to a complaint. A phone that has lost the response
- * sends the same addition again. */
+/* Detects that a customer's follow-up message on a complaint repeats the previous one. This happens
+ * when the phone resends a request whose response was lost. */
 static enum gz_err detect_duplicate_complaint_follow_up(const struct compliance_case_change *t,
                                                         bool *is_repeat)
 {
@@ -336,8 +336,7 @@ static enum gz_err dry_run_case_event(struct compliance_case_change *t)
 }
 
 /* Stores the event's attached file before the transaction that stores the event. The event is first
- * tried in a dry run, so that a refused event stores no file. The dry run also finds the case's
- * loan. */
+ * tried in a dry run, so that a refused event stores no file. */
 static enum gz_err stage_attachment(const struct compliance_case_change *t,
                                     struct staged_files                 *staged)
 {

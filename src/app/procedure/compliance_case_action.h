@@ -1,6 +1,6 @@
 /* Applies one event to a compliance case: a complaint, a compensation, an incident or the service's
- * shutdown. The event's evidence record, the new state, the deadline and the messages to customers
- * are stored in one transaction. The caller then has the record published on the chain. */
+ * shutdown. One transaction stores the event as evidence, the new state, the deadline and the
+ * messages to customers. The caller then triggers submitting the evidence to the chain. */
 #pragma once
 #include "app/procedure/compliance_form_input.h"
 
@@ -14,9 +14,9 @@ struct compliance_action_request {
      * down the service. */
     int64_t              exit_blocker_count;
 };
-/* Applies the requested event to its case and stores the result. The caller must have checked the
- * user's access with compliance_case_check_access. Call it outside the key gate (the lock that
- * keeps encryption keys from being replaced). */
+/* Applies the requested event to its compliance case and stores the result. The caller must have
+ * checked the user's access (compliance_case_check_access), and must not hold the lock that blocks
+ * key rotation. */
 enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
                                        struct compliance_action_request *r, struct buf *why);
 /* Returns a sentence for the user with the cause of a refusal and its remedy. */

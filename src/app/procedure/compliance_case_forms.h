@@ -8,14 +8,14 @@
 #include "compliance/permission_action_codes.h"
 #include "compliance/procedure.h"
 
-/* The type of a field in the form for a compliance event. The first five types are only stored,
- * whereas the others also affect the case's state. */
+/* The type of a field in the form for a compliance event. Values of the types up to SLOT_REASON are
+ * only stored. The other types are also inputs to the case's state machine. */
 enum compliance_event_field_type {
     SLOT_TEXT,
     SLOT_LOAN,   /* A loan. The user types its contract number, and its internal ID is stored. */
     SLOT_PERSON, /* A person. The user types the identity number, and its keyed hash is stored. */
     SLOT_FILE,
-    /* The reason for the event. A form without such a field gets an optional remark field. */
+    /* The reason for the event. If a form has no such field, an optional remark is added. */
     SLOT_REASON,
     SLOT_CHOICE,
     SLOT_METHOD,
@@ -51,8 +51,8 @@ struct compliance_state_info {
     const char *code, *label, *display_style;
     /* The label of the task that staff must do next in this state. NULL: the case has ended. */
     const char *next_task_label;
-    /* The permission of the staff who must meet this state's deadline. ACT_NONE: nobody at the
-     * bank. */
+    /* The permission that identifies the staff responsible for this state's deadline. ACT_NONE if
+     * nobody at the bank is responsible. */
     enum act    responsible_permission;
 };
 extern const struct compliance_case_type {

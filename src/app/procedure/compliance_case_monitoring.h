@@ -13,8 +13,8 @@ struct compliance_monitor {
     int64_t            checked_day;
     /* The start and length of a long system failure for which no incident has been opened yet. */
     int64_t            outage_start_s, outage_minutes;
-    /* Set when a background check has recorded a step of a case. The caller then triggers that
-     * record's publication on the chain and clears this flag. */
+    /* Set when a background check has stored a new evidence record for a case. The caller then
+     * triggers submitting it to the chain, and clears this flag. */
     bool               has_recorded_step;
 };
 enum gz_err compliance_monitor_run_checks(struct compliance_monitor *t, struct time now);

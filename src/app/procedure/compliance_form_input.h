@@ -33,8 +33,8 @@ enum gz_err compliance_case_check_access(const struct compliance_user_context *u
 enum gz_err append_contract_number_of_loan(const struct compliance_user_context *u,
                                            int64_t matter_id, struct buf *out);
 
-/* Adds the fields that this user must fill in to form->fields, and reads their answers if the form
- * has a body. */
+/* Adds to `form` the input fields that this user must fill in. If the form was submitted, also
+ * reads their values. */
 enum gz_err compliance_form_add_fields(const struct compliance_user_context *u,
                                        const struct compliance_event_form *f, struct form *form);
 /* Validates the form's answers in the request `body` and adds them to the case's `event`. */

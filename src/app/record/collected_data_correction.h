@@ -1,7 +1,6 @@
-/* Parses a correction of data that robots have collected (robot_collected_data.h). Such a
- * correction targets the case.collection record, and its field is a fact that no other record
- * holds, such as 工作单位 (employer). If several parties could be meant, the field starts with a
- * name or number from the collected data: 王思远的工作单位 (Wang Siyuan's employer). */
+/* Parses a correction of data that robots collected about a loan's party, such as the employer. If
+ * several parties could be meant, the field's label must start with the party's name or number, as
+ * in 王思远的工作单位 (Wang Siyuan's employer). */
 #pragma once
 #include "app/record/robot_collected_data.h"
 #include "intake/intake_item.h"
@@ -19,12 +18,11 @@ struct collected_data_correction {
     json_t     *value;
     bool        has_unique_party; /* Exactly one party of the loan matches the correction. */
 };
-/* Releases what the argument owns. Use with DEFER. */
 void collected_data_correction_fini(struct collected_data_correction *c);
 
 /* Parses a correction of data that robots collected. GZ_MISSING: the field cannot be corrected, or
- * no matching party has it. GZ_MALFORMED: the value is invalid. After these errors, and if several
- * parties match, `hint` explains how to write the correction. */
+ * the party is not found. GZ_MALFORMED: the value is invalid. `hint` receives advice for the user
+ * after these errors, and also if several parties match. */
 enum gz_err collected_data_parse_correction(const json_t *collected_items, struct bytes field,
                                             struct bytes                      value,
                                             struct collected_data_correction *out,

@@ -104,8 +104,8 @@ static enum gz_err validate_corrected_value(const struct kind_field *f, struct b
     return GZ_OK;
 }
 
-/* The field definition used to validate a correction of data that robots collected. No record type
- * defines fields for such data. */
+/* Data that robots collected has no field definitions, so corrections to it are validated against
+ * this generic text field. */
 static const struct kind_field collected_field = {
     .label = {(const uint8_t *)"内容", sizeof "内容" - 1}, .type = FIELD_TEXT, .max = 500};
 

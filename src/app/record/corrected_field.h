@@ -1,6 +1,5 @@
-/* Validates the field that a correction names, by name or label, and its new value. A record can
- * never be taken back, so a correction is rejected if the field does not exist or would never have
- * accepted the value. */
+/* Validates a correction before it is recorded, since evidence can never be taken back. The field
+ * to correct must exist, and the new value must be valid for that field. */
 #pragma once
 #include "app/bank.h"
 #include "intake/intake_item.h"

@@ -52,10 +52,9 @@ static enum gz_err append_corrected_field_name(const struct bank *bank, struct d
     return GZ_OK;
 }
 
-/* Handles a correction of a correction (t->record). If the new one means to change the original
- * data again, *earlier_record_id receives the original record's ID. That is assumed if it names the
- * field "value", the field corrected before, or a field that corrections do not have. If it changes
- * the earlier correction itself, such as its reason, *earlier_record_id is 0. */
+/* Decides what is meant when a new correction targets an earlier correction (t->record). If it
+ * changes the original data again, *earlier_record_id receives the original record's ID. If it
+ * changes only the earlier correction's own fields, such as its reason, *earlier_record_id is 0. */
 static enum gz_err resolve_correction_of_correction(const struct bank *bank, struct db *db,
                                                     struct correction_target *t,
                                                     int64_t                  *earlier_record_id)

@@ -1,5 +1,5 @@
-/* Resolves the record and field that a correction changes. A correction of an earlier correction
- * resolves to the same original field, so code that applies corrections never sees a chain. */
+/* Finds the record and field that a correction changes. A correction of an earlier correction is
+ * traced back to the original record's field. */
 #pragma once
 #include "app/bank.h"
 #include "store/evidence/record.h"
@@ -7,7 +7,7 @@
 #define CORRECTION_KIND "evidence.correction"
 
 struct correction_target {
-    /* The corrected record. Only its metadata is filled, as by record_get_head. */
+    /* The corrected record's metadata, without its content. */
     struct record            record;
     /* The corrected record's type. NULL: that type is no longer defined. */
     const struct kind       *kind;
@@ -15,12 +15,11 @@ struct correction_target {
     const struct kind_field *field;
     struct buf               called; /* The field's name or label, as written in the correction. */
 };
-/* Releases what the argument owns. Use with DEFER. */
 void correction_target_fini(struct correction_target *t);
 
 /* Finds the original record and field that a new correction changes, given the record and the field
- * name that the correction states. Call it inside the key gate (the lock that keeps encryption keys
- * from being replaced). */
+ * name that the correction states. The caller must hold the lock that blocks key rotation (the key
+ * gate). */
 enum gz_err correction_target_find(const struct bank *bank, struct db *db, int64_t record_id,
                                    struct bytes field_name, struct correction_target *out);
 /* Finds the original record and field that a recorded correction changes. GZ_MISSING: the record

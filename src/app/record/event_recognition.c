@@ -16,7 +16,7 @@ enum { ARENA_ROOM = 1024 };
 
 static const struct bytes carried_at = BYTES_LIT("collected_at");
 
-/* --- rewriting an incoming item's values in the existing record's notation -------------------- */
+/* --- comparing values that differ only in formatting ------------------------------------------ */
 
 /* A copy of an incoming item, for comparison with an existing record. Each value that differs from
  * the record's only in notation is replaced by the record's value. */
@@ -66,8 +66,9 @@ static bool is_same_instant(struct bytes a, struct bytes b)
            time_decode(bytes_slice(b, 1, b.n - 1), &y) == GZ_OK && time_cmp(x, y) == 0;
 }
 
-/* Normalises a recorded value by the current rules for typed cells, since it may have been recorded
- * verbatim: 周 梅 becomes 周梅. *out is empty for a placeholder such as "-". */
+/* Normalises a stored value in the same way as user input, because it may have been stored
+ * verbatim. For example, the space in the name 周 梅 is removed. *out is empty for a placeholder
+ * such as "-". */
 static enum gz_err renormalise_recorded_value(const struct kind_field *f, struct bytes json,
                                               struct buf *out)
 {
@@ -157,8 +158,7 @@ static enum gz_err rewrite_input_in_notation_of_stored_record(
 
 /* --- comparing an incoming item with an existing record --------------------------------------- */
 
-/* Checks whether `item` has the same content as the record `old`. `item` is the incoming item, or a
- * copy of it whose values use the notation of `old`. */
+/* Checks whether the incoming record `item` has the same content as the stored record `old`. */
 static enum gz_err compare_content_with_stored_record(const struct event_search *s,
                                                       const struct intake_item  *item,
                                                       const struct record *old, struct event *event,
@@ -176,9 +176,9 @@ static enum gz_err compare_content_with_stored_record(const struct event_search 
     return event_find(s->db, event, match, &same);
 }
 
-/* Compares an incoming record with the stored record that has the same event number. They count as
- * different if they belong to different loans, or to different separately encrypted groups of one
- * loan's records. */
+/* Compares an incoming record with the stored record that has the same event number. Records of
+ * different loans always count as different, as do records that one loan stores under different
+ * encryption keys. */
 static enum gz_err compare_incoming_item_with_stored_record(const struct event_search *s,
                                                             int64_t record_id, struct event *event,
                                                             enum event_answer *match)

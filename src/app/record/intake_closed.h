@@ -1,6 +1,5 @@
-/* A flag that says whether the bank has shut down this service, after which it accepts no records
- * from other systems. The flag follows from the shutdown procedure's state in the database, and is
- * kept in memory because every incoming record checks it. */
+/* An in-memory flag that is set once the bank has shut down this service for good. Records from
+ * other systems are then refused. The flag saves a database query for each incoming record. */
 #pragma once
 #include <stdbool.h>
 

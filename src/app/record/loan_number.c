@@ -20,8 +20,8 @@ static enum gz_err normalise_contract_number(struct bytes number, struct buf *ou
     return out->n > 0 ? GZ_OK : buf_add(out, number);
 }
 
-/* Returns the first 64 bits of the keyed hash of a contract number. Nearly all numbers equal their
- * normalised form, whose hash is already in `hashes` and is reused. */
+/* Returns the first 64 bits of the keyed hash of a contract number. If normalising did not change
+ * the number, the hash in `hashes` is reused. */
 static int64_t contract_number_hash_prefix(const struct bank *bank, struct bytes text,
                                            struct bytes                            normalised,
                                            const struct contract_number_index_row *hashes)

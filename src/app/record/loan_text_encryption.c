@@ -3,8 +3,8 @@
 #include "app/record/matter_keys.h"
 #include "store/evidence/matter.h"
 
-/* Gets the key that encrypts texts about a loan. It prefers the loan's key for identifying data, if
- * there is one, because texts such as a suit name all parties. */
+/* Gets the key that encrypts texts about a loan. The loan's key for identity data is used if it
+ * exists, because these texts can name people. */
 static enum gz_err get_loan_encryption_key(const struct bank *bank, struct db *db,
                                            int64_t matter_id, struct matter_keys *keys,
                                            const struct vault_key **out)

@@ -59,7 +59,7 @@ static enum gz_err warn_of_similar_contract_number(const struct bank *bank, stru
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* --- choosing where to store a record if its loan is stored in several parts ------------------ */
+/* --- choosing where to store a record if its loan has several groups of records --------------- */
 
 static enum gz_err find_record_by_event_number(struct db *db, struct bytes source,
                                                struct bytes number, int64_t *id)
@@ -70,8 +70,8 @@ static enum gz_err find_record_by_event_number(struct db *db, struct bytes sourc
     return known == EVENT_IS_NEW ? GZ_MISSING : GZ_OK;
 }
 
-/* Finds the stored record that an incoming record duplicates, corrects or annotates. A duplicate is
- * also looked for under the event number with leading zeros added. GZ_MISSING: there is none. */
+/* Finds the stored record that an incoming record duplicates, corrects or annotates. The search
+ * also allows for an event number that has lost its leading zeros. GZ_MISSING: there is none. */
 static enum gz_err find_record_referenced_by_incoming_item(struct db                *db,
                                                            const struct intake_item *item,
                                                            int64_t                  *id)
@@ -86,8 +86,9 @@ static enum gz_err find_record_referenced_by_incoming_item(struct db            
     return find_record_by_event_number(db, item->source, bytes_str(with_zeros), id);
 }
 
-/* Chooses which of a loan's separately encrypted groups of records receives an incoming record:
- * - A duplicate, correction or annotation joins the record it refers to, whose keys it needs.
+/* A loan's records may be split into several groups, each with its own encryption keys. This
+ * chooses the group for an incoming record:
+ * - A duplicate, correction or annotation joins the record that it refers to.
  * - A record about a consent joins the earlier consents from the same system.
  * - Any other record joins the loan's main group. */
 static enum gz_err choose_where_in_loan_to_store_record(struct db                *db,
@@ -106,9 +107,8 @@ static enum gz_err choose_where_in_loan_to_store_record(struct db               
     return consent_concerns(item) ? GZ_OK : matter_get_id(db, loan_id, found);
 }
 
-/* Finds a loan by its random internal ID. Only two kinds of records, both created by this program,
- * refer to a loan in this way: counts of a loan's records (loan.tally) and events of compliance
- * cases (operation.step). */
+/* Finds the loan that an incoming record names by internal ID instead of contract number. Only
+ * records that this program creates itself may do that (loan.tally and operation.step). */
 static enum gz_err find_loan_by_internal_id(struct db *db, const struct intake_item *item,
                                             struct matter *out)
 {

@@ -1,9 +1,9 @@
-/* Explains to users why the publication of records on the chain has stopped, when it will not
- * resume until a person acts. */
+/* Explains to users why records are no longer being submitted to the chain, in cases that need a
+ * person's action. */
 #pragma once
 #include "app/bank.h"
 #include "store/db/db.h"
 
-/* Returns why publishing is stopped and the remedy, in Chinese, or NULL if waiting records will be
- * published automatically. */
+/* Returns a Chinese message on why records are not being submitted to the chain, and what to do.
+ * Returns NULL if they will be submitted without anyone's help. */
 const char *publish_stop_why(const struct bank *bank, struct db *db);

@@ -1,6 +1,5 @@
-/* Reads one value of one record as originally recorded, without corrections, for callers that do
- * not need the whole loan. Call it inside the key gate (the lock that keeps encryption keys from
- * being replaced). */
+/* Reads one field of one evidence record as originally recorded, without corrections. The caller
+ * must hold the lock that blocks key rotation (the key gate). */
 #pragma once
 #include "app/bank.h"
 

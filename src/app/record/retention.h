@@ -1,6 +1,5 @@
 /* Calculates how long a loan's records must be kept, from the retention period of each record's
- * type. Records of the type loan.tally, which only count the loan's other records, do not extend
- * the period. */
+ * type. The record counts that this program adds (loan.tally) do not extend the period. */
 #pragma once
 #include "app/bank.h"
 #include "base/date.h"

@@ -5,8 +5,8 @@
 #include "app/bank.h"
 #include "store/db/db.h"
 
-/* Checks whether, at at_ms, the bank may only store a person's data and not use it, because the
- * person asked for its erasure. `person` is a person's hash, or NULL for any party of the loan.
- * Call it inside the key gate (the lock that keeps encryption keys from being replaced). */
+/* Checks whether a request for erasure limits the bank, at time at_ms, to storing a person's data
+ * without using it. `person` is the person's hash, or NULL for any party of the loan. The caller
+ * must hold the lock that blocks key rotation. */
 enum gz_err loan_is_stored_only(const struct bank *bank, struct db *db, int64_t loan_id,
                                 const uint8_t *person, int64_t at_ms, bool *out);

@@ -1,6 +1,6 @@
-/* Renders the data that robots collected as a PDF for a court. It lists each set of values with the
- * page from which it was read. Its attachments are the same data as JSON, the screenshots of the
- * pages, and the downloaded files that no record holds yet. */
+/* Renders the data that robots collected as a PDF for a court, showing the web page that each value
+ * came from. Attached are the same data as JSON, the screenshots, and the downloaded files that are
+ * not yet recorded as evidence. */
 #pragma once
 #include <jansson.h>
 

@@ -55,10 +55,9 @@ static json_t *select_confident_ocr_values(json_t *ocr_fields)
     return values;
 }
 
-/* Adds the values that OCR read from an identity document to the collected data. One misread digit
- * of the ID number would discard them all. So if the document is already recorded as evidence, a
- * doubtful number is corrected from the loan's parties. A new document needs no such guess, because
- * a person will review it. */
+/* Adds the values that OCR read from an identity document to the collected data. If the ID number
+ * is doubtful and the document is already recorded as evidence, the number is corrected by matching
+ * it against the loan's parties. New documents are left for a person to review. */
 static enum gz_err add_document_to_collected_data(const struct single_document_ocr_context *s,
                                                   const struct loan_facts                  *f,
                                                   const struct identity_document_type      *kind,
@@ -194,9 +193,8 @@ static enum gz_err extract_guarantees_from_contract(const struct single_document
 /* --- reading one downloaded file by OCR ------------------------------------------------------- */
 
 /* Decides whether a downloaded document is worth OCR, which takes a second per page. A suit needs
- * the guarantors' commitments from a contract, a firm's type from its licence, and a sole trader's
- * address from the identity card. Images not yet recorded as evidence are read too, since they may
- * belong to someone else. */
+ * the guarantee clauses from a contract, a firm's type from its licence, and a sole trader's
+ * address from the identity card. Images that are not yet recorded as evidence are always read. */
 static bool is_document_needed_for_suit(const json_t *collected_items, const json_t *file,
                                         bool is_pdf)
 {
@@ -222,8 +220,9 @@ static enum gz_err open_ocr_engine(struct document_ocr_reader *r, struct buf *wh
     return recognition_set_rules(r->r, buf_bytes(&rules), why);
 }
 
-/* Opens the OCR engine if needed. Without it, documents are still kept and staff enter their
- * content. Every call tries again, since the engine may be installed while the bank runs. */
+/* Opens the OCR engine unless it is already open. A failure is retried on the next call, since the
+ * engine may be installed while the server runs. Until then, staff type in the documents'
+ * content. */
 static bool ensure_ocr_engine_open(struct document_ocr_reader *r)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -269,8 +268,8 @@ enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_docum
                   json_object_get(file, "at"), "picture", json_object_get(file, "picture"));
     const bool is_pdf = strcmp(content_type_of(content), "application/pdf") == 0;
     const bool is_new = *json_member_str(file, "known") == 0;
-    /* The user gets advice on how to check doubtful OCR values. For a scan that is not yet recorded
-     * as evidence, it points to the queue in which that scan awaits manual review. */
+    /* Choose the advice shown beside doubtful OCR values. For a scan that is not yet recorded as
+     * evidence, it sends the user to the manual review queue. */
     const struct single_document_ocr_context s = {
         r->output, json_member_str(file, "system"), place,
         is_new ? "本项图像识别结果存疑：请在“识别待确认”中对照图片核对"

@@ -28,9 +28,8 @@ struct ocr_context_for_loan_documents {
      * result. */
     json_t                                        *ocr_results;
 };
-/* Reads one downloaded file by OCR and adds its values to the collected data. Unknown, unreadable
- * and unneeded documents add nothing. `file` is an element of the collected data's "files"
- * (robot_collected_data.h). Call it outside the key gate (the lock that keeps encryption keys from
- * being replaced). */
+/* Reads one downloaded file by OCR, and adds its values to the data that robots collected about the
+ * loan. Unknown, unreadable and unneeded documents add nothing. `file` is the file's entry in that
+ * data. The caller must not hold the lock that blocks key rotation. */
 enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_documents *r,
                                          const json_t *file, struct bytes content);

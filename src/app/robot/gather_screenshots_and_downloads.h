@@ -6,13 +6,12 @@
 
 struct gathered_files {
     size_t                 n, capacity, total_bytes;
-    /* The screenshots that the collected data refers to, and the downloads that no record holds
-     * yet. */
+    /* The screenshots that the collected data refers to, and the downloaded files that are not yet
+     * recorded as evidence. */
     struct collected_file *files;
     /* The OCR results of the downloaded files that are not yet recorded as evidence. */
     json_t                *ocr_results;
 };
-/* Releases what the argument owns. Use with DEFER. */
 void gathered_files_fini(struct gathered_files *f);
 
 /* Adds the robots' files, and the data that OCR read from them, to r->collected_data. */

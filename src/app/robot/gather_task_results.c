@@ -127,8 +127,8 @@ enum gz_err merge_robot_results_of_next_loan(const struct robot_result_gathering
     e = merge_and_store_task_results(g, &c, now);
     if (e == GZ_BUSY || e == GZ_MEMORY || e == GZ_IO) return e;
     if (e != GZ_OK) {
-        /* The loan is destroyed or damaged. Close its group of robot tasks, so that it does not
-         * block later groups. */
+        /* The loan is destroyed or damaged. Mark its robot tasks as finished, so that they do not
+         * hold up the results of other loans. */
         log_line(LOG_ERROR, "robot", "results of a round are of no use round=%lld error=%s",
                  (long long)c.task_group_id, err_name(e));
         TRY(close_robot_tasks_that_gave_no_data(g, &c));

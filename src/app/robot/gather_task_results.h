@@ -14,8 +14,8 @@ struct robot_result_gathering_context {
     struct document_ocr_reader
          *ocr_reader; /* OCR for images and contracts. The caller closes it. */
     void *ctx;
-    /* Called after the collected data was recorded as evidence, so that the record can be published
-     * on the chain. */
+    /* Called after the collected data was recorded as evidence, to trigger submitting it to the
+     * chain. */
     void (*on_recorded)(void *ctx);
 };
 

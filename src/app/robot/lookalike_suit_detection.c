@@ -32,9 +32,8 @@ struct similar_suit_search {
     struct buf                      *why;
 };
 
-/* Called for each other robot task that has filed a suit, or is about to, but has no receipt number
- * yet. If that suit looks like the one to be filed now, writes a message that the new task must
- * wait. */
+/* Checks one other filing task that has no receipt number from the court yet. If its suit looks
+ * like the one to be filed now, writes a message that the new task must wait. */
 static enum gz_err detect_similar_pending_suit(void *ctx, int64_t task)
 {
     const struct similar_suit_search        *x = ctx;

@@ -1,5 +1,5 @@
-/* Queues the scanned documents among the robots' downloads for OCR and recording
- * (app/loan/scanned_document_upload.h). */
+/* Queues the scanned documents that robots downloaded, so that they are read by OCR and recorded as
+ * evidence. */
 #pragma once
 #include "app/robot/gather_task_results.h"
 
@@ -11,7 +11,7 @@ struct merged_task_results {
     json_t *ocr_results; /* The OCR results of unrecorded files, keyed by each file's SM3 hash. */
 };
 
-/* Queues the scans that no record of the loan holds yet, each with the OCR result that was already
- * obtained. Call it in a transaction, before the downloads are deleted. */
+/* Queues the downloaded scans that are not yet recorded as evidence, each with its OCR result. Call
+ * it in a transaction, before the downloads are deleted. */
 enum gz_err queue_downloaded_scans(const struct robot_result_gathering_context *g,
                                    const struct merged_task_results *r, struct time now);

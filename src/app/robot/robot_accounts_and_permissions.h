@@ -12,17 +12,16 @@ enum gz_err robot_account_store(const struct robot_task_context *o, struct bytes
                                 struct time now);
 enum gz_err robot_account_delete(const struct robot_task_context *o, struct bytes system,
                                  struct bytes name, struct bytes by, struct time now);
-/* Reserves a login account for a robot's browser and returns its decrypted sign-in values. Call it
- * in a transaction. `login` is the account's name, or "" to take any and receive its name.
- * GZ_MISSING: no such account is free. */
+/* Reserves a login account of the website `system` for a robot's browser, and returns the decrypted
+ * credentials. `login` names the account; if it is "", any free account is taken and its name is
+ * stored there. Call it in a transaction. GZ_MISSING: no such account is free. */
 enum gz_err robot_account_reserve(const struct robot_task_context *o, struct bytes system,
                                   struct bytes browser, struct time now,
                                   char login[ROBOT_NAME_MAX + 1], json_t **sign_in_values);
 
-/* Checks whether this robot script (flow) may start now. A flow that uses a court's site needs the
- * court's written permission, and must keep to its days, hours and rate, counted over all robots.
- * No run starts that might not finish within those hours. If *is_allowed is false, *why has the
- * reason for the user. */
+/* Checks whether a robot script may start now. On a court's website it needs the court's written
+ * permission, which limits the days, the hours and the number of runs by all robots together. A run
+ * must be able to finish within those hours. If *is_allowed is false, *why has the reason. */
 enum gz_err robot_may_start_script(const struct robot_task_context *o, const struct flow *f,
                                    struct time now, bool *is_allowed, struct buf *why);
 /* Counts a robot's starting run against the rate limit of a court's site. Call it in a
@@ -33,9 +32,8 @@ enum gz_err robot_count_run_for_rate_limit(const struct robot_task_context *o, c
  * permission; *why says what to do. */
 enum gz_err robot_check_permit_for_court_website(const struct robot_task_context *o,
                                                  struct bytes system, struct buf *why);
-/* Appends to *why the reason why a due task of this robot script (flow) is still waiting. Appends
- * nothing if a robot will take it. login: the only account that can do the task, or empty for
- * any. */
+/* Explains in *why what keeps a due task of this robot script from starting. Appends nothing if no
+ * obstacle is found. `login` is the website account that the task needs, or empty for any. */
 enum gz_err robot_explain_task_wait(const struct robot_task_context *o, const struct flow *f,
                                     struct bytes login, struct time now, struct buf *why);
 enum gz_err robot_store_permit_for_court_website(const struct robot_task_context       *o,

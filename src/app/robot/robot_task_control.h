@@ -14,8 +14,8 @@
 /* The context of the robot functions. Only one thread may use it at a time. */
 struct robot_task_context {
     const struct bank         *bank;
-    /* The database connection. It is NULL in the shared instance of this struct; each request
-     * copies that instance and sets its own connection. */
+    /* The current request's database connection. It is NULL in the shared template that each
+     * request copies. */
     struct db                 *db;
     const struct flow_library *scripts;
     void                      *ctx;
@@ -35,9 +35,9 @@ enum gz_err robot_task_decrypt(const struct robot_task_context *o, const struct 
 enum gz_err robot_task_encrypt(const struct robot_task_context *o, const json_t *task_json,
                                struct robot_task *t);
 
-/* A request for a group of robot tasks on one loan, with one task per script (flow). `parameters`
- * is passed to every script and is borrowed. requester_id is the requesting account, or 0 for the
- * system. Pass it to robot_queue_requested_tasks in a transaction. */
+/* A request to run several robot scripts (`flows`) for one loan, as one task per script. Every
+ * script gets `parameters`, which the caller owns. requester_id is the user who asked, or 0 for the
+ * system. */
 struct robot_task_request {
     int64_t       matter_id, requester_id;
     struct bytes  contract_no;
@@ -56,11 +56,9 @@ enum gz_err robot_queue_requested_tasks(const struct robot_task_context *o,
 /* Finds the loan with this contract number from any source system. GZ_MISSING: there is none. */
 enum gz_err robot_find_loan_by_contract_no(const struct robot_task_context *o,
                                            struct bytes contract_no, int64_t *matter_id);
-/* A request that robots collect the data of these contracts (robot_queue_data_collection).
- * start_time is a Beijing time such as "20:00", or empty for now. Tasks already queued for later
- * are moved forward.
- * The answer is {"asked": count, "begins": start time text or "", "refused": [{"contract_no",
- * "why"}]}. GZ_MALFORMED: start_time is invalid, or a contract number is not a string. */
+/* The input of robot_queue_data_collection: the contract numbers of the loans whose data robots are
+ * to collect, and when to start. start_time is a Beijing time such as "20:00", or empty for now.
+ * Tasks already queued for a later time start then too. Invalid input gives GZ_MALFORMED. */
 struct data_collection_request {
     const json_t *contracts;
     struct bytes  start_time;

@@ -143,8 +143,8 @@ static enum gz_err find_most_urgent_robot_script(const struct robot_task_context
     return most.waiting == 0 ? GZ_MISSING : GZ_OK;
 }
 
-/* Leases the most urgent waiting task to a robot. tried_flows has one byte for each robot script.
- * Tasks of a script whose byte is not 0 are skipped. */
+/* Assigns the most urgent waiting task to a robot. tried_flows has a flag for each robot script,
+ * and the tasks of flagged scripts are skipped. */
 static enum gz_err lease_most_urgent_task(const struct robot_task_context *o,
                                           struct buf *tried_flows, struct bytes robot,
                                           struct bytes browser, struct time now, json_t **answer)
@@ -340,8 +340,8 @@ static enum gz_err suspend_account_after_failed_login(const struct robot_task_co
     return robot_account_mark_login_refused(o->db, f->system, bytes_str(t->external_login), now_ms);
 }
 
-/* A task that collects data gets one retry when a page lacked something, since the page may only
- * have been slow on a busy machine. */
+/* A task that collects data is retried once if an expected element was missing from a web page,
+ * because the page may just have loaded slowly. */
 static bool may_retry_data_collection(const struct robot_task_context *o,
                                       const struct robot_task *t, json_int_t failed_line)
 {

@@ -41,9 +41,10 @@ enum gz_err robot_worker_ask_person(const struct robot_task_context *o, const st
 enum gz_err robot_worker_poll_human_answer(const struct robot_task_context *o, int64_t question_id,
                                            struct buf *answer);
 
-/* Ends a robot's run of a task. `outcome` is {"outcome": "done" | "stopped" | "missing" | "later" |
- * "broken", "why", "line", "minutes", "result", "saved"}. "missing" means that a page lacked
- * something. "broken" means that the browser is gone, and another robot resumes the task. */
+/* Stores how a robot's run of a task ended. outcome["outcome"] is "done", "stopped", "later"
+ * (postponed), "missing" (a web page lacked an expected element) or "broken" (the browser is gone,
+ * and another robot resumes the task). Its other keys are "why", "line", "minutes", "result" and
+ * "saved". */
 enum gz_err robot_worker_finish_task_run(const struct robot_task_context *o,
                                          const struct robot_lease *l, const json_t *outcome,
                                          struct time now);

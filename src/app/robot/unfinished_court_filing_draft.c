@@ -38,8 +38,8 @@ enum gz_err hand_over_court_draft_to_new_task(const struct robot_task_context *o
                           strcmp(new_task->external_login, before.external_login) != 0))
         return GZ_OK;
     TRY(robot_account_count(o->db, system, bytes_str(before.external_login), &accounts, &working));
-    /* The draft on the court's site is abandoned if the account that made it does not work, because
-     * waiting for that account would delay the filing. */
+    /* Only the account that created a draft on the court's site can continue it. If that account is
+     * unusable, start a new draft instead of delaying the filing. */
     if (working == 0) return GZ_OK;
     TRY(robot_task_decrypt(o, new_task, &text));
     TRY(json_put(text, "saved", json_pack("{s:O}", "draft", draft)));

@@ -1,5 +1,5 @@
-/* Handles a draft that a robot left on a court's site when its task was replaced by a new one,
- * because the suit was drafted again. */
+/* When a suit is redrafted, a new robot task replaces the old one. This module lets the new task
+ * continue the unfinished filing that the old one left on the court's website. */
 #pragma once
 #include "app/robot/robot_task_control.h"
 

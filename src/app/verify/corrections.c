@@ -102,8 +102,8 @@ static void correction_search_fini(struct correction_search *s)
     buf_fini(&s->memory);
 }
 
-/* Checks whether a certificate claims to correct the record. Signatures are not verified yet,
- * because most certificates in a folder correct nothing. */
+/* Checks whether a certificate claims to correct the record. This is a quick filter that verifies
+ * no signatures, because most certificates in a folder are not corrections. */
 static bool certificate_claims_to_correct_record(const struct correction_search *s,
                                                  struct arena                    arena)
 {

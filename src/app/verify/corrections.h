@@ -10,8 +10,8 @@ struct correction {
     char    *field, *value, *reason;
     uint64_t index; /* The correction's position in the evidence log. */
 };
-/* Reads a correction from its certificate's verification report. The certificate must not be
- * invalid, and its entry must supersede another entry. */
+/* Reads a correction from its certificate's verification report. The caller must have checked that
+ * the certificate corrects another record and did not fail verification. */
 enum gz_err correction_read(const char *path, const struct verify_report *r,
                             struct correction *out);
 void        correction_fini(struct correction *c);
@@ -21,11 +21,10 @@ struct corrections {
     size_t             n, cap;
     struct correction *list;
 };
-/* Releases what the argument owns. Use with DEFER. */
 void        corrections_fini(struct corrections *c);
 /* Appends *c and takes ownership of its strings, also on error. */
 enum gz_err corrections_add(struct corrections *list, struct correction *c);
-/* Finds the corrections of r among the certificates (*.gzcert) in the same folder as `path`, and
- * verifies each one. */
+/* Finds and verifies the corrections of the record in report `r`. It searches the certificates
+ * (*.gzcert) in the same folder as `path`. */
 enum gz_err corrections_find_beside(const char *path, const struct verify_report *r,
                                     const struct policy_history *history, struct corrections *out);

@@ -6,8 +6,8 @@
 
 #include "base/bytes.h"
 
-/* A supplied file's media type, as detected from its name and from its content. Each is a static
- * string, and is "" for a type that recorded originals never have. */
+/* The media type of a file given for verification, as detected from its name and from its content.
+ * Each is a static string, or "" if the type is not one that can be recorded as evidence. */
 struct given_format {
     const char *by_name, *by_content;
     /* The file is an image. This includes formats from phones and screenshots that are never
@@ -15,7 +15,8 @@ struct given_format {
     bool        is_picture;
 };
 
-/* Detects the format by name only, for a file inside a package, which has no path to read. */
+/* Detects a file's format from its name alone. This is for files inside an evidence package, which
+ * cannot be opened by path. */
 struct given_format given_format_of_name(const char *name);
 /* Detects the format of a file on disk from its name and content. If it is not a readable regular
  * file, only the name is used. */

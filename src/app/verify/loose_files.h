@@ -19,7 +19,6 @@ struct loose_files {
     struct loose_file *list;
     bool               is_sorted;
 };
-/* Releases what the argument owns. Use with DEFER. */
 void        loose_files_fini(struct loose_files *l);
 /* Adds one file with its current size. GZ_IO: errno has the cause. */
 enum gz_err candidate_original_files_add(struct loose_files *l, const char *path);

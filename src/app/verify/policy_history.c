@@ -25,8 +25,8 @@ static enum gz_err append_policy_version(const struct policy_term *t,
     return json_array_append(list, j) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Appends the versions of the policy (trusted keys and quorum) that are older than version `first`.
- * They come from the earlier log that this log continues. */
+/* Appends the versions of the trust policy (trusted keys and quorum) before version `first`. They
+ * date from before the evidence log was restarted with new keys. */
 static enum gz_err append_policies_of_predecessor_log(const struct policies *p, uint64_t first,
                                                       json_t *list)
 {

@@ -5,9 +5,9 @@
 #include "log/policies.h"
 #include "witness/log_service.h"
 
-/* Appends, as JSON, every version of the log's trust policy (keys and quorum), beginning with those
- * of an earlier log that this one continues. `closings` holds the last checkpoint made under each
- * replaced policy. GZ_BUSY: one of those checkpoints still lacks enough cosignatures. */
+/* Appends every version of the evidence log's trust policy (trusted keys and quorum) as JSON.
+ * `closings` holds the last checkpoint made under each replaced version. GZ_BUSY: one of those
+ * checkpoints still lacks enough cosignatures. */
 enum gz_err policy_history_write(struct policies *p, struct checkpoint_store *closings,
                                  struct bytes origin, struct buf *out);
 /* Appends the trust policy (keys and quorum) needed to verify this log's certificates. If the

@@ -9,8 +9,8 @@ bool is_record_kind_suit_exhibit(struct bytes kind)
     return bytes_eq(kind, BYTES_LIT("case.exhibit"));
 }
 
-/* Returns whether a suit's exhibit was not generated from evidence records. It is then an existing
- * document that staff added, with an event date of its own. */
+/* Returns true if a lawsuit's exhibit is an existing document that staff uploaded, rather than one
+ * generated from evidence records. */
 static bool is_exhibit_citing_no_evidence_records(const struct verify_report *r)
 {
     for (size_t i = 0; i < r->disclosures_n; i++)
@@ -21,8 +21,8 @@ static bool is_exhibit_citing_no_evidence_records(const struct verify_report *r)
 
 struct fixing report_fixing(const struct verify_report *r)
 {
-    /* A court that cosigns the log could sign any timestamp, but the date type covers only the
-     * years 1 to 9999. */
+    /* The timestamp comes from an untrusted certificate, and the date type ends at the year
+     * 9999. */
     static const uint64_t year_9999_s = 253370764800;
     struct fixing         f = {0};
     if (!r->has_entry || r->proven_time == 0 || r->proven_time > year_9999_s) return f;

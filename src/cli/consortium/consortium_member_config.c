@@ -99,8 +99,8 @@ enum gz_err consortium_member_lock_folders(const struct consortium_member_proces
 {
     DEFER(buf_fini) struct buf none = {0};
     char                       chain[LEDGER_PATH_SIZE];
-    /* Lock the log's `chain` sub-folder. A witness (a court's cosigning process) may not have one,
-     * so its whole log folder is locked instead. */
+    /* Lock the folder that holds the evidence log: the sub-folder `chain` or, on a court's
+     * cosigning server (witness), the whole log folder. */
     enum gz_err                e =
         path_join(m->log_folder, m->process == MEMBER_WITNESS ? "." : "chain", chain, sizeof chain);
     if (e == GZ_OK && access(chain, F_OK) == 0) e = folder_lock(chain, &locks->chain_lock_fd);
@@ -130,8 +130,8 @@ enum gz_err consortium_member_open_database(const struct consortium_member_proce
 
 /* --- creating replacement keys (`guzheng ledger new-keys`) ------------------------------------ */
 
-/* Creates the replacement for a member's key and appends its public key to `out`. Reuses a
- * replacement that an earlier run created and that is not yet in use. */
+/* Creates a new key to replace one of a member's keys, and appends its public key to `out`. If an
+ * earlier run already created one that is still unused, that key is taken. */
 static enum gz_err make_replacement_key(const struct consortium_member_process *m,
                                         const struct member_key *k, struct buf *out)
 {
@@ -151,8 +151,8 @@ static enum gz_err make_replacement_key(const struct consortium_member_process *
     return GZ_OK;
 }
 
-/* Prints the node's member.json with its new keys. The chain's next list of trusted keys is built
- * from these files of all members. */
+/* Prints the node's description file (member.json) with its new keys. All members' descriptions are
+ * later combined into the chain's new list of trusted keys. */
 static enum gz_err print_member_json_with_new_keys(const struct consortium_member_process *m,
                                                    const char                             *config)
 {

@@ -23,7 +23,6 @@ struct consortium_member_process {
     size_t                   keys_n;
     struct member_key        keys[MEMBER_KEYS_MAX];
 };
-/* Releases what the argument owns. Use with DEFER. */
 void        consortium_member_fini(struct consortium_member_process *m);
 enum gz_err consortium_member_read_config(const char                       *config_path,
                                           struct consortium_member_process *out);

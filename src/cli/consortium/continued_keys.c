@@ -86,10 +86,10 @@ static enum gz_err check_replacement_key(const struct continued_keys *keys, cons
     return GZ_OK;
 }
 
-/* Checks that the required keys are replaced when a log is continued under a new genesis file. The
- * log's signing key must change, or a surviving copy of the old log could be cosigned again. An
- * organisation with entries after the continuation point must change its submission key, or anybody
- * could replay those submissions in place of its new ones. */
+/* Checks that the necessary keys are replaced when the evidence log restarts from an earlier
+ * checkpoint. The log's signing key must change, so that courts cannot cosign the old log again. An
+ * organisation whose later entries are dropped must change its submission key, so that nobody can
+ * replay those entries. */
 static enum gz_err check_keys_replaced_for_successor_log(const struct continued_keys *keys,
                                                          const struct continued_log  *l)
 {
@@ -142,9 +142,9 @@ static enum gz_err set_genesis_row_key(json_t *row, const char *member, const st
     return json_put(row, member, json_stringn((const char *)vkey.p, vkey.n));
 }
 
-/* Replaces an organisation's key for signing log submissions in the genesis file, if it has a new
- * one. The organisation's old `row` becomes valid only up to log index `log_size`, and a row with
- * the new key is appended to `added`. */
+/* Updates an organisation's entry (`row`) in the genesis file if it has a new key for signing log
+ * submissions. The old entry expires at log index `log_size`, and an entry with the new key is
+ * appended to `added`. */
 static enum gz_err replace_submission_key_in_genesis(const struct continued_keys *keys, json_t *row,
                                                      json_int_t log_size, json_t *added)
 {

@@ -1,5 +1,5 @@
-/* Replaces members' keys when the evidence log is continued under a new genesis file. The members
- * stay the same, and some of them get new keys. */
+/* Replaces the signing keys of consortium members. The evidence log then goes on under a new
+ * genesis file, which lists the same members with their new keys. */
 #pragma once
 #include "cli/consortium/continued_log.h"
 
@@ -9,19 +9,18 @@ struct continued_keys {
     size_t     n;
     struct key list[CONTINUED_KEYS_MAX];
 };
-/* Adds the public keys, one per line, from a file that `guzheng ledger new-keys` wrote. This
- * function and the following ones explain failures on standard error. */
+/* Reads the members' new public keys from a file that `guzheng ledger new-keys` wrote, one per
+ * line. All functions in this header explain failures on standard error. */
 enum gz_err continued_keys_read(const char *path, struct continued_keys *out);
-/* Builds the new genesis file's trust policy and list of organisations, using the members' new
- * keys. GZ_MISMATCH: a new key replaces none or was used before, or a required new key is missing.
- * New keys are required for signing the log, and for each organisation whose latest entries the new
- * log drops. */
+/* Builds the trust policy and the list of organisations for a new genesis file, using the members'
+ * new keys. Returns GZ_MISMATCH if a new key replaces no old key, if it was used before, or if a
+ * key that must be replaced is not. */
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows);
 
-/* Finds the keys that differ between the old and the new genesis file, for a member that receives
- * the new one. Returns GZ_MISMATCH, and prints nothing, if the members, addresses, quorum or
- * earlier keys differ too. */
+/* Finds the members' keys that were replaced between the old and the new genesis file. Returns
+ * GZ_MISMATCH, without printing a message, if the files also differ in members, addresses, quorum
+ * or retired keys. */
 enum gz_err find_keys_changed_in_new_genesis(const struct process_genesis *old,
                                              const struct process_genesis *next,
                                              struct continued_keys        *out);

@@ -1,5 +1,5 @@
-/* guzheng ledger: continues a log under new keys. It also recovers from a fork, after two copies of
- * a bank have both written to the log. */
+/* guzheng ledger: replaces the evidence log's signing keys. It also repairs a fork, which occurs
+ * when two copies of a bank's server have both written to the log. */
 #include "cli/consortium/ledger_command.h"
 
 #include <stdio.h>

@@ -5,8 +5,8 @@
 struct ledger_options {
     const char  *config, *genesis, *other_config, *operator_name;
     bool         as_json, takes_over;
-    /* The option --no-quorum: the operator confirms that too few courts cosigned the checkpoint at
-     * this log size. */
+    /* With --no-quorum, the operator confirms that the checkpoint with this many log entries never
+     * got enough cosignatures, and so may be dropped. */
     uint64_t     no_quorum_size;
     char *const *arguments; /* The arguments after the subcommand. */
     size_t       arguments_n;

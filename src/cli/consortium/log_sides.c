@@ -181,8 +181,8 @@ static enum gz_err append_signature_made_by_key(const struct key                
     return GZ_OK;
 }
 
-/* Joins all signatures of the checkpoint `text` into one signed text. Returns GZ_MISSING if they do
- * not form a quorum. */
+/* Appends to the checkpoint `text` all signatures that were found for it. Returns GZ_MISSING if
+ * they are too few for a quorum. */
 static enum gz_err merge_checkpoint_signatures(const struct policy                 *policy,
                                                const struct signed_checkpoint_list *all,
                                                struct bytes text, struct quorum_head *out)
@@ -236,8 +236,8 @@ static enum gz_err update_newest_quorum_checkpoint(struct log_sides *s, uint64_t
     return GZ_OK;
 }
 
-/* Looks for a newer checkpoint with a quorum among those that this court stores, from the best one
- * found so far up to the court's last one. */
+/* Asks one court for its checkpoints that are newer than `best`, and updates `best` if a quorum
+ * cosigned one of them. */
 static enum gz_err fetch_newer_quorum_checkpoint_from_court(
     struct log_sides *s, const struct court_last_checkpoint *court, struct quorum_head *best)
 {
@@ -256,9 +256,8 @@ static enum gz_err fetch_newer_quorum_checkpoint_from_court(
     return GZ_OK;
 }
 
-/* Finds the log's last checkpoint that enough courts cosigned (a quorum). A bank stores only such
- * checkpoints, so its newest one qualifies. A court also stores those that lack a quorum, so each
- * of its checkpoints must be checked. */
+/* Finds the evidence log's last checkpoint that a quorum of courts cosigned. A court also stores
+ * checkpoints that lack a quorum, so older checkpoints are examined as well as the newest. */
 enum gz_err log_sides_last_head(struct log_sides *s, struct quorum_head *out)
 {
     for (size_t i = 0; i < s->courts_n; i++)

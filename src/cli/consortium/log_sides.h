@@ -8,8 +8,7 @@
 
 enum { LOG_SIDES_MAX = 8, LOG_SIDES_COURTS_MAX = 64, LOG_SIDES_URL_SIZE = 1024 };
 
-/* One copy of the log: a folder with `chain/` and `checkpoints`. It comes from a bank, a court's
- * mirror or a member's node. */
+/* One copy of the evidence log, stored in a folder of a bank, a court or a chain node. */
 struct log_side {
     const char              *folder;
     struct chain_files      *chain;
@@ -31,7 +30,6 @@ struct log_sides {
     struct log_side              sides[LOG_SIDES_MAX];
     struct court_last_checkpoint courts[LOG_SIDES_COURTS_MAX];
 };
-/* Releases what the argument owns. Use with DEFER. */
 void        log_sides_fini(struct log_sides *s);
 /* Opens the copies of the log, which no running process may be using. Explains failures on standard
  * error. */
@@ -51,7 +49,6 @@ struct quorum_head {
      * and at the courts. */
     struct buf        note;
 };
-/* Releases what the argument owns. Use with DEFER. */
 void        quorum_head_fini(struct quorum_head *h);
 /* Finds the log's checkpoint of this size, with its signatures. GZ_MISSING: no checkpoint of this
  * size has a quorum. */
@@ -64,9 +61,9 @@ const struct log_side *log_sides_find(const struct log_sides *s, const struct ch
 /* Returns how many leading entries two copies of the log have in common, at most `size`. The copy
  * `with` must have at least `size` entries. */
 uint64_t log_side_common(const struct log_side *side, const struct log_side *with, uint64_t size);
-/* Describes what one organisation wrote to one copy of the log, before and after a given log index.
- * `entries` counts its entries from that index on. `last_seq` is the sequence number of its last
- * submission before that index. */
+/* One organisation's part in a copy of the evidence log, relative to a given log index. `entries`
+ * counts its entries from that index on. `last_seq` is the sequence number of its last submission
+ * before the index. */
 struct side_share {
     uint64_t entries, last_seq;
 };

@@ -54,8 +54,8 @@ static enum gz_err open_local_bank_database(struct offline_bank_instance *b)
                        process_open_vaults(c, b->db, b->vaults, &why), &why);
 }
 
-/* Opens a stopped bank server's database and encrypted file stores. Its continuous backup is not
- * opened, because both copies of the server are configured to write to the same one. */
+/* Opens a stopped bank server's database and encrypted file stores. Continuous backup stays off,
+ * because the other copy of the server is configured with the same backup location. */
 static enum gz_err open_bank_database_and_encrypted_stores(struct offline_bank_instance *b,
                                                            struct buf                   *why)
 {

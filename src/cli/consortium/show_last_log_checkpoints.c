@@ -12,8 +12,8 @@
 
 /* --- Building the report on the last checkpoints ---------------------------------------------- */
 
-/* Describes one copy of the log as JSON. reference_copy is a copy that contains the last checkpoint
- * with a quorum. If it is NULL, the point where log_copy diverges is unknown. */
+/* Describes one copy of the evidence log as JSON, including where it diverges from reference_copy.
+ * reference_copy holds the last checkpoint that a quorum cosigned, or is NULL if no copy does. */
 static json_t *describe_log_copy(const struct log_side *log_copy,
                                  const struct log_side *reference_copy, uint64_t size)
 {

@@ -1,7 +1,6 @@
-/* guzheng ledger adopt: switches one process of a consortium member from its current log to the new
- * log that continues it. The command first checks everything in a temporary folder. It then changes
- * the database, the log folder, the keys and the genesis file, in this order. Each change is
- * atomic, so the command can be run again after a crash. */
+/* guzheng ledger adopt: switches a member's server to a new evidence log, which carries on the old
+ * log with new keys. Everything is checked first. The database, log folder, keys and genesis file
+ * are then each changed atomically, so the command can be run again after a crash. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -66,9 +65,9 @@ static bool is_new_genesis_configured(const struct log_switch_state *a)
     return bytes_eq(buf_bytes(&a->member.genesis.wire), buf_bytes(&a->new_genesis.wire));
 }
 
-/* Checks that the new log's history of trust policies (keys and quorum) includes the policy that
- * this member trusts now, at the right log position. Otherwise a forger could have signed the old
- * log's last checkpoint with keys of their own. */
+/* Checks that the new evidence log's history of trusted keys contains the keys that this member
+ * trusts now, at the right position. Without this check, a forger could supply a history with the
+ * forger's own keys. */
 static bool is_current_policy_in_new_log_history(const struct log_switch_state *a)
 {
     const struct genesis    *own_genesis = &a->member.genesis.genesis;
@@ -95,9 +94,9 @@ static bool is_same_policy_version(const struct policy_version *a, const struct 
            hash_eq(a->closing.root, b->closing.root);
 }
 
-/* Checks the new log's history of policies (trusted keys and quorum). It must begin with the
- * history that this member already has, and end with the new genesis file's policy. Verifiers rely
- * on that history, but the genesis hash that the members compare does not cover it. */
+/* Checks that the new log's history of trusted keys extends the history that this member already
+ * has, and ends with the new genesis file's keys. The members' comparison of genesis hashes does
+ * not cover this history. */
 static enum gz_err check_new_policy_history_extends_old(struct log_switch_state *a)
 {
     DEFER(buf_fini) struct buf    our_memory = {0}, memory = {0};
@@ -211,9 +210,9 @@ static enum gz_err copy_and_verify_new_log(struct log_switch_state *a)
                              reason);
 }
 
-/* Refuses to switch to the new log, because it lacks a checkpoint that this court cosigned. If
- * enough other courts cosigned it too, certificates may depend on it. This court cannot know that,
- * so the message tells the operator to ask them. */
+/* Refuses to switch to the new evidence log, because it lacks a checkpoint that this court
+ * cosigned. Certificates may depend on that checkpoint, so the message tells the operator to check
+ * with the other courts. */
 static enum gz_err refuse_new_log_lacking_cosigned_entries(struct log_switch_state *a)
 {
     const unsigned long long size = a->left.max_size;
@@ -274,8 +273,8 @@ static enum gz_err switch_database_to_new_log(struct log_switch_state *a)
 
 /* --- replacing the member's log folder, keys and genesis file by the new ones ----------------- */
 
-/* Renames new_path to `path`. The old file is first archived by appending a->suffix to its name,
- * unless an earlier run already archived one. */
+/* Replaces the file at `path` by the one at new_path. The old file is kept under its name plus
+ * a->suffix, unless such a copy already exists. */
 static enum gz_err archive_and_replace_file(const struct log_switch_state *a, const char *new_path,
                                             const char *path)
 {
@@ -288,8 +287,8 @@ static enum gz_err archive_and_replace_file(const struct log_switch_state *a, co
     return folder_sync(above);
 }
 
-/* Makes the next start take a backup at once instead of at night, because no existing backup
- * contains the new keys and genesis file. */
+/* Makes the server take a backup as soon as it next starts, because no existing backup contains the
+ * new keys and genesis file. */
 static enum gz_err mark_backups_outdated(const char *folder)
 {
     struct backup_state state;
@@ -333,8 +332,8 @@ static enum gz_err install_new_genesis(const struct log_switch_state *a)
         TRY(file_replace(beside, buf_bytes(&a->member.genesis.wire), FILE_MODE));
     (void)snprintf(beside, sizeof beside, "%.*s" POLICIES_FILE, folder_n, path);
     TRY(file_replace(beside, buf_bytes(&a->new_genesis.earlier), FILE_MODE));
-    /* If a file named `policy` lies beside the genesis file, update it too, because verifiers may
-     * read the policy history from it. */
+    /* A file named `policy` beside the genesis file is updated too, because certificate verifiers
+     * may read the history of trusted keys from it. */
     (void)snprintf(beside, sizeof beside, "%.*spolicy", folder_n, path);
     if (access(beside, F_OK) == 0)
         TRY(file_replace(beside, buf_bytes(&a->new_genesis.earlier), FILE_MODE));

@@ -158,9 +158,8 @@ static json_t *build_court_command_request(const struct court_command_options *o
         PUT("same_person", o->is_same_person));
 }
 
-/* Adds the fields of a docket entry (a procedural step of a court case) to the request. They go
- * into the nested JSON object "said", because the keys "days" and "judge" have another meaning at
- * the request's top level. */
+/* Adds the fields of a docket entry (a procedural step of a court case) to the request. They are
+ * nested under the key "said", so that they cannot clash with the request's own keys. */
 static enum gz_err add_docket_fields(const struct court_command_options *o, json_t *request)
 {
     json_t *docket_fields = json_pack("{s:s*, s:s*, s:o*}", "code", o->code, "on", o->date, "days",

@@ -83,8 +83,9 @@ static void list_courts_behind_on_cosigning(const json_t *log, char names[NAMES_
             append_court_name(names, w, "");
 }
 
-/* Returns a text on what happens while too few courts cosign. If no court answers, the bank cannot
- * check its clock and accepts no records. */
+/* Returns a message that says whether the bank still accepts records while too few courts cosign
+ * its log. It does not if no court answers at all, because the bank checks its clock against the
+ * courts. */
 static const char *lost_quorum_consequence_text(const json_t *status)
 {
     return json_field_equals(status, "clock", "unanswered")
@@ -154,9 +155,9 @@ static void warn_of_evidence_log_problems(struct printed_warnings *a, const json
             "账本无法写入磁盘：请检查磁盘空间与权限，排除后自动继续；仍未恢复的，请重启银行进程");
 }
 
-/* Warns that the evidence log holds submissions in the bank's name that the bank has no record of.
- * Either its key was stolen, or a restore lost them. This is printed before the advice to confirm a
- * restore, which the operator must not follow if the key was stolen. */
+/* Warns that the evidence log holds submissions in the bank's name that the bank does not know.
+ * Either the bank's key was stolen, or its server was restored from an older backup. The warning
+ * comes first, because later advice must not be followed if the key was stolen. */
 static void warn_of_conflicting_chain_submissions(struct printed_warnings *a, const json_t *status)
 {
     if (json_member_int(json_object_get(status, "log"), "conflicts") > 0 &&
@@ -238,7 +239,8 @@ static void warn_of_timestamp_problems(struct printed_warnings *a, const json_t 
                              "时间戳机构无响应，新证书暂无时间戳：请核对其地址 (tsa_url) 与网络");
 }
 
-/* Reports an unreachable database at once, because its alarm is raised only after some seconds. */
+/* Warns that the database is unreachable. This does not wait for the database alarm, which is
+ * raised only after some seconds. */
 static void warn_of_unreachable_database(struct printed_warnings *a, const json_t *database)
 {
     const struct alarm_row *row = alarm_row_of(ALARM_DATABASE_AWAY);

@@ -226,8 +226,9 @@ static int output_court_document(struct parsed_suit_input                    *s,
 
 /* --- Parsing the command-line arguments ------------------------------------------------------- */
 
-/* Sets o->document to the court document with this name; the name "check" selects none. Returns
- * false for an unknown name, or for "check" with an output option. */
+/* Sets o->document to the court document with this name. The name "check" asks only for validation,
+ * and selects no document. Returns false for an unknown name, or if "check" comes with an output
+ * option. */
 static bool select_document_by_name(const char *name, struct suit_documents_command_options *o)
 {
     for (size_t i = 0; i < COUNT_OF(papers); i++)

@@ -272,8 +272,8 @@ static enum gz_err fetch_suit_batch(const struct suit_download_pipeline *x,
     DEFER(json_unref) json_t *references = json_array();
     for (size_t i = g->first_index; i < g->first_index + g->n; i++)
         (void)json_array_append_new(references, json_string(x->o->names[i]));
-    /* If a suit reference is not valid UTF-8, the request becomes NULL, and bank_client_post
-     * reports the error. */
+    /* A suit reference that is not valid UTF-8 cannot go into JSON. In that case, pass NULL as the
+     * request, so that bank_client_post reports the error. */
     const bool is_text = json_array_size(references) == g->n &&
                          json_object_set(request, "references", references) == 0;
     return bank_client_post(x->bank, "/control/cases", is_text ? request : NULL, &g->answer);

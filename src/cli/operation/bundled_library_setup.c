@@ -1,12 +1,12 @@
-/* Start-up code for the self-contained release, which bundles Debian's libraries. It stops them
- * from looking for data files at Debian's paths, where other systems have none or different ones.
- * It leaves the environment unchanged, because child processes inherit it. */
+/* Start-up code for the self-contained release, which bundles Debian's libraries. It keeps those
+ * libraries from loading data files from Debian's paths, which may differ on other systems.
+ * Environment variables are restored afterwards, because child processes inherit them. */
 #include <fontconfig/fontconfig.h>
 #include <iconv.h>
 #include <stdlib.h>
 
-/* Loads the bundled GB18030 module of iconv. Only GCONV_PATH can redirect iconv, and glibc reads it
- * once. The converter stays open, so that an upgrade cannot swap the module under a running
+/* Makes iconv load our bundled GB18030 module, by setting GCONV_PATH before glibc first reads it.
+ * The converter is never closed, so that an upgrade cannot swap the module under a running
  * process. */
 __attribute__((constructor)) static void load_bundled_charset_module(void)
 {

@@ -24,7 +24,7 @@ static void warn_if_on_data_disk(const struct config_check_context *c, const cha
             "与数据位于同一文件系统，磁盘损坏时将同时丢失：请检查另一台机器的磁盘是否已挂载");
 }
 
-/* Checks a folder that receives encrypted backup data. Returns false if the setting is unset. */
+/* Checks the backup folder that `setting` names. Returns false if none is configured. */
 static bool check_encrypted_backup_folder(const struct config_check_context *c, const char *setting)
 {
     if (!has_backup_setting(c, setting) || get_valid_setting_text(c, setting)[0] == 0) return false;
@@ -37,8 +37,8 @@ static bool check_encrypted_backup_folder(const struct config_check_context *c, 
     return true;
 }
 
-/* Warns if backup_folder is missing. The first backup would create it, but an unmounted disk looks
- * the same. */
+/* Warns if backup_folder does not exist. That is normal before the first backup, but can also mean
+ * that the backup disk is not mounted. */
 static void check_backup_folder(const struct config_check_context *c)
 {
     struct stat there;

@@ -136,8 +136,8 @@ static void check_litigation_settings_file(const struct config_check_context *c)
     check_report_mark_as_checked(c, "诉讼设置");
     const enum gz_err e = suit_settings_read(path, &settings, &why);
     check_report_add_if_error(c, "suits", e, &why, "请按 docs/dev/litigation.md（Settings）改正");
-    /* If the suit settings are invalid but the file is valid JSON, continue, so that its other
-     * errors are reported too. */
+    /* Invalid settings do not end the check as long as the file is valid JSON, so that all of its
+     * errors are reported at once. */
     if (e != GZ_OK && handwritten_json_read_file(path, SUIT_SETTINGS_MAX, &settings, &why) != GZ_OK)
         return;
     *c->is_incomplete |= settings_report_unknown_fields(path, settings, &why) != GZ_OK;

@@ -69,8 +69,9 @@ static const struct config_row *setting_with_closest_name(const struct config_ro
     return nearest;
 }
 
-/* Picks the type of process that knows the most settings in the file, and at least half of them. In
- * a tie, the type with fewer missing required settings wins. */
+/* Guesses which type of process a configuration file is for: the type that accepts the most of the
+ * file's settings, and at least half. In a tie, the type with fewer missing required settings
+ * wins. */
 static const struct process_type *guess_process_type(const struct yaml_node *root)
 {
     const struct process_type *best = NULL;
@@ -106,8 +107,8 @@ static const char *translate_parser_error(struct bytes message)
     return "格式错误";
 }
 
-/* Adds one error line of the configuration parser to the report. `text` has the form "FILE:12:
- * setting: message" or "FILE: setting: message". The caller has shortened FILE to one character. */
+/* Adds one error line of the configuration parser to the report. `text` is "F:12: setting: message"
+ * or "F: setting: message", where F is a one-character stand-in for the file name. */
 static void report_setting_error(const struct config_check_context *c,
                                  const struct process_type *role, struct bytes text)
 {
@@ -142,8 +143,8 @@ static enum gz_err check_config_as_process_type(const struct process_type   *rol
     const size_t                      path_n = strlen(c->path);
     TRY(config_read_partly(c->path, role->rows, *role->rows_n, &config, &defects));
     c->config = config;
-    /* Each error line begins with the file's path. That path may contain colons, so all but its
-     * last character is cut off before the line is parsed. */
+    /* Each error line has the form "path:line: message". The path may itself contain colons, so it
+     * is shortened to its last character before the line is parsed. */
     for (struct bytes rest = buf_bytes(&defects), line; bytes_take_line(&rest, &line);)
         if (bytes_starts(line, bytes_str(c->path)))
             report_setting_error(c, role, bytes_slice(line, path_n - 1, line.n));

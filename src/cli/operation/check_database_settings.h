@@ -10,7 +10,7 @@ bool check_data_is_in_configured_database(const struct config_check_context *c);
 /* Checks the login for database_url and, unless --offline is given, the server's settings. Returns
  * true if the server answers. */
 bool check_database_server(const struct config_check_context *c);
-/* Reads what PostgreSQL records about the two master keys, such as their generation. Leaves `out`
- * unchanged if the database has none yet. Returns false if the database cannot be read. */
+/* Reads the state of the two master keys, such as their version numbers, from PostgreSQL. Leaves
+ * `out` unchanged if no state is stored yet. Returns false if the database cannot be read. */
 bool read_master_key_states_from_postgres(const struct config_check_context *c,
                                           struct vault_state                 out[SIDES]);

@@ -59,8 +59,8 @@ static bool check_secret_file_permissions(const struct config_check_context *c, 
     return s.st_uid == geteuid() && (s.st_mode & OTHERS_MODE) == 0;
 }
 
-/* Returns true if the signing key has been retired. When an evidence log continues an older one,
- * its genesis file still lists the retired keys, because they signed older entries. */
+/* Returns true if the signing key has been replaced. The evidence log's genesis file still lists
+ * replaced keys, because they signed older entries. */
 static bool is_key_retired(const struct genesis *g, const struct key *k)
 {
     bool is_there = false;
@@ -140,8 +140,8 @@ static const struct storage_setting_names {
                        "identity_token", "identity_pin_file"},
 };
 
-/* Reads the state of the master key from an SQLite database; generation 0 if there is none yet.
- * Returns false if the database cannot be read. */
+/* Reads the master key's state, such as its version number, from an SQLite database. *out is zero
+ * if no state is stored yet. Returns false if the database cannot be read. */
 static bool read_master_key_state(const struct config_check_context *c, const char *setting,
                                   enum db_kind kind, struct vault_state *out)
 {
@@ -152,8 +152,8 @@ static bool read_master_key_state(const struct config_check_context *c, const ch
     check_file_is_writable(c, setting);
     enum gz_err e = db_look(get_valid_setting_text(c, setting), kind, &db, &why);
     if (e == GZ_OK) check_report_mark_as_checked(c, "数据库能否打开");
-    /* SIDE_BUSINESS only selects the connection's main database. Each database is opened on its own
-     * here, so this also works for the one with identity data. */
+    /* This connection has only one database, whether it holds business or identity data.
+     * SIDE_BUSINESS simply selects that database. */
     if (e == GZ_OK) e = vault_state_get(db, SIDE_BUSINESS, out);
     if (e == GZ_OK || e == GZ_MISSING) return true;
     check_report_add_if_error(c, setting, e, &why, "请改正权限或路径；损坏的，从备份恢复");
@@ -175,9 +175,9 @@ static bool check_pkcs11_settings(const struct config_check_context  *c,
     return false;
 }
 
-/* Checks the setting of one master encryption key. A missing key is usually fine, because the first
- * start creates it. The exception is the key for business data, which must already exist at a bank
- * or in a PKCS#11 token. */
+/* Checks the setting of one master encryption key. A missing key is fine if the first start will
+ * create it. The key for business data is not created that way at a bank, or when it is kept in a
+ * PKCS#11 token. */
 static void check_master_key(const struct config_check_context *c, enum db_kind kind,
                              enum vault_side side, const struct vault_state *state)
 {

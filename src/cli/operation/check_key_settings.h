@@ -22,8 +22,8 @@ struct key_setting_to_check {
     enum key_purpose                       purpose;
     enum rule_for_key_missing_from_genesis rule;
 };
-/* Checks a private key. If the genesis `g` is NULL, checks only the file's owner and mode. If `out`
- * is not NULL and the key opens, *out receives the signer. */
+/* Checks the private signing key that a setting names, against the chain's genesis file `g`. If `g`
+ * is NULL, checks only the key file's owner and mode. *out, if given, receives the opened key. */
 void check_signing_key_setting(const struct config_check_context *c, const struct genesis *g,
                                struct key_setting_to_check key, struct signer **out);
 

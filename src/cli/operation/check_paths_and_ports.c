@@ -188,8 +188,8 @@ static uint16_t port_of_setting(const struct config_check_context *c,
     return is_port ? (uint16_t)config_integer(c->config, setting->name) : 0;
 }
 
-/* Returns the setting X_address that belongs to X_port, or 127.0.0.1 if there is no such
- * setting. */
+/* Returns the listening address that goes with a port setting: for NAME_port, the value of
+ * NAME_address. Returns 127.0.0.1 if there is no such setting. */
 static const char *listen_address_for_port_setting(const struct config_check_context *c,
                                                    const char                        *port_setting)
 {

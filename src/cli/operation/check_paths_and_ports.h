@@ -8,7 +8,7 @@ void check_folder_is_creatable(const struct config_check_context *c, const char 
 /* Checks a folder that must already exist, because it is mounted from another machine. */
 void check_folder_exists(const struct config_check_context *c, const char *setting);
 /* Checks that the process can write the file named by a setting. The file's folder must exist,
- * unless the process creates it at start-up (the setting `folder` and its parents). */
+ * unless the process creates that folder at start-up. */
 void check_file_is_writable(const struct config_check_context *c, const char *setting);
 void check_socket_path_setting(const struct config_check_context *c, const char *setting);
 /* Returns true if files can be created in the folder that contains `path`. */

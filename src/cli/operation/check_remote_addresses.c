@@ -119,8 +119,8 @@ static enum peer_match_result identify_witness_from_response(const json_t       
     return is;
 }
 
-/* Tells whether a service is the expected evidence log, from its response to a request for the
- * log's signed tree head (checkpoint). An empty log has no checkpoint and returns 404. */
+/* Tells whether a server holds the expected evidence log, judging by its response to a request for
+ * the log's latest checkpoint. An empty log has no checkpoint and returns 404. */
 static enum peer_match_result identify_log_server_from_response(const struct http_answer *answer,
                                                                 const struct genesis     *g)
 {
@@ -269,8 +269,8 @@ static bool test_court_accepts_signed_request(const struct config_check_context 
     return is_taken;
 }
 
-/* Sends the court platform a large dry-run request that contains only spaces. If the platform
- * itself rejects the content, the gateway in front of it evidently lets large requests through. */
+/* Tests that the gateway in front of the court platform lets large requests through. It sends a
+ * large dry-run request of spaces, and expects the rejection to come from the platform itself. */
 static void test_gateway_accepts_large_request(const struct config_check_context *c,
                                                struct court_client               *client)
 {

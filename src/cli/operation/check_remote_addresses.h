@@ -1,6 +1,5 @@
-/* Checks the addresses in a configuration: their form and, unless --offline is given, which service
- * answers. No answer is CHECK_UNREACHABLE, and an answer from the wrong service is CHECK_ERROR. The
- * checks record nothing at the other end. */
+/* Checks the format of the addresses in a configuration and, unless --offline is given, that the
+ * right service answers at each. The test requests change nothing on the remote servers. */
 #pragma once
 #include "cli/operation/config_check_report.h"
 #include "document/signature/signature_roots.h"

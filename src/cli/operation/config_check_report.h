@@ -1,6 +1,5 @@
-/* The report of `guzheng check-config` on one configuration: the problems found, and which checks
- * were run. One check never stops the others, so none returns an error. If memory runs out,
- * is_incomplete is set. */
+/* The report of `guzheng check-config`: the problems found, and which checks were run. Checks
+ * return no errors, so that one failure does not stop the other checks. */
 #pragma once
 #include <jansson.h>
 
@@ -10,7 +9,7 @@ enum problem_severity {
     CHECK_ERROR,       /* The process will not start, or a part of it cannot work. */
     CHECK_UNREACHABLE, /* An address does not answer; the configuration may still be right. */
     CHECK_WARNING,     /* A setting is suspicious, and someone should review it. */
-    /* General advice; the configuration does not show whether it applies to this bank. */
+    /* General advice that may or may not apply to this installation. */
     CHECK_HINT,
     CHECK_LEVELS
 };
@@ -47,9 +46,8 @@ struct config_problem {
 };
 void check_report_add_problem(const struct config_check_context *c, enum problem_severity level,
                               const struct config_problem *problem);
-/* Moves the error lines in *why into the report. A line that names a file position or a setting is
- * reported there, and any other line under `setting`. `remedy` is the advice for lines that give
- * none. */
+/* Adds each error line in *why to the report, and empties *why. A line is attributed to `setting`
+ * unless it names its own file position or setting. `remedy` is the default advice. */
 void check_report_add_error_lines(const struct config_check_context *c, enum problem_severity level,
                                   const char *setting, struct buf *why, const char *remedy);
 /* If `e` is an error, reports the lines in *why as CHECK_ERROR, or the error code's text if *why

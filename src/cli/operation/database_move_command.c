@@ -78,9 +78,9 @@ static void print_move_progress(void *ctx, uint64_t done, uint64_t total)
 
 /* --- Opening the source and target databases -------------------------------------------------- */
 
-/* Takes the two locks that keep the service from running while its database is moved. One is on the
- * database, and one on the file of submissions sent to the evidence log. Both are needed, because a
- * process that started before database_url was configured holds only the second. */
+/* Keeps the service from running while its database is moved. Besides the database, this locks the
+ * file that records submissions to the evidence log, because a process that started before
+ * database_url was configured holds only that lock. */
 static enum gz_err lock_out_running_service(struct database_move *m)
 {
     TRY(store_engine_lock(m->config, STORE_EXCLUSIVE, &m->why));
@@ -192,9 +192,8 @@ static enum gz_err make_next_backup_due_now(const struct database_move *m)
     return backup_state_write(folder, &kept);
 }
 
-/* Moves the data from SQLite to PostgreSQL or back. The source is first marked as the database in
- * use, so that half-filled SQLite files are never mistaken for the real data. The last step marks
- * the target as in use, which makes the move final. */
+/* Moves the data from SQLite to PostgreSQL or back. The source stays marked as the database in use
+ * until the very last step, so that a half-copied database is never used. */
 static enum gz_err move_all_data(struct database_move *m, enum store_engine from)
 {
     TRY(process_read_genesis(config_text(m->config, "genesis"), &m->genesis));

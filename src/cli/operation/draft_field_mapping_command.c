@@ -93,8 +93,8 @@ static enum gz_err fail_and_list_valid_record_kinds(struct mapping_draft_context
     TRY(buf_add_all(&d->why, reason, "：请用 --kind 指明其中之一"));
     for (size_t i = 0; i < catalog_count_kinds(d->catalog); i++) {
         const struct kind *k = catalog_kind_at(d->catalog, i);
-        /* The record kind loan.tally, which counts a loan's other records, is not offered, because
-         * only this program may create such records. */
+        /* Do not offer the record type loan.tally (a count of a loan's records), because it cannot
+         * be imported from files. */
         if (bytes_eq(k->name, BYTES_LIT(LOAN_TALLY_KIND))) continue;
         TRY(buf_addf(&d->why, "\n  %-26.*s %.*s", (int)k->name.n, (const char *)k->name.p,
                      (int)k->label.n, (const char *)k->label.p));

@@ -1,5 +1,5 @@
-/* guzheng drill: starts the script that runs an emergency drill (tools/drill), and sends its report
- * to the bank process. The script is never given the real bank's socket. */
+/* guzheng drill: runs an emergency drill script (tools/drill), and sends its report to the bank's
+ * server. The script itself is not given access to that server. */
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
@@ -77,9 +77,8 @@ static const char *option_or_empty_string(const char *option)
     return option == NULL ? "" : option;
 }
 
-/* In the forked child process, executes the drill script. The script and its children end when the
- * parent command ends. If no drill is named, a->name is NULL and so ends the argument list
- * early. */
+/* Executes the drill script in the forked child process. The script gets SIGTERM if this command
+ * dies. */
 static void exec_drill_script(const struct drill_script_paths *p, const struct drill_arguments *a,
                               const sigset_t *mask)
 {

@@ -1,6 +1,6 @@
-/* guzheng init-bank: sets up a bank. A bank that keeps its own evidence log needs two steps. The
- * first creates its keys and its editable files, and the second (--join) writes its configuration.
- * A bank on the consortium chain (--node) needs only one step. */
+/* guzheng init-bank: sets up a bank's server. A bank that keeps its own evidence log runs it twice:
+ * first to create its keys, then with --join to write its configuration. A bank on the consortium
+ * chain runs it once, with --node. */
 #include <stdio.h>
 
 #include "cli/commands.h"
@@ -98,9 +98,9 @@ static enum gz_err add_bank_template_values(struct init_transaction   *r,
 
 /* --- The first step of init-bank: keys and editable files ------------------------------------- */
 
-/* Writes the bank's editable definitions of record kinds, and its field mappings for imported
- * files. The demo's mappings are installed as inactive examples, so that no real file is recorded
- * as demo data. Only --node activates them, because existing scripts rely on that. */
+/* Writes the bank's editable definitions of record types, and example field mappings for imported
+ * files. The examples are inactive, so that no real file is recorded as demo data. With --node they
+ * are active, for backward compatibility. */
 static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction   *r,
                                                          const struct init_options *o)
 {
@@ -220,9 +220,9 @@ static enum gz_err add_urls_for_consortium_bank(struct init_transaction   *r,
     return init_add_url_template_values(values, "platform", CHAIN_COURT_PORT);
 }
 
-/* Returns true if only the older options (--node, --folder, --port, --api-port) are given. Existing
- * scripts use these, and then create the keys and settings themselves. Those scripts would fail if
- * init-bank had already created them. */
+/* Returns true if only the options of older releases are given. init-bank then creates no keys or
+ * settings, because existing scripts create those themselves and would fail if they already
+ * existed. */
 static bool has_only_legacy_options(const struct init_options *o)
 {
     static const char *const newer[] = {"pages",       "calls", "push",         "platform",
@@ -271,7 +271,7 @@ static enum gz_err set_up_bank_beside_chain_node(struct init_transaction   *r,
 
 /* --- Checking the command-line arguments ------------------------------------------------------ */
 
-/* Returns PROCESS_GO_ON if the options are valid, or else the exit status. */
+/* Validates the options. Returns PROCESS_GO_ON to continue, or else the exit status. */
 static int check_bank_options(const struct init_options *o)
 {
     static const char *const conflicts[][2] = {

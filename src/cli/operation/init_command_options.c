@@ -21,7 +21,7 @@
 enum {
     OPTIONS_MAX = 20,
     NAME_SIZE = 40,
-    /* The process needs this many local ports that directly follow the port of --url. */
+    /* Besides the port in --url, the process uses this many ports directly after it. */
     PORTS_BEHIND = 5
 };
 

@@ -23,8 +23,8 @@ struct init_options {
     json_t     *values;
     const char *join_folder; /* The --join folder; NULL in the first step of the set-up. */
     char        folder[INIT_PATH_SIZE];
-    /* True if --folder has its default value. The set-up then also uses the installed software
-     * package's other standard folders. */
+    /* True if --folder has its default value. The set-up then also uses the standard folders of the
+     * installed package for keys and sockets. */
     bool        uses_package_folders;
 };
 void init_options_fini(struct init_options *o); /* Frees the option values. Use with DEFER. */
@@ -40,8 +40,8 @@ __attribute__((format(printf, 2, 3))) int init_print_usage_error(
  * memory runs out. */
 json_t *init_describe_own_organisation_as_json(const struct init_options *o, const char *role);
 
-/* If the default folder is used, checks that the installed package's folders exist and that the
- * command runs as the services' user, so that the services can read the new files. */
+/* If the default folder is used, checks that the installed package's folders exist. Also checks
+ * that the command runs as the services' user, so that the services can read the new files. */
 enum gz_err init_check_installed_folders(struct init_transaction *r, const struct init_options *o);
 
 /* Ends the first step of init-bank or init-court: writes the organisation's description (NAME.json)
@@ -49,15 +49,15 @@ enum gz_err init_check_installed_folders(struct init_transaction *r, const struc
 enum gz_err init_save_options_for_joining_chain(struct init_transaction   *r,
                                                 const struct init_options *o, const char *folder,
                                                 json_t *description);
-/* Begins the second step (--join) of init-bank or init-court: reads the first step's options into
- * *out, with the member description as "member". Refuses if config.yaml already exists. */
+/* Begins the second step (--join) of init-bank or init-court, by loading the options and the
+ * organisation's description that the first step saved. Refuses if config.yaml already exists. */
 enum gz_err init_load_options_for_joining_chain(struct init_transaction *r, const char *folder,
                                                 json_t **out);
 
-/* Splits the URL values[name] into values for the configuration templates; adds nothing if it is
- * missing. The new values are NAME_host, NAME_port, NAME_local, and one of the flags NAME_tls,
- * NAME_tunnel and NAME_loopback. NAME_local is the port on which the process itself listens, which
- * is port_behind_gateway for an https URL. */
+/* Splits the URL values[name], if present, into values for the configuration templates:
+ * - NAME_host and NAME_port;
+ * - NAME_local, the port on which the process listens (port_behind_gateway for https);
+ * - one of the flags NAME_tls, NAME_tunnel and NAME_loopback. */
 enum gz_err init_add_url_template_values(json_t *values, const char *name,
                                          unsigned port_behind_gateway);
 /* Reports an error if two of the URLs that `names` selects in `values` would need the same local

@@ -1,6 +1,6 @@
-/* guzheng init-court: sets up a court as a witness, which cosigns a bank's evidence log. Like
- * init-bank, it runs in two steps. With --platform it also sets up the court's filing platform.
- * With --node it sets up only that platform, beside a node of the consortium chain. */
+/* guzheng init-court: sets up a court's server to cosign a bank's evidence log. With --platform it
+ * also sets up the court's online filing platform. With --node it sets up only that platform,
+ * beside a node of the consortium chain. */
 #include <stdio.h>
 
 #include "cli/commands.h"
@@ -74,9 +74,9 @@ static enum gz_err write_nginx_config(struct init_transaction *r, const char *fo
 
 /* --- Setting up a court as a witness of the bank's log ---------------------------------------- */
 
-/* Runs the first step of init-court, which creates the court's keys. Every court gets a key for
- * submitting entries to the evidence log, because the genesis file requires one per organisation.
- * Only the court that runs the filing platform uses that key. */
+/* Runs the first step of init-court, which creates the court's keys. Even a court that never
+ * submits to the evidence log gets a submission key, because the genesis file requires one per
+ * organisation. */
 static enum gz_err create_court_keys_and_files(struct court_setup *c)
 {
     struct init_transaction *r = &c->run;
@@ -169,7 +169,7 @@ static enum gz_err set_up_court_platform_beside_node(struct court_setup *c)
 
 /* --- Checking the command-line arguments ------------------------------------------------------ */
 
-/* Returns PROCESS_GO_ON if the options are valid, or else the exit status. */
+/* Validates the options. Returns PROCESS_GO_ON to continue, or else the exit status. */
 static int check_court_options(const json_t *given)
 {
     static const char *const needs[][2] = {{"name", "url"},

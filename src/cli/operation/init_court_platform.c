@@ -8,8 +8,8 @@
 #include "host/json_type_conversions.h"
 #include "process/court_config.h"
 
-/* The court platform's local ports are the port of the option --url plus these offsets. A court on
- * the consortium chain has no --url, and uses PORT_WITHOUT_URL as the base. */
+/* The court platform listens on two local ports, at these offsets from the port in --url. If --url
+ * is not given, the offsets count from PORT_WITHOUT_URL. */
 enum { PLATFORM_AFTER = 1, PAGES_AFTER = 2, PORT_WITHOUT_URL = 18500 };
 
 enum gz_err init_court_platform_add_template_values(struct init_transaction   *r,
@@ -109,8 +109,8 @@ enum gz_err init_court_platform_write_config(struct init_transaction *r, const c
     DEFER(buf_fini) struct buf rows = {0}, config = {0};
     JSON_EACH(key, filer_keys) TRY(buf_addf(&rows, "\n  - key: %s", json_string_value(key)));
     TRY(json_put(values, "filers", json_stringn((const char *)rows.p, rows.n)));
-    /* The court's seal key (seal.pem) is missing if an older release ran the first step of
-     * init-court. */
+    /* The key for the court's electronic seal is optional, because older releases did not create
+     * it. */
     if (init_path_exists(folder, "seal.pem")) json_object_set_new(values, "seal", json_true());
     const struct master_key_setup masters = {"court", folder, init_path_exists(folder, "data")};
     TRY(init_master_keys_create(r, &masters, values));

@@ -3,14 +3,12 @@
 #pragma once
 #include "cli/operation/init_command_options.h"
 
-/* Adds the template values for the platform's configuration that follow from the command-line
- * options. Refuses addresses that share a port. */
+/* Derives the court platform's configuration values from the command-line options, and adds them to
+ * `values`. Fails if two addresses would use the same port. */
 enum gz_err init_court_platform_add_template_values(struct init_transaction   *r,
                                                     const struct init_options *o, json_t *values);
-/* Writes the court platform's files that need no input from other organisations. These are its
- * signing keys, its rules for accepting filings (for the courts given by --court), and the field
- * mapping and key for the court's case management system. The public keys are added to
- * `description`. */
+/* Creates the court platform's signing keys, its rules for accepting filings, and the files for
+ * connecting to the court's case management system. Adds the public keys to `description`. */
 enum gz_err init_court_platform_create_files(struct init_transaction   *r,
                                              const struct init_options *o, const char *folder,
                                              json_t *description);

@@ -46,10 +46,9 @@ enum gz_err init_write_secret(struct init_transaction *r, const char *folder, co
                               struct bytes content);
 enum gz_err init_write_json(struct init_transaction *r, const char *folder, const char *name,
                             const json_t *j);
-/* Creates a signing key in the file PURPOSE.pem, where PURPOSE is the name of `purpose`. Stores the
- * public key in the field of that name in `description`, the organisation's JSON description. The
- * description supplies the key's algorithm ("suite") and name ("organisation", or "origin" for a
- * log key). */
+/* Creates a signing key in a file named after its purpose, such as log.pem, and adds the public key
+ * to the organisation's JSON `description`. The description also supplies the key's algorithm and
+ * name. */
 enum gz_err init_create_signing_key_file(struct init_transaction *r, const char *folder,
                                          enum key_purpose purpose, json_t *description);
 /* Notes a created path, so that it is removed if the set-up fails. Call it even if the file's final

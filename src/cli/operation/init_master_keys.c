@@ -71,8 +71,8 @@ enum gz_err init_master_keys_create(struct init_transaction *r, const struct mas
     for (size_t i = 0; i < COUNT_OF(master_key_names); i++) {
         const struct master_key_setting_names *names = &master_key_names[i];
         const char                            *given = json_member_str(values, names->option);
-        /* If no option names this key's folder, it goes into the same folder as the previous key,
-         * or else the default folder. */
+        /* Use the folder given on the command line. Without one, keep the previous key's folder, or
+         * the default for the first key. */
         if (given[0] != 0) folder = given;
         TRY(init_make_folder(r, folder, INIT_PRIVATE));
         TRY(path_join(folder, names->file, path, sizeof path));

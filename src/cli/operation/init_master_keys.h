@@ -18,7 +18,6 @@ struct master_key_setup {
 /* Checks the folders of --keys and --identity-keys in `values`, and makes their paths absolute. */
 enum gz_err init_master_keys_check_folders(struct init_transaction *r, json_t *values);
 /* Creates the two master keys, for business data and for identity data, unless they exist. Adds
- * their paths to the template values: master_key and identity_master_key for config.yaml, and
- * master_key_file and identity_master_key_file for messages. */
+ * their paths to `values`, from which the configuration file is generated. */
 enum gz_err init_master_keys_create(struct init_transaction *r, const struct master_key_setup *m,
                                     json_t *values);

@@ -321,8 +321,9 @@ void init_members_print_with_hashes(const struct init_member_organisations *m)
         printf("  注意：与申报的构成（银行一家、法院三家）不同，须办理变更%s\n",
                count_courts(m) < COURTS_DECLARED ? "；任何一家法院停机均无法固证" : "");
     if (m->platform == NULL) printf("  注意：没有法院带 --platform，银行不能在线提交诉讼\n");
-    /* Print the hashes of both genesis.json and members.json, because the genesis contains neither
-     * the request-signing keys nor the court platform's address. */
+    /* The members compare these hashes to confirm that they have the same files. members.json needs
+     * its own hash, because only it holds the request-signing keys and the court platform's
+     * address. */
     print_hash_of_shared_setup_file(m, "genesis.json", &m->genesis);
     if (init_serialise_json(m->list, &list) == GZ_OK)
         print_hash_of_shared_setup_file(m, "members.json", &list);

@@ -3,6 +3,6 @@
 #pragma once
 #include "cli/operation/init_file_transaction.h"
 
-/* Reads the settings in the chain node's folder, values["node"]. Adds them to `values` for the
- * configuration templates, as "name", "suite" and "node_*". */
+/* Reads the organisation's name, algorithm suite and other settings from its chain node's folder,
+ * values["node"]. Adds them to `values`, from which the configuration files are generated. */
 enum gz_err init_add_template_values_from_node(struct init_transaction *r, json_t *values);

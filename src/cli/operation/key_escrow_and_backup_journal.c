@@ -87,8 +87,8 @@ static enum gz_err print_master_key_version_and_escrow_path(struct key_escrow_co
 }
 
 /* Writes the escrow file, an encrypted copy of the master keys for their custodians. Only one such
- * file may exist. Erasing a loan's data requires destroying the old master keys, and a second file
- * would preserve them. */
+ * file may exist, because a stray copy of old master keys would make erased loans readable
+ * again. */
 static enum gz_err write_key_escrow_file(struct key_escrow_command_state *c)
 {
     struct keepers custodians;
@@ -106,8 +106,8 @@ static enum gz_err write_key_escrow_file(struct key_escrow_command_state *c)
     return print_master_key_version_and_escrow_path(c, "已封存给两名保管人");
 }
 
-/* Opens a restored database for reading. Its continuous backup is not attached, because the old
- * server may still be running and writing to it. */
+/* Opens a database that was restored from backup. Continuous backup stays off, because the old
+ * server may still be writing to the same backup location. */
 static enum gz_err open_restored_database(struct key_escrow_command_state *c)
 {
     const enum gz_err e = process_open_store(c->config, DB_MIGRATE, &c->db, &c->why);

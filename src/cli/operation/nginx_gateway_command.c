@@ -1,5 +1,5 @@
-/* guzheng gateway: prints the nginx configuration that opens the customers' or the defendants'
- * listener to the Internet. */
+/* guzheng gateway: prints the nginx configuration that makes the website for customers or for
+ * defendants reachable from the Internet. */
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>

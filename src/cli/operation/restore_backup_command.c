@@ -130,9 +130,8 @@ static enum gz_err read_restored_bank_config(const char *folder, struct config *
     return GZ_OK;
 }
 
-/* Checks that the restored bank still waits for the operator to confirm (--old-is-off) that the old
- * server is shut down. This runs before the database is opened, because a bank that never ran has
- * no database. */
+/* Checks that a server restored from a backup still waits for the operator to confirm that the old
+ * server is shut down (--old-is-off). */
 static enum gz_err check_restore_awaits_operator_confirmation(const char *folder, struct buf *why)
 {
     struct comeback c = {0};

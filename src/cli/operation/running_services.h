@@ -1,5 +1,5 @@
-/* Finds in /proc the processes that were started from this executable's path. After an upgrade has
- * replaced the file, they keep running the old one. */
+/* Finds, through /proc, the running guzheng services of this installation. After an upgrade they
+ * keep running the old executable until they are restarted. */
 #pragma once
 #include "base/err.h"
 #include "host/version.h"

@@ -38,7 +38,7 @@ static enum gz_err add_service_to_version_listing(void *ctx, const struct runnin
         print_running_service(c);
         return GZ_OK;
     }
-    /* A path that is not UTF-8 becomes null. */
+    /* If the configuration file's path is not valid UTF-8, "config" is null in the JSON. */
     json_t *process = json_pack("{sI ss so? so? ss sb}", "pid", (json_int_t)c->pid, "command",
                                 c->command, "config", json_string(c->config), "unit",
                                 c->unit[0] == 0 ? NULL : json_string(c->unit), "version",

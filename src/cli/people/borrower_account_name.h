@@ -6,8 +6,8 @@
 #include "store/people/user_account.h"
 #include "vault/vault.h"
 
-/* The encrypted stores of the bank's documents. A command opens them only to compute keyed hashes
- * with their keys. Only the running service may change their contents. */
+/* The bank's encrypted file stores. A command opens them only to get the keys for computing keyed
+ * hashes, and must not change their contents. */
 struct opened_encrypted_stores {
     struct vault *list[SIDES];
 };

@@ -162,7 +162,8 @@ enum gz_err ask_user_to_identify_page_label(void *ctx, unsigned line, const json
     char                                answer[DICTIONARY_EDIT_WORD_MAX];
     *out = LABEL_PROMPT_NO_MATCH;
     if (!has_choice_not_yet_rejected_by_user(l, question)) return GZ_OK;
-    /* An empty line repeats the question, so the likeliest choice is never accepted by accident. */
+    /* The question has no default answer and is repeated after an empty line, so that the user
+     * cannot accept a suggestion by accident. */
     for (size_t shown = CHOICES_SHOWN; *out == LABEL_PROMPT_NO_MATCH;) {
         print_label_question(line, question, shown);
         if (!read_user_answer_line(answer)) return GZ_BUSY;

@@ -5,7 +5,7 @@
 #include "robot/flow_runner.h"
 
 struct page_label_teaching_session {
-    /* The table of known website labels. The caller owns it; new labels go into it and its file. */
+    /* The table that maps labels on websites to the robot's field names. The caller owns it. */
     struct label_dictionary *dictionary;
     /* The suggested matches that the user has rejected, so that they are not offered again. The
      * JSON is {term: {rejected match: true}}. */

@@ -214,7 +214,7 @@ static void script_name_from_path(const char *path, char out[NAME_SIZE])
                    name);
 }
 
-/* Prints a command that the user can copy, after filling in the values. */
+/* Prints an example command line for running the recorded robot script. */
 static void print_example_command(const struct robot_recording_options *o,
                                   const struct flow_recorder *r, const char *verb)
 {

@@ -137,7 +137,8 @@ static enum gz_err build_task_management_request(const struct robot_admin_option
     DEFER(password_input_fini) struct buf password = {0};
     DEFER(buf_fini) struct buf            why = {0};
     const enum gz_err e = o->user == NULL ? GZ_OK : password_input_read(&password, &why);
-    /* Make the buffer non-NULL: with a saved session, the password stays empty. */
+    /* With a saved session no password is read. Allocate the buffer anyway, so that the password is
+     * sent as an empty string. */
     TRY(buf_reserve(&password, 1));
     if (e != GZ_OK) fprintf(stderr, "guzheng robot: %.*s", (int)why.n, (const char *)why.p);
     TRY(e);

@@ -18,8 +18,8 @@ enum gz_err robot_script_read_file(const char *path, struct flow **out);
 /* Warns of punctuation that YAML may read differently than the author meant. Returns GZ_MALFORMED
  * if a mistake is almost certain. */
 enum gz_err robot_script_check_yaml_punctuation(const char *path);
-/* Reads the account that a robot script refers to as ${账号}: the website's URL and the login
- * details. The file is a YAML map that no other user may read (mode 0600). */
+/* Reads the website's URL and login details for a robot script from a YAML file. Other users must
+ * not be able to read the file (mode 0600). */
 enum gz_err robot_script_read_website_account(const char *path, json_t **out);
 /* Option handlers that add values to the JSON object at option->parse_target:
  * robot_parse_name_value_option parses "name=value", and robot_parse_json_values_file_option reads

@@ -34,9 +34,8 @@ static size_t lower_bound_in_names(const struct string_list *names, const char *
     return from;
 }
 
-/* Sorts a file into one of three lists: certificates (by extension), `renamed`, or other files.
- * `renamed` gets files that contain a certificate under another extension, such as .txt or .pdf.
- * Any file without a certificate's extension may also be an original document. */
+/* Classifies a file as a certificate or as a possible original document. A file that contains a
+ * certificate under another extension, such as .txt or .pdf, is added to `renamed`. */
 static enum gz_err list_as_certificate_or_other_file(struct folder_files *f, const char *name,
                                                      const char *path, struct string_list *renamed)
 {
@@ -202,8 +201,9 @@ static enum gz_err find_original_files_by_name_prefix(const struct folder_files 
     return GZ_OK;
 }
 
-/* Adds the original documents in files/<stem>/ to `found`, or those in files/ for an unpacked
- * evidence package. A missing folder is no error, but an unreadable one is. */
+/* Adds a certificate's original documents to `found`. They are in files/<stem>/, where `stem` is
+ * the certificate's file name without extension, or in files/ for an unpacked evidence package. A
+ * missing folder is not an error. */
 static enum gz_err find_original_files_in_subfolder(const struct folder_files *f, const char *stem,
                                                     struct string_list *found)
 {

@@ -18,8 +18,8 @@ enum gz_err folder_files_list(struct folder_files *f);
 /* Adds one file, when the user lists files instead of a folder. Files that are not certificates
  * keep the order given. After GZ_IO, errno has the cause. */
 enum gz_err folder_files_give(struct folder_files *f, const char *path);
-/* Finds the original documents of a certificate X.gzcert by their names. They are the files in
- * files/X/, and the files X-* beside it that no other certificate matches better. For the name
- * certificate.gzcert, they are the files in files/. */
+/* Finds the original documents of a certificate X.gzcert by file name. It looks in the folder
+ * files/X/ (or files/ for certificate.gzcert), and at files named X-* beside the certificate,
+ * unless those belong to another certificate. */
 enum gz_err folder_files_meant(const struct folder_files *f, const char *certificate,
                                struct string_list *found);

@@ -48,8 +48,8 @@ struct payer_or_payee_label_blocks {
     size_t                            n;
 };
 
-/* Returns true if the printed label in `line` extends `b`, a column of labels for one party (payer
- * or payee). A label that is already in the column starts the other party's column instead. */
+/* Returns true if the printed label in `line` continues `b`, the column of labels for the payer or
+ * for the payee of a bank slip. A column never has the same label twice. */
 static bool label_belongs_to_same_party_block(const struct payer_or_payee_label_block *b,
                                               const struct page_ocr_text *t, size_t line,
                                               const struct document_type_rules *kind)

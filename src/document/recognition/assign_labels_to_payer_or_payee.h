@@ -1,7 +1,6 @@
-/* Assigns a bank slip's labels to the payer or payee. A slip prints labels such as 户名 (account
- * name) twice, and a heading such as 付款人 (payer) says whose they are. The heading is left of the
- * rows, printed horizontally or vertically, or above them. In the editable copy of the OCR lines,
- * each such label is prefixed with its heading. */
+/* Works out whether each label on a bank slip belongs to the payer or the payee. A slip prints
+ * labels such as 户名 (account name) twice, and a "payer" or "payee" heading to their left or above
+ * them says whose they are. */
 #pragma once
 #include "document/recognition/edit_ocr_text_lines.h"
 #include "document/recognition/ocr_rules.h"

@@ -148,8 +148,8 @@ static bool is_repeating_watermark(const struct text_boxes *diagonal_texts)
     return false;
 }
 
-/* Returns the median brightness of the ink of the page's diagonal texts. Each text counts once, so
- * that one lying on a dark portrait photo does not dominate. */
+/* Returns the median ink brightness of the page's diagonal texts, such as watermarks. Every text
+ * has equal weight, so that one printed over a dark photo cannot skew the result. */
 static int median_diagonal_text_brightness(const struct picture    *p,
                                            const struct text_boxes *diagonal_texts)
 {

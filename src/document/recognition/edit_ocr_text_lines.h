@@ -1,6 +1,6 @@
-/* Edits a copy (a "draft") of a page's OCR lines. Lines often need splitting or joining: a label
- * may come in pieces or joined to its value, and two documents may share a sheet. Copied lines have
- * no images, and each points to its source line. */
+/* Splits and joins lines in an editable copy of a page's OCR text. This is needed because OCR may
+ * break a label into pieces or join it to its value, and because two documents may share a
+ * sheet. */
 #pragma once
 #include "document/recognition/page_ocr.h"
 
@@ -21,8 +21,8 @@ void        editable_page_remove_line(struct page_ocr_text *d, size_t line);
 /* Returns the offset after any specks at `at`. Specks are photocopy noise that OCR reads as dots
  * and boxes. */
 size_t      skip_ocr_noise_characters(struct bytes text, size_t at);
-/* Marks the original OCR lines for rereading by the accurate OCR model, if their copies in `d`
- * supplied a field's value. */
+/* `d` is an edited copy of a page's OCR lines. For each line that supplied a field's value, marks
+ * the original line for rereading by the accurate OCR model. */
 void        mark_value_lines_for_accurate_ocr(const struct page_ocr_text *d);
 
 static inline struct bytes page_text_of_line(const struct page_ocr_text *t, size_t line)
@@ -31,7 +31,7 @@ static inline struct bytes page_text_of_line(const struct page_ocr_text *t, size
 }
 /* Returns the horizontal position of byte offset `at` as a fraction of the line's width. */
 float line_relative_x_at_offset(const struct ocr_text_line *l, size_t at);
-/* Caps the confidence of all characters of the line at DOUBT_PERCENT. */
+/* Lowers the OCR confidence of the line's characters, so that the line counts as doubtful. */
 void  line_mark_as_low_confidence(struct ocr_text_line *l);
 
 static inline float line_position_middle_y(const struct deskewed_line_position *p)

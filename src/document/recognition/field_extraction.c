@@ -134,8 +134,8 @@ static enum gz_err find_sentence_around(const struct ocr_excerpt *e, size_t at,
 }
 
 /* Returns where the bytes [from, to) of the excerpt are on the page, and marks their lines for
- * rereading by the accurate OCR model. A value from a fixed list of choices is not reread if the
- * fast OCR model is confident, because OCR does not mistake one choice for another. */
+ * rereading by the accurate OCR model. The rereading is skipped for a confidently read value from a
+ * fixed list of choices. */
 static struct ocr_text_region locate_text_and_mark_for_accurate_ocr(const struct ocr_excerpt *e,
                                                                     size_t from, size_t to,
                                                                     bool is_from_fixed_list)
@@ -227,9 +227,9 @@ static enum gz_err find_value_in_running_text(const struct scanned_document *p,
     return GZ_MISSING;
 }
 
-/* Uses the text beside a field's label as the value, although that text does not parse as the
- * field's type. In a contract this applies only to required fields, because optional ones often say
- * 无 ("none") or 见附件 ("see annex"). */
+/* Falls back to the raw text beside a field's label when that text does not parse as the field's
+ * type. Optional fields of contracts are left empty instead, because they often just say "none" or
+ * "see annex". */
 static enum gz_err use_unparsable_text_as_field_value(const struct scanned_document *p,
                                                       const struct ocr_excerpt      *cell,
                                                       struct recognised_field       *v)
@@ -383,9 +383,8 @@ static json_t *field_name_with_page(const struct scanned_document *p, struct byt
     return json_sprintf("%.*s（第%u页第%u份）", (int)name.n, text, page, p->number_on_sheet);
 }
 
-/* Adds the page number to the name of a field that comes from a further document in the scanned
- * file, so that it is not mistaken for a field of the first document. If `is_first`, the field is
- * also flagged for review. */
+/* Adds the page number to a field's name, so that fields of several documents in one scanned file
+ * can be told apart. If `is_first`, the field is also flagged for review. */
 static void add_page_number_to_field_name(const struct scanned_document *p,
                                           const struct recognised_field *v, bool is_first,
                                           json_t *field)
@@ -408,8 +407,8 @@ static enum gz_err append_field_to_json_result(const struct scanned_document *p,
 }
 
 /* Flags for review the values that may belong to another document on the same scanned sheet. If
- * that document is only the back of the same identity card, just the address is flagged: the back
- * shares no labels with the front, but its text can merge into the address. */
+ * that document is the back of the same identity card, only the address is flagged, because OCR can
+ * merge the back's text into the address. */
 static enum gz_err flag_values_maybe_from_other_document(const struct scanned_document *p,
                                                          struct document_field_values  *all)
 {
@@ -575,8 +574,8 @@ static bool is_id_card_side(enum ocr_document_type kind)
     return kind == RECOGNITION_ID_FRONT || kind == RECOGNITION_ID_BACK;
 }
 
-/* Records the type of the file's next document. Returns false if that document is not part of the
- * file's first (main) document. */
+/* Notes the type of the next document in a scanned file. Returns true if it belongs to the file's
+ * first document, as the back of an identity card belongs to the front. */
 static bool record_type_and_test_if_main_document(struct first_document_type_tracker *main_type,
                                                   enum ocr_document_type              kind)
 {

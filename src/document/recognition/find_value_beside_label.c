@@ -34,9 +34,9 @@ static size_t match_label_at_start(struct bytes text, struct bytes label,
     return wrong == 0 || (match == LABEL_FUZZY && wrong == 1 && n >= 4) ? a : 0;
 }
 
-/* If the line begins with one of the field's labels, returns the offset of the value, else 0.
- * Sentences can begin with the same text, so a colon or the line's end must follow the label,
- * unless the document type has no colons. */
+/* If the OCR line begins with one of the field's labels, returns the offset of the value after it,
+ * else 0. On documents that print colons, the label must be followed by one or end the line, so
+ * that ordinary sentences do not match. */
 static size_t value_offset_after_label(struct bytes text, const struct ocr_field_rule *field,
                                        bool has_no_colons, enum label_matching_mode match)
 {
@@ -47,8 +47,8 @@ static size_t value_offset_after_label(struct bytes text, const struct ocr_field
         if (end == 0) continue;
         const size_t colon = offset_after_label_colon(text, end);
         const size_t from = colon > 0 ? colon : end;
-        /* Require the text after the label to be one of the field's allowed values. Otherwise the
-         * address 民族路26号 would match the label 民族 (ethnicity). */
+        /* Without a colon, a label counts only if one of the field's allowed values follows it.
+         * Otherwise the street name 民族路 would match the label 民族 (ethnicity). */
         const bool   is_beside =
             has_no_colons &&
             (field->choices == NULL ||
@@ -213,9 +213,8 @@ static bool belongs_to_other_label(const struct page_ocr_text        *t,
     return false;
 }
 
-/* Returns true if the OCR line `line` continues the value of another field, further to the right in
- * the table. Such a line must not be taken for the value of `label`, even if OCR missed that
- * value. */
+/* Returns true if the OCR line `line` is the continuation of another field's value, further to the
+ * right in the table. */
 static bool continues_value_of_field_to_the_right(const struct page_ocr_text        *t,
                                                   const struct page_label_positions *l,
                                                   size_t label, size_t line)
@@ -233,9 +232,8 @@ static bool continues_value_of_field_to_the_right(const struct page_ocr_text    
     return false;
 }
 
-/* Finds the OCR line with the value of a label that stands alone in its own line. The value is in
- * the same row, or slightly above or below if the label is centred beside several lines. Returns
- * t->n if there is none. */
+/* Given a form label with no value after it, finds the separate OCR line that holds the value. That
+ * line is to the label's right, at about the same height. Returns t->n if there is none. */
 static size_t find_value_line_of_label(const struct page_ocr_text        *t,
                                        const struct page_label_positions *l, size_t label)
 {
@@ -263,8 +261,8 @@ struct table_cell_lines {
     size_t lines[CELL_LINES_MAX], n; /* The indexes of the cell's lines, from top to bottom. */
 };
 
-/* Returns true if the OCR line `line` is part of the next form field's value. That value can start
- * slightly above its own label, if the label is centred beside several lines. */
+/* Returns true if the OCR text line `line` belongs to the next field of a scanned form. A value of
+ * several lines can start above its label, because the label is vertically centred. */
 static bool belongs_to_next_label(const struct page_ocr_text        *t,
                                   const struct page_label_positions *l, size_t label, size_t line,
                                   float tolerance)
@@ -309,8 +307,7 @@ static size_t find_adjacent_line_in_cell(const struct page_ocr_text        *t,
     return best;
 }
 
-/* Returns true if no other label is vertically closer to `line`. A line above the label's row joins
- * the value only in that case. */
+/* Returns true if no other form label is vertically closer to the OCR text line `line`. */
 static bool is_nearest_label_to_line(const struct page_ocr_text        *t,
                                      const struct page_label_positions *l, size_t label,
                                      size_t line)

@@ -20,9 +20,9 @@ enum gz_err find_label_positions_on_page(const struct scanned_document *p, unsig
                                          const struct document_type_rules *kind,
                                          struct page_label_positions      *out);
 
-/* Appends to `out` the text beside the first OCR line that begins with one of the field's printed
- * labels. On an identity card, licence or bank slip, the labels are tried in the order in which the
- * OCR rules list them. Appends nothing if no label is found. */
+/* Appends to `out` the text that is printed beside the field's label on a scanned page. If the
+ * field has several possible labels, the first one found is used. Appends nothing if there is
+ * none. */
 enum gz_err find_field_text_beside_label(const struct page_label_positions *l,
                                          const struct document_type_rules  *kind,
                                          const struct ocr_field_rule       *field,

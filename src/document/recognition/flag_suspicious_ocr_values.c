@@ -48,9 +48,8 @@ static struct character_class_counts count_character_classes(struct bytes text)
     return c;
 }
 
-/* Returns true if OCR seems to have merged a printed label into the value. A short label counts
- * only at the start of a name, because such words also occur in real values. For example, the
- * street name 民族路 contains the label 民族 (ethnicity). */
+/* Returns true if OCR seems to have merged a form's printed label into the value. Short labels
+ * count only at the start of a name, because they also occur as ordinary words in addresses. */
 static bool contains_printed_label(struct bytes text, const struct document_type_rules *kind,
                                    bool is_name)
 {
@@ -140,9 +139,8 @@ static const char *review_reason_for_value(const struct recognised_field    *v,
     return NULL;
 }
 
-/* Returns true if another field has the same number or long text, as when a bank slip's payer
- * equals its payee. People's names are not compared, because a sole trader's firm may bear the
- * owner's name. */
+/* Returns true if OCR gave another field the same number or long text, such as the same account for
+ * payer and payee. Personal names may repeat, because a firm may bear its owner's name. */
 static bool is_repeated_in_other_field(const struct recognised_field *values, size_t n,
                                        const struct recognised_field *v)
 {

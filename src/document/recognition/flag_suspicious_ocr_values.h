@@ -14,10 +14,9 @@ struct extracted_fields_with_rules {
     size_t                            n;
     const struct document_type_rules *kind;
 };
-/* Finds a number in `line` that no extracted field holds. On an identity card or licence, it looks
- * for a number with a valid check digit, which indicates another document. On a bank slip whose
- * account was not found, it looks for anything like an account number. Returns GZ_MISSING if there
- * is none. */
+/* Finds a number in an OCR line that was not extracted into any field, such as a second identity
+ * number on a card's scan, or an account number on a bank slip. Returns GZ_MISSING if there is
+ * none. */
 enum gz_err find_number_not_in_any_field(const struct extracted_fields_with_rules *extracted,
                                          struct bytes line, struct date today,
                                          struct value_found_in_text *out);

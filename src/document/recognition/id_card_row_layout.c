@@ -56,9 +56,8 @@ static bool is_sex_row(struct bytes text)
            (find_substring(text, "男", WIDE) != NULL || find_substring(text, "女", WIDE) != NULL);
 }
 
-/* Locates the rows of an identity card, provided that `birth_date_line` shows the birth year found
- * in the identity number. Distances on the card are measured relative to the printed number's
- * width, with tolerance for skew and other card editions. */
+/* Locates the rows of an identity card from the positions of its birth date and its identity
+ * number. Returns false unless `birth_date_line` shows the birth year that the number contains. */
 static bool locate_rows_from_birth_date(const struct page_ocr_text *t, size_t id_number_line,
                                         const struct value_found_in_text *number,
                                         size_t birth_date_line, struct id_card_layout *c)

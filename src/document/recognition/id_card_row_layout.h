@@ -1,6 +1,6 @@
 /* Locates the rows of an identity card whose pale labels were lost in photocopying. The identity
- * number usually survives and contains the birth date. That date is printed above the number,
- * between the sex row and the address (GA 448), which gives the position of the other rows. */
+ * number contains the birth date, which identifies the birth date's row. The other rows follow from
+ * the card's fixed layout (GA 448). */
 #pragma once
 #include "document/recognition/edit_ocr_text_lines.h"
 

@@ -44,8 +44,8 @@ static enum gz_err read_jpeg_header(struct bytes file, struct image_header *h)
         const size_t size = read_be16(file.p + at + 2);
         if (size < 2 || size > file.n - at - 2) break;
         if (is_jpeg_frame_marker(marker)) {
-            /* A JPEG may have only one frame header; a width that is already set means a second
-             * one. */
+            /* A JPEG may have only one frame header. If the width is already set, this header is a
+             * duplicate. */
             if (size < 8 || h->width != 0) return GZ_MALFORMED;
             h->height = read_be16(file.p + at + 5);
             h->width = read_be16(file.p + at + 7);

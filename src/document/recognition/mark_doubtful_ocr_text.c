@@ -87,9 +87,9 @@ void line_mark_where_readings_differ(struct ocr_text_line *l, struct bytes secon
     other_at = second_reading.n;
     do rune = previous_non_punctuation_rune(text, &back);
     while (rune == previous_non_punctuation_rune(second_reading, &other_at) && rune != 0);
-    /* The two OCR readings were compared from both ends. `front` and `back` each stopped one
-     * character past the first difference, so undo that step. They then enclose the differing part,
-     * or have crossed if `text` merely lacks characters. */
+    /* The two loops above searched for a difference from each end of the text, and each went one
+     * character too far. Step back, so that [front, back) is the differing part. If `text` only
+     * lacks characters, then back <= front. */
     (void)previous_non_punctuation_rune(text, &front);
     (void)next_non_punctuation_rune(text, &back);
     size_t from = front, to = back;

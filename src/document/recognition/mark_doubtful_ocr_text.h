@@ -1,5 +1,5 @@
-/* Finds doubtful parts of a line that the model's confidence does not reveal. A model can be
- * confident of every character that it outputs and still drop or double one. Pure. */
+/* Finds parts of an OCR line that may be wrong despite a high confidence score, for example where
+ * the OCR model dropped or doubled a character. No I/O. */
 #pragma once
 #include "document/recognition/text_line_ocr.h"
 

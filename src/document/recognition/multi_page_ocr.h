@@ -16,7 +16,7 @@ enum gz_err render_scanned_page(struct bytes file, const struct image_header *h,
 /* Reads all pages with the fast OCR model. On error, *why receives a message for the user. */
 enum gz_err scanned_pages_run_ocr(const struct ocr_models *r, struct bytes file, unsigned threads,
                                   struct scanned_document *out, struct buf *why);
-/* Uses the accurate OCR model to reread the lines from which field values were taken since the last
- * call. Sets *n to the number of lines reread. */
+/* Rereads, with the slower and more accurate OCR model, the lines that have supplied field values
+ * since the last call. Sets *n to the number of lines reread. */
 enum gz_err reread_lines_used_by_fields(const struct ocr_models *r, unsigned threads,
                                         struct scanned_document *p, size_t *n);

@@ -190,8 +190,8 @@ static size_t find_nearest_label_in_column(const struct page_ocr_text *t, size_t
     return best;
 }
 
-/* Collects the pieces of a printed label: the text of the row from the OCR line `line` up to the x
- * position `right`, where the form's labels end. */
+/* Collects the pieces of a printed label that OCR split up. It joins the row's text from the OCR
+ * line `line` to the x position `right`, which is the right edge of the label column. */
 static enum gz_err collect_printed_label_pieces(const struct page_ocr_text *t, size_t line,
                                                 float right, struct multiline_label_match *match,
                                                 struct buf *out_text)
@@ -241,10 +241,9 @@ static bool page_has_label_for_same_field(const struct page_ocr_text       *t,
     return false;
 }
 
-/* Guesses which printed label a garbled OCR text stands for. Returns NULL if no label matches in at
- * least half of its characters, or if labels of two fields match equally well.
- * On an identity card or licence, the candidates are the labels not yet found. On a bank slip, they
- * are the payer's and payee's labels. */
+/* Guesses which printed label, such as "Name", a garbled OCR text stands for. Returns NULL if no
+ * label matches in at least half of its characters, or if labels of two fields match equally
+ * well. */
 static const struct printed_label *guess_label_from_garbled_text(
     const struct page_ocr_text *t, const struct document_type_rules *kind,
     struct bytes garbled_text)
@@ -258,9 +257,9 @@ static const struct printed_label *guess_label_from_garbled_text(
             100 * WIDE * count_label_characters_in_text(label->text, garbled_text) / label->text.n;
         if (percent < 50 || percent < most || garbled_text.n > label->text.n) continue;
         if (label->text.n >= 4 * WIDE && percent == 50 && garbled_text.n == label->text.n)
-            /* Reject a label of four or more characters if the text has the same length but only
-             * half of it matches. The text is then a different word, such as 经营期限 (business
-             * term) instead of 经营场所 (business premises). */
+            /* A text of the same length that matches only half of a long label is a different word,
+             * not a misreading. An example is 经营期限 (business term) versus 经营场所 (business
+             * premises). */
             continue;
         if (kind->has_no_colons ? page_has_label_for_same_field(t, kind, label)
                                 : !label->is_under_heading)

@@ -1,6 +1,6 @@
-/* Normalises printed labels, which may be spaced out (名 称), joined to their values, written in
- * variant characters, or partly lost. In the editable copy of the page's lines
- * (edit_ocr_text_lines.h), each label becomes its own line, spelled as in the OCR rules. */
+/* Cleans up the printed labels (such as "Name") in a page's OCR text, so that each label is a line
+ * of its own in its standard spelling. OCR may return a label spaced out, joined to its value or
+ * incomplete. */
 #pragma once
 #include "document/recognition/edit_ocr_text_lines.h"
 #include "document/recognition/ocr_rules.h"

@@ -39,8 +39,9 @@ enum gz_err recognised_field_flag_for_review(struct recognised_field *v, const c
     return v->review_reason.n > 0 ? GZ_OK : buf_add_str(&v->review_reason, why);
 }
 
-/* Raises the OCR confidence of a field whose value agrees with another field. It is not raised for
- * embedded PDF text that differs from the page image, since both fields may then be wrong. */
+/* Raises the OCR confidence of a field whose value another field confirms. The exception is a value
+ * from a PDF's embedded text that differs from the visible page, because that text cannot be
+ * trusted. */
 static void raise_confidence_of_confirmed_field(struct recognised_field *v)
 {
     v->region.is_stamped = false;

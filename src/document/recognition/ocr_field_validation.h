@@ -16,8 +16,8 @@ struct recognised_field {
     /* True if the text beside the label does not parse as the field's type, and is kept as read. */
     bool                       is_unparsed;
     struct buf review_reason; /* Why the field needs review, as a sentence; empty if it does not. */
-    /* True if the review flag can be cleared once another source confirms the name in this field,
-     * as for a name with a rare character. */
+    /* True if the field needs review only to confirm a name, such as one with a rare character.
+     * Finding the same name in another source is then enough. */
     bool       settled_by_name;
 };
 void        recognised_field_fini(struct recognised_field *v);

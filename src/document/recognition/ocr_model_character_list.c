@@ -14,8 +14,9 @@ static struct bytes without_indent(struct bytes line)
     return bytes_slice(line, blanks, line.n);
 }
 
-/* Returns the lines under character_dict, or empty if there are none. The whole file cannot be
- * parsed, because other parts use YAML aliases, which our parser rejects. */
+/* Returns the list of characters under the key character_dict in an OCR model's YAML settings, or
+ * empty. It is found by text search, because the file uses YAML aliases, which our parser
+ * rejects. */
 static struct bytes find_character_dict_lines(struct bytes settings)
 {
     struct bytes line = {0}, rest = settings;

@@ -129,16 +129,17 @@ static enum gz_err onnx_run_self_test(const struct onnx_runtime *o, struct buf *
     return refuse(why, GZ_MISMATCH, "图像识别的运行库与本程序不匹配");
 }
 
-/* Rejects a runtime library that imports network functions. Newer releases send statistics to their
- * vendor by default, and code that handles customers' documents must not be able to. */
+/* Rejects an ONNX Runtime library that imports network functions. Newer releases send usage
+ * statistics to their vendor, and code that reads customers' documents must have no network
+ * access. */
 static enum gz_err onnx_reject_library_that_uses_network(const char *path, struct buf *why)
 {
     static const char *const   calls[] = {"getaddrinfo", "connect", "sendto"};
     DEFER(buf_fini) struct buf file = {0};
     TRY(file_read(path, LIBRARY_MAX, &file));
     for (size_t i = 0; i < COUNT_OF(calls); i++) {
-        /* The function's name goes between two NUL bytes, so that only a whole symbol name in the
-         * library matches. */
+        /* Search the library for the function's name with a NUL byte on each side, so that longer
+         * symbol names do not match. */
         char name[16] = "";
         (void)snprintf(name + 1, sizeof name - 1, "%s", calls[i]);
         if (memmem(file.p, file.n, name, strlen(calls[i]) + 2) == NULL) continue;
@@ -154,7 +155,8 @@ static enum gz_err onnx_load(struct onnx_runtime *o, const char *path, struct bu
 {
     const struct onnx_api_entry_points *(*base)(void) = NULL;
     TRY(onnx_reject_library_that_uses_network(path, why));
-    /* The runtime does not free its global tables, so each unloading would leak them. */
+    /* RTLD_NODELETE keeps the library loaded, because ONNX Runtime leaks memory each time it is
+     * unloaded. */
     o->library = dlopen(path, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
     if (o->library == NULL) return refusef(why, GZ_IO, "图像识别的运行库无法打开：%s", dlerror());
     void *entry = dlsym(o->library, "OrtGetApiBase");
@@ -196,8 +198,8 @@ static enum gz_err onnx_set_session_options(const struct onnx_runtime *o, void *
                                             struct buf *why)
 {
     TRY(onnx_status_to_error(o, o->call.set_optimization(options, OPTIMIZE_ALL), why));
-    /* The runtime would cache a memory plan for each input shape, and nearly every line has a
-     * different shape. */
+    /* Turn off the runtime's cache of memory plans. It keeps one plan per input size, and nearly
+     * every text line has a different size. */
     TRY(onnx_status_to_error(o, o->call.no_memory_pattern(options), why));
     /* Each model run uses one thread, and pages are processed in parallel instead. Two threads per
      * page take a quarter more CPU time. */

@@ -24,7 +24,7 @@ static unsigned count_keywords_found(struct bytes text, const struct yaml_node *
 }
 
 struct page_title {
-    uint8_t text[72]; /* A longer text is not a title. */
+    uint8_t text[72]; /* The title's UTF-8 text. Anything longer does not count as a title. */
     size_t  n;
 };
 
@@ -60,7 +60,9 @@ static enum page_title_match_result match_lines_against_titles(const struct page
                                                                size_t from, size_t to,
                                                                const struct yaml_node *titles)
 {
-    enum { ENDING = 6 }; /* The length of a title's ending in bytes: two Chinese characters. */
+    /* A title that is not listed still counts as a title if it ends like a listed one. This many
+     * bytes (two Chinese characters) are compared. */
+    enum { ENDING = 6 };
     struct page_title            title;
     enum page_title_match_result match = TITLE_NONE;
     if (!join_lines_into_title(t, from, to, &title)) return TITLE_NONE;
@@ -88,8 +90,8 @@ static bool page_has_one_of_titles(const struct page_ocr_text *t, const struct y
     return false;
 }
 
-/* Returns true if a line contains one of the excluding `keywords`. Lines are tested separately,
- * because joining neighbours could form such a word by accident. */
+/* Returns true if a line contains one of `keywords`, which rule out a document type. Lines are
+ * tested separately, because joining them could form a keyword by accident. */
 static bool has_keyword_that_excludes_type(const struct page_ocr_text *t,
                                            const struct yaml_node     *keywords)
 {
@@ -126,8 +128,9 @@ static enum gz_err concatenate_page_lines(const struct page_ocr_text *t, struct 
     return GZ_OK;
 }
 
-/* Appends to `text` the standard heading, such as 付款人 (payer), of each bank slip party found on
- * the page. A heading in another spelling or printed vertically then still counts as a keyword. */
+/* For each "payer" or "payee" heading found on a bank slip, appends its standard spelling to
+ * `text`. The keyword search then also finds headings that are spelled differently or printed
+ * vertically. */
 static enum gz_err append_standard_payer_payee_headings(const struct page_ocr_text       *t,
                                                         const struct document_type_rules *k,
                                                         struct buf *text, bool *has_all_headings)
@@ -156,7 +159,8 @@ static bool looks_like_id_card_back(const struct page_ocr_text *t, struct bytes 
 enum gz_err page_detect_document_type(const struct ocr_rules *rules, const struct page_ocr_text *t,
                                       struct detected_document_type *out)
 {
-    /* The score for an identity card that is recognised by its layout alone. */
+    /* The match score, in percent, of an identity card that is recognised by its layout and not by
+     * keywords. */
     enum { ROWS_PERCENT = 80 };
     DEFER(buf_fini) struct buf text = {0};
     *out = (struct detected_document_type){RECOGNITION_UNKNOWN, HALF - 1, false};
@@ -209,8 +213,8 @@ enum gz_err page_find_second_document(const struct ocr_rules *rules, const struc
     TRY(concatenate_page_lines(t, &text));
     for (enum ocr_document_type k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
         struct document_type_rules its = ocr_rules_for_type(rules, k);
-        /* Ignore the document type's required keywords, because a second document on the page is
-         * small and easily misread. */
+        /* Do not insist on the document type's required keywords here. A second document on the
+         * page is small, so OCR may have misread them. */
         its.required_words = NULL;
         if (!its.has_no_colons || k == main_kind) continue;
         if (keyword_match_percent(t, buf_bytes(&text), &its) < HALF) continue;

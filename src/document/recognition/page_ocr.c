@@ -103,8 +103,9 @@ static enum gz_err append_characters_that_must_match(struct bytes text, bool is_
     return GZ_OK;
 }
 
-/* Lowers the OCR confidence of bytes [from, to) of a line. The offsets count only the characters on
- * which two OCR readings must agree, such as digits. */
+/* Lowers the OCR confidence of part of a line. `from` and `to` are byte offsets into the line as it
+ * was compared with a second reading, that is, without the characters that the comparison
+ * ignores. */
 static void lower_character_confidence(struct ocr_text_line *l, size_t from, size_t to)
 {
     const uint8_t      most = l->is_brought ? SHOWN_OTHERWISE : DOUBT_PERCENT;
@@ -247,7 +248,7 @@ static void clear_page_lines(struct page_ocr_text *t)
 }
 
 /* Rotates the page by 180° if OCR reads its longest lines better that way. *read_n receives the
- * number of text boxes whose OCR result is already in `t`, so that the caller can skip them. */
+ * number of text boxes that were read in this test and need not be read again. */
 static enum gz_err rotate_page_if_upside_down(const struct ocr_models *r, struct picture *p,
                                               struct text_boxes *boxes, struct page_ocr_text *t,
                                               size_t *read_n)
@@ -333,9 +334,9 @@ static enum gz_err add_diagonal_text_lines_to_page(const struct ocr_models *r,
     return GZ_OK;
 }
 
-/* Marks lines as probably incomplete (`is_crossed`) if they overlap a large text box that OCR could
- * not read. Such a box is several rows that were detected as one. Square boxes are ignored, because
- * they are seals or QR codes. */
+/* Marks OCR lines as probably incomplete if they overlap a large text box that OCR could not read,
+ * typically several rows detected as one. Square boxes are ignored, because they are seals or QR
+ * codes. */
 static void flag_lines_overlapping_unreadable_text(struct page_ocr_text *t)
 {
     enum { READ_PERCENT = 70 };

@@ -44,9 +44,9 @@ enum gz_err page_read_boxes_with_fast_model(const struct ocr_models *r, const st
                                             struct page_ocr_text *t);
 /* Drops lines without text. Call before page_text_sort_lines. */
 void        page_drop_empty_lines(struct page_ocr_text *t);
-/* Uses the accurate OCR model to reread each line that supplied a field's value and was not reread
- * yet. Adds their count to *n. Embedded PDF text is not replaced, but gets full confidence where
- * OCR agrees with it. */
+/* Rereads, with the accurate OCR model, the lines that supplied a field's value, and adds their
+ * count to *n. No line is reread twice. Text embedded in a PDF is only confirmed, never
+ * replaced. */
 enum gz_err page_reread_lines_used_by_fields(const struct ocr_models *r, struct page_ocr_text *t,
                                              size_t *n);
 

@@ -44,8 +44,8 @@ static void blend_onto_white(PIX *pix)
     (void)pixSetSpp(pix, CHANNELS);
 }
 
-/* Returns a JPEG's header, or an upright orientation for other formats. Leptonica applies a TIFF's
- * orientation itself, but not a JPEG's. */
+/* Returns a header with a JPEG's Exif orientation, which the image library Leptonica does not
+ * apply. Other formats are reported as upright. */
 static struct jpeg_header read_jpeg_orientation_header(struct bytes               file,
                                                        const struct image_header *h)
 {
@@ -66,8 +66,8 @@ unsigned picture_exif_quarter_turns(struct bytes file, const struct image_header
 static bool decode_ran_out_of_memory(const struct image_header *h)
 {
     if (errno != ENOMEM) return false;
-    /* A memory shortage is normally confirmed by trying to allocate an image of the page's size.
-     * Only the first page's size is known, so for a multi-page file errno alone decides. */
+    /* The trial allocation below needs the image's size, which is known only for the first page.
+     * For a file with several pages, trust errno. */
     if (h->pages > 1) return true;
     const size_t size = (size_t)2 * SAMPLES_MAX * h->width * h->height;
     void *room = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -216,8 +216,7 @@ enum gz_err picture_to_model_input(const struct picture *p, int width, int heigh
     TRY(buf_reserve(&row, (size_t)width * CHANNELS * sizeof(float)));
     float *shrunk = (float *)(void *)row.p;
     for (size_t i = 0; i < CHANNELS * plane; i++) planes[i] = 0;
-    /* The first row of the scaled image to which further source rows still contribute. */
-    int first = 0;
+    int first = 0; /* The first output row that is not finished yet. */
     for (int y = 0; y < p->height; y++) {
         shrink_row(p->pixels + (size_t)y * (size_t)p->width, &across, width, shrunk);
         while (first < height && down.from[first] + down.taps <= y) first++;

@@ -49,8 +49,8 @@ static void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd, i
                       pid_t parent)
 {
     char *const        *arguments = (char *const *)(uintptr_t)o->arguments;
-    /* Exceeding the soft CPU limit raises SIGXCPU, which identifies the cause of the tool's
-     * death. */
+    /* The soft CPU limit is one second below the hard one, so that the tool dies of SIGXCPU and the
+     * parent can tell why. */
     const struct rlimit seconds = {o->limits->cpu_s, o->limits->cpu_s + 1};
     const struct rlimit memory = {o->limits->memory, o->limits->memory};
     const struct rlimit nothing = {0, 0};
@@ -143,7 +143,7 @@ static enum gz_err tool_spawn_and_wait(struct bytes file, const struct tool_comm
      * lost instead of stalling the tool. */
     if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return GZ_IO;
     heard = ends[0], complaints = ends[1];
-    /* Drop leading junk: Poppler searches less far for the header than browsers do. */
+    /* Remove any bytes before "%PDF-". Browsers accept more junk there than Poppler does. */
     file = content_skip_to_pdf_header(file);
     TRY(file_write_all(content, file.p, file.n, 0));
     const pid_t pid = fork();

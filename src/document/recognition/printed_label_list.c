@@ -12,8 +12,8 @@ static const struct yaml_node *first_item_of_yaml_list(const struct yaml_node *m
     return list == NULL ? NULL : list->first;
 }
 
-/* Adds a printed label to the list, unless its text is already listed. In that case, a listed label
- * that belongs to no field yet is assigned to the new label's field. */
+/* Adds a printed label to the list. If a label with the same text is already listed, that entry is
+ * kept, and gets the new label's field if it has none. */
 static enum gz_err printed_labels_add(struct printed_labels *l, struct printed_label label)
 {
     struct printed_label *list = (struct printed_label *)(void *)l->list.p;

@@ -150,8 +150,9 @@ static enum gz_err extract_fields_rereading_their_lines(struct recognition_engin
 {
     DEFER(json_unref) json_t *found = NULL;
     for (size_t n = 1; n > 0;) {
-        /* Fields are extracted again until the accurate OCR model has no more lines to reread,
-         * because better text can make a field take its value from another line. */
+        /* Extract the fields, then reread their lines with the accurate OCR model. Repeat until no
+         * line is left to reread, because the better text can move a field's value to another
+         * line. */
         json_decref(found);
         found = NULL;
         TRY(extract_scanned_fields(p, r->rules, kind, today_in_china(), &found));

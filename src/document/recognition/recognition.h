@@ -40,10 +40,10 @@ enum {
 #define RECOGNITION_UNCLEAR "图片模糊，请核对"
 
 struct recognition_engine;
-/* Opens the engine. `folder` holds the library and models (tools/install-recognition.sh). If it is
- * "", they are sought beside the executable, then under ../share/guzheng. `threads` (at least 1) is
- * the number of pages read in parallel. Returns GZ_MISSING if files are absent, and GZ_IO or
- * GZ_MISMATCH if they do not work. *why receives a message for the user. */
+/* Loads the OCR engine from `folder`, where tools/install-recognition.sh put it. If `folder` is "",
+ * the engine is sought beside the executable, then under ../share/guzheng. `threads` (at least 1)
+ * pages are read in parallel. GZ_MISSING: files are absent. GZ_IO or GZ_MISMATCH: the files do not
+ * work. *why receives a message for the user. */
 enum gz_err recognition_open(const char *folder, unsigned threads, struct recognition_engine **out,
                              struct buf *why);
 /* Checks that the OCR files exist. On GZ_MISSING, *why names the missing file and the remedy. */
@@ -86,16 +86,15 @@ bool        recognition_field_is_confident(const json_t *field);
 unsigned    recognition_field_confidence(const json_t *field);
 /* Clears a field's review flag once a person or a bank record has confirmed the value. */
 void        recognition_field_mark_confirmed(json_t *field);
-/* Runs OCR on the file once and extracts its fields twice: by the rules of the detected document
- * type, and by those for loan contracts. The loan contract rules also work for a guarantee
- * contract's clauses. */
+/* Runs OCR on the file once and extracts two sets of fields: those of the detected document type,
+ * and those of a loan contract. The second set also covers the clauses of a guarantee contract. */
 enum gz_err extract_fields_by_own_and_contract_rules(struct recognition_engine *r,
                                                      struct bytes file, json_t **as_detected_type,
                                                      json_t **as_contract, struct buf *why);
 /* Returns the engine's OCR models, for callers that need a page's text lines instead of extracted
  * fields. */
 const struct ocr_models *recognition_get_ocr_models(const struct recognition_engine *r);
-/* Renders one page (from 1) as an upright JPEG, to which the OCR result's boxes refer. `rotation`
- * is the page's "turn" in the result of recognition_extract_file_fields. */
+/* Renders one page (from 1) as a JPEG. Pass the `rotation` in degrees that OCR reported for the
+ * page, so that the OCR result's coordinates match the image. */
 enum gz_err recognition_render_page_jpeg(struct bytes file, unsigned page, unsigned rotation,
                                          struct buf *jpeg);

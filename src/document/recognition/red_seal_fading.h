@@ -9,7 +9,7 @@ enum {
     SEAL_COPY_PIXELS_MAX = 16 * 1000 * 1000,
 };
 
-/* Fades seals that are round or oval, or that cover print. Other red is kept, since some forms are
- * printed in red. *unfaded receives the original page, unless nothing was faded or the page exceeds
- * SEAL_COPY_PIXELS_MAX. Fails only with GZ_MEMORY. */
+/* Fades red seals on a scanned page. Only red areas that are round or oval, or that cover text, are
+ * faded, since some forms are printed in red. *unfaded receives a copy of the original page, unless
+ * nothing was faded or the page is too large to copy. Fails only with GZ_MEMORY. */
 enum gz_err red_seals_fade(struct picture *p, struct picture *unfaded);

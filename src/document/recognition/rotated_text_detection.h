@@ -3,9 +3,8 @@
 #pragma once
 #include "document/recognition/page_ocr.h"
 
-/* Moves the boxes of sideways text from `boxes` to *out, if OCR can read them upwards or downwards.
- * These are the long vertical boxes and the short boxes nearest to them. *out must be zeroed, and
- * stays so if there is no such text. */
+/* Moves the boxes of text that lies sideways on the page from `boxes` to *out, provided that OCR
+ * can read that text when it is rotated. *out must start zeroed. */
 enum gz_err extract_sideways_text_boxes(const struct ocr_models *r, const struct picture *p,
                                         struct text_boxes *boxes, struct text_boxes *out);
 /* Moves upside-down lines, which are legible only when reversed, from `t` to *out. Call before

@@ -74,10 +74,9 @@ static void drop_licence_footnote(struct page_ocr_text *side)
             editable_page_remove_line(side, i);
 }
 
-/* Scores how likely the blank strip `b` is to separate two documents on a scanned sheet. *score is
- * the sum of both sides' percentages of document keywords found, or 0 if the sides are not two
- * documents. A bank slip must be complete to count, because even half a slip has most of the
- * keywords. */
+/* Scores how likely the blank strip `b` is to separate two documents on a scanned sheet. The score
+ * adds up how well each side matches a document type's keywords, and is 0 unless both sides are
+ * documents. Half a bank slip does not count as a document. */
 static enum gz_err score_blank_strip_as_document_boundary(struct page_ocr_text           *t,
                                                           struct blank_strip_across_sheet b,
                                                           const struct ocr_rules         *rules,
@@ -101,8 +100,8 @@ static enum gz_err score_blank_strip_as_document_boundary(struct page_ocr_text  
     return GZ_OK;
 }
 
-/* Finds the blank band that best separates two documents on the sheet, preferring the widest among
- * equals. *best keeps width 0 if there is none. */
+/* Finds the blank strip that best separates two documents on a scanned sheet. In a tie, the widest
+ * wins. best->width stays 0 if there is no such strip. */
 static enum gz_err find_best_gap_between_documents(struct page_ocr_text            *t,
                                                    const struct ocr_rules          *rules,
                                                    struct blank_strip_across_sheet *best)

@@ -17,9 +17,9 @@ void        documents_on_scanned_sheet_fini(struct documents_on_scanned_sheet *s
  * left to right. Without such a strip, the whole sheet is one document. */
 enum gz_err split_sheet_at_blank_strips(struct page_ocr_text *draft, const struct ocr_rules *rules,
                                         struct documents_on_scanned_sheet *out);
-/* Finds an unrecognised document scanned on the same sheet as an identity card or licence: a block
- * of text behind a wide blank strip, from which no field's value was taken. *out must be zeroed,
- * and stays empty if there is none. */
+/* Finds an unrecognised document scanned on the same sheet as an identity card or licence. It looks
+ * for a block of unused text that a wide blank strip sets apart. *out must be zeroed, and stays
+ * empty if there is none. */
 enum gz_err find_unknown_document_on_scanned_sheet(struct page_ocr_text             *draft,
                                                    const struct document_type_rules *kind,
                                                    struct page_ocr_text             *out);

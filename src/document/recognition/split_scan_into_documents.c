@@ -19,8 +19,7 @@ void documents_found_in_scan_fini(struct documents_found_in_scan *d)
 /* --- Separating notes written on a photocopy from the document's own text --------------------- */
 
 /* Returns true if the line starts like a note written on a photocopy, such as 仅用于 ("only for").
- * Only the start counts, because a licence's own text may contain similar words. If a note has
- * merged into a printed line, that line is kept and its field is flagged for review. */
+ * Only the start counts, because a licence's printed text may contain similar words. */
 static bool is_photocopy_note_line(struct bytes text)
 {
     /* A photocopy note's typical phrase may start up to this many bytes into the line, after words
@@ -49,9 +48,9 @@ static enum gz_err add_photocopy_note_to_remarks(json_t *remarks, const struct p
     return json_append(remarks, remark);
 }
 
-/* Copies the OCR lines of a scanned sheet to *out, and moves notes written over the document to
- * `remarks`. Such notes are detected by their wording only on identity cards and business licences,
- * because contracts and bank slips print the same phrases themselves. */
+/* Copies a scanned sheet's OCR lines to *out, except notes added to the photocopy, such as "only
+ * for a loan application", which go to `remarks`. Such wording counts as a note only on identity
+ * cards and licences, because contracts and bank slips print it themselves. */
 static enum gz_err copy_lines_except_photocopy_notes(struct page_ocr_text *sheet,
                                                      bool is_card_or_licence, json_t *remarks,
                                                      struct page_ocr_text *out)
@@ -153,14 +152,14 @@ static enum gz_err split_scanned_sheet_into_documents(struct documents_found_in_
         d, &papers, rules, kind == RECOGNITION_UNKNOWN ? RECOGNITION_LICENCE : kind);
 }
 
-/* Groups pages into documents. A page that has the keywords of a document type starts a new
- * document, except in contracts, where every page has them. A page without keywords continues the
- * previous document, unless that is an identity card or licence, which has only one page. */
+/* Groups scanned pages into documents. A page with a document type's keywords starts a new
+ * document, except within a contract. Any other page continues the previous document, unless that
+ * is a one-page identity card or licence. */
 static void group_pages_into_documents(struct documents_found_in_scan *d,
                                        const struct ocr_rules         *rules,
                                        enum ocr_document_type          chosen_kind)
 {
-    /* True once a page of the current document has had the keywords of its document type. */
+    /* True once the current document's type has been confirmed by keywords on one of its pages. */
     bool has_signs = false;
     for (unsigned i = 0; i < d->paper.pages_n; i++) {
         struct page_classification      *page = &d->classifications[i];

@@ -1,5 +1,6 @@
-/* Splits the scanned pages of a file into documents. Each document on a sheet gets an editable copy
- * of its OCR lines, in which the printed labels are normalised. */
+/* Splits a scanned file into the separate documents that it contains, such as an identity card and
+ * a licence. Each document gets its own copy of its OCR lines, with the printed labels
+ * normalised. */
 #pragma once
 #include "document/recognition/multi_page_ocr.h"
 #include "document/recognition/ocr_rules.h"
@@ -14,8 +15,8 @@ struct page_classification {
     unsigned               number_on_sheet;
 };
 struct documents_found_in_scan {
-    /* Editable copies of the OCR lines, with one page per document: a sheet with two cards becomes
-     * two pages. Each page's `sheet` says which scanned sheet it came from. */
+    /* The OCR text, with one page per document: a scanned sheet with two cards becomes two pages.
+     * Each page records which sheet it came from. */
     struct scanned_document    paper;
     struct page_classification classifications[SPLIT_DOCUMENTS_MAX];
     /* A JSON array of the notes written on the photocopies, such as "only for a loan

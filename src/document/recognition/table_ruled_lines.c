@@ -6,8 +6,8 @@ enum {
     /* A table's ruled line is at least this much darker than its background, out of 255. */
     DARKER_MIN = 24,
     SAMPLES = 32,
-    /* This many sample points along a ruled line may fail the test, because photocopies have gaps
-     * and other ruled lines cross. */
+    /* How many sample points may miss a table's ruled line before it is rejected. Photocopies have
+     * gaps in their lines, and other lines cross them. */
     MISSES_MAX = 3,
 };
 

@@ -230,9 +230,9 @@ static enum gz_err run_model_on_line_part(const struct text_line_ocr_model *r,
     return GZ_OK;
 }
 
-/* --- long numbers -----------------------------------------------------------------------------
- * The model can separate equal adjacent digits only if there is an output column between them. So a
- * number with three equal digits in a row is read again from a stretched image. */
+/* --- rereading numbers with repeated digits ---
+ * The OCR model tends to merge equal adjacent digits. So a number with three equal digits in a row
+ * is read again from a stretched image. */
 
 enum { EQUAL_MIN = 3 };
 
@@ -241,9 +241,8 @@ static bool is_digit_or_separator(uint8_t c)
     return (c >= '0' && c <= '9') || c == ',' || c == '.';
 }
 
-/* Finds the horizontal range of a text line, in the OCR model's output columns, that covers all
- * numbers with a run of EQUAL_MIN equal digits, such as 1000. Sets *to to 0 if there is no such
- * number. */
+/* Finds the horizontal part of a text line that covers all numbers with repeated digits, such as
+ * 1000. The range is in columns of the OCR model's output. *to is 0 if there is no such number. */
 static void locate_numbers_with_repeated_digits(const struct text_line_ocr_model     *r,
                                                 const struct ocr_probability_columns *c,
                                                 size_t *from, size_t *to)
@@ -284,9 +283,9 @@ static size_t next_number_with_repeated_digit(struct bytes text, size_t *at)
     return 0;
 }
 
-/* Restores digits that OCR dropped from a run of equal digits, such as 0000. A number in line `l`
- * with such a run is replaced by the same number in `second_reading` (OCR of a stretched image), if
- * that one is longer. */
+/* Restores digits that OCR dropped from a run such as 0000. `second_reading` is OCR of the same
+ * line from a stretched image. Wherever it has a longer version of such a number, that version is
+ * used. */
 static enum gz_err replace_numbers_that_lost_digits(struct ocr_text_line       *l,
                                                     const struct ocr_text_line *second_reading)
 {

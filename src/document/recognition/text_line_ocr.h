@@ -12,9 +12,9 @@ enum {
     /* The confidence (in percent) given to text on which two OCR readings disagree. */
     DOUBT_PERCENT = 50,
 };
-/* OCR records the centre position of at most this many characters per line, not counting spaces.
- * The centres (in pixels from the line's left end) help to tell a widely spaced label from its
- * value. */
+/* The most characters per line, not counting spaces, whose positions OCR stores. The positions
+ * (pixels from the line's left end) show where a widely spaced form label ends and its value
+ * begins. */
 enum { LINE_MIDDLES_MAX = 48 };
 struct character_centres {
     float  list[LINE_MIDDLES_MAX];

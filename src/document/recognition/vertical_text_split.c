@@ -8,7 +8,8 @@ enum {
     /* The number of points at which brightness is sampled across a text box's width. The same
      * spacing is used down its height. */
     ACROSS = 24,
-    /* The most characters stacked vertically. A taller box is a line of a sideways document. */
+    /* The most characters in a piece of vertical text. A taller text box is taken to be an ordinary
+     * line that lies sideways. */
     CHARACTERS_MAX = 7,
     ROWS_MAX = ACROSS * CHARACTERS_MAX,
     CONTRAST_MIN = 40, /* The least brightness range in a box with text, out of 255. */

@@ -6,8 +6,8 @@
 #include "document/signature/pdf_markup_annotation.h"
 
 enum { ANNOTATIONS_MAX = 100000 };
-/* Form field flags (ISO 32000-1, table 221). FLAGS_UNSEEN covers the first three bits, which
- * control a field's use and not its appearance. */
+/* Form field flags (ISO 32000-1, table 221). FLAGS_UNSEEN is the mask of the three flags that do
+ * not affect how a field looks. */
 enum { FLAG_READ_ONLY = 1, FLAGS_UNSEEN = 7, FLAG_COMBO = 1 << 17 };
 
 struct pdf_annotation {
@@ -129,9 +129,9 @@ static enum gz_err find_signature_of_field(const struct page_revision_comparison
     return pdf_signature_list_find(c->revisions->all_signatures, r, &value, out);
 }
 
-/* Sets *out if the widget is a harmless signature field. It is harmless if it holds a later
- * signature, or if it shows nothing and showed no text before. Reusing an earlier signature is not
- * harmless, because its image could cover anything. */
+/* Sets *out if the PDF widget is a signature field that holds a later signature, or that is blank
+ * and had no text before. A copy of an earlier signature does not qualify, because its image could
+ * cover the page's content. */
 static enum gz_err is_harmless_signature_field(const struct page_revision_comparison *c,
                                                struct bytes                           widget,
                                                enum pdf_annotation_tampering_risk     old_severity,
@@ -164,9 +164,8 @@ static enum gz_err record_widget_change_unless_harmless(
     return GZ_OK;
 }
 
-/* Compares a signature field's appearance and signature in two revisions. The signature counts as
- * unchanged if it is at the same position in the file, since those bytes are already signed. A deep
- * comparison would follow its reference back to the whole document. */
+/* Compares a signature field's appearance and signature in two revisions of a PDF. The signatures
+ * are compared only by file position, because the signed bytes there cannot have changed. */
 static enum gz_err compare_signature_fields(const struct page_revision_comparison *c,
                                             struct bytes old, struct bytes now)
 {
@@ -255,9 +254,8 @@ static enum gz_err is_list_box_field(struct pdf_revision *r, struct bytes field,
     return GZ_OK;
 }
 
-/* Records a change if an empty form field still displays text, because that text vanishes when a
- * viewer redraws the field from its value. Buttons are exempt, since they are not redrawn from a
- * value. */
+/* Reports a change to the signed PDF if a form field has no value but still displays text. That
+ * text vanishes when a viewer redraws the field. Buttons are exempt. */
 static enum gz_err record_change_if_redraw_erases_text(const struct page_revision_comparison *c,
                                                        struct bytes old_field)
 {
@@ -297,8 +295,8 @@ static enum gz_err compare_form_field_revisions(const struct page_revision_compa
     return GZ_OK;
 }
 
-/* Records a change to a signature field that was still unsigned when the PDF was signed, unless the
- * change is harmless. Removing text that the field displayed is not harmless. */
+/* For a signature field that was empty in the signed PDF, reports any later change that is not
+ * harmless, such as the removal of text that the field displayed. */
 static enum gz_err record_change_to_empty_signature_field(const struct page_revision_comparison *c,
                                                           struct bytes old, struct bytes now)
 {

@@ -9,7 +9,7 @@ struct pdf_revision_comparison {
     struct pdf_deep_comparison        same;
     struct pdf_signature_permissions  permission;
     const struct pdf_signature_place *signature;
-    /* All signatures of the file; each is verified separately. */
+    /* All signatures in the PDF file. */
     const struct pdf_signature_list  *all_signatures;
     struct pdf_changes               *out;
     /* True if any form field already had a value, or was read-only, when the PDF was signed. */

@@ -12,8 +12,7 @@ enum pdf_annotation_tampering_risk {
     PDF_INK_NONE,
     PDF_INK_TINT,    /* A highlight, which leaves the text under it legible. */
     PDF_INK_DRAWING, /* Lines or fills, which can hide text or imitate digits. */
-    /* The annotation shows only space characters, which are invisible unless the font draws
-     * them. */
+    /* The annotation draws only spaces, which a crafted font could make visible. */
     PDF_INK_SPACES,
     PDF_INK_PRINT /* The annotation draws text or images. */
 };

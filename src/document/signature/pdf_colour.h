@@ -11,7 +11,6 @@ struct pdf_colour {
 bool pdf_colour_read(const struct pdf_value *numbers, unsigned n, struct pdf_colour *out);
 /* Returns the perceived brightness, from 0 to PDF_COLOUR_FULL. */
 int  pdf_colour_brightness(const struct pdf_colour *c);
-/* Returns true if the colour works as a highlighter in Multiply mode: text under it stays legible,
- * and it cannot pass for print or a seal. `opacity` runs from 0 to PDF_COLOUR_FULL; other values
- * mean opaque. */
+/* Returns true if the colour only highlights: blended in Multiply mode, it leaves text legible and
+ * cannot pass for print or a seal. An `opacity` outside 0 to PDF_COLOUR_FULL means opaque. */
 bool pdf_colour_is_highlighter(const struct pdf_colour *c, int64_t opacity);

@@ -166,8 +166,8 @@ static enum gz_err compare_queued_objects(struct pdf_deep_comparison *s)
     return GZ_OK;
 }
 
-/* Compares the queued pairs of objects. On any failure, none of those pairs is remembered as equal,
- * because objects in a cycle are equal only if all of them are. */
+/* Compares the queued pairs of PDF objects. If any pair fails, all queued pairs are removed from
+ * the cache of equal objects, because they may refer to each other. */
 static enum gz_err compare_and_clear_object_queue(struct pdf_deep_comparison *s,
                                                   enum gz_err                 earlier_error)
 {

@@ -39,9 +39,9 @@ static bool signer_name_matches_owner(struct bytes signer, struct bytes owner)
     return false;
 }
 
-/* Returns true if the bytes after the signature are blank or an incremental update. A service may
- * append certificates and revocation data that way (PAdES B-LT).
- * check_unchanged_since_sent_to_signer examines the update's content. */
+/* Returns true if the bytes after the signature are blank or form a PDF incremental update. Signing
+ * services append certificates and revocation data that way (PAdES B-LT). The update's content is
+ * checked separately. */
 static bool is_blank_or_incremental_update(struct bytes trailing_bytes)
 {
     while (trailing_bytes.n > 0 && trailing_bytes.p[trailing_bytes.n - 1] <= ' ')

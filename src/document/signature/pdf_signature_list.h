@@ -11,10 +11,10 @@ enum { PDF_SIGNATURES_MAX = 1000 };
 struct pdf_signature_list {
     struct pdf_signature_place *list;
     unsigned                    n;
-    /* How many signatures, from the first, can be verified without hashing over PDF_COVERED_MAX
-     * bytes. */
+    /* How many of the signatures, counted from the first, fit within the limit on bytes hashed per
+     * file. Only those are verified. */
     unsigned                    checked;
-    /* A limit ended the search, so the file may have more signatures. */
+    /* The search for signatures stopped at a limit, so the file may have more. */
     bool                        is_cut;
     /* The file offset up to which the PDF is covered by at least one signature. */
     size_t                      covered;

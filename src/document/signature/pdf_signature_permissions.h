@@ -18,8 +18,7 @@ enum gz_err pdf_permission_read(struct pdf_revision *r, struct bytes catalog,
 /* Sets *out if the signature locks `field`, which is the dictionary of a field or of its widget. */
 enum gz_err pdf_permission_locks_field(const struct pdf_signature_permissions *p,
                                        struct pdf_revision *r, struct bytes field, bool *out);
-/* Looks up `key` in a form field or widget, or else in its ancestors. The search for the field's
- * value (/V) stops at the first dictionary that has a field name. A result that is a reference is
- * not resolved. */
+/* Looks up `key` in a PDF form field, or else in its parent fields. The value (/V) is not inherited
+ * past a field that has a name. Indirect references are returned unresolved. */
 enum gz_err pdf_field_inherited_value(struct pdf_revision *r, struct bytes field, const char *key,
                                       struct pdf_value *out);

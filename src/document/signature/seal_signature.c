@@ -108,9 +108,9 @@ static bool parse_seal_and_maker_signature(struct bytes seal, struct parsed_seal
     return take_certificate_and_signature(&signer, &out->seal_data);
 }
 
-/* Rebuilds the data that the seal's maker signed under the older standard GM/T 0031, which the seal
- * does not store in one piece. That data is a DER sequence of the seal's information, the maker's
- * certificate and the algorithm. `storage` holds the result. */
+/* Rebuilds in `storage` the data that the seal's issuer signed, which seals of the older standard
+ * GM/T 0031 do not hold in one piece. It consists of the seal's information, the issuer's
+ * certificate and the algorithm. */
 static enum gz_err rebuild_gmt0031_signed_data(struct parsed_seal_signature *seal,
                                                struct buf                   *storage)
 {
@@ -327,8 +327,8 @@ static bool enter_nested_der_sequences(struct bytes *at, unsigned depth)
     return true;
 }
 
-/* Recognises a seal signature by the marker "ES" in the seal's header. With braces for DER
- * sequences, the data starts { { version, { { { "ES", … */
+/* Returns true if the DER data is an electronic seal signature, which has the marker "ES" in its
+ * nested seal header. */
 bool is_seal_signature(struct bytes der)
 {
     struct bytes at = der, version, kind;

@@ -224,9 +224,9 @@ static struct time not_before_of(const X509 *x)
                                                              : (struct time){0};
 }
 
-/* Returns the signing time that the signer stated. A time slightly before the certificate's
- * validity is moved to the start of that validity. A single-use certificate becomes valid at the
- * very moment of signing, so clock skew matters. */
+/* Returns the signing time that the signer stated. To allow for clock skew, a time just before the
+ * certificate became valid is rounded up to that moment. This matters for single-use certificates,
+ * which are issued at signing. */
 static struct time signing_time_with_clock_tolerance(const struct certificate_question *q)
 {
     const struct time begin = not_before_of(q->x509);

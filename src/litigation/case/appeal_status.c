@@ -31,9 +31,8 @@ static bool entry_sends_case_to_appeal_court(const struct docket_entry *e)
            (e->code == DOCKET_APPEAL_ACCEPTED && e->actor == BY_CASE_SYSTEM);
 }
 
-/* Finds the docket entry that passed the case to the appeal court. If the case was transferred
- * between courts, the entry must be both dated and recorded after the transfer, because the
- * previous court may report its steps late. */
+/* Finds the docket entry that sent the case to the appeal court. If the case was transferred
+ * between courts, entries dated or recorded before the transfer are ignored. */
 const struct docket_entry *appeal_find_referral_to_higher_court(const struct docket *d)
 {
     const struct docket_entry *transfer = docket_find_last_entry(d, DOCKET_BIT(TRANSFERRED), 0),
@@ -53,8 +52,8 @@ const struct docket_entry *appeal_find_referral_to_higher_court(const struct doc
 struct appeals_against_decision {
     const struct court_case_progress *progress;
     bool                              is_interlocutory;
-    /* The docket entry that these appeals follow: the appealed decision, or the end of the previous
-     * appeals on jurisdiction. NULL if there is neither. */
+    /* The docket entry after which this round of appeals begins: the appealed decision, or the end
+     * of an earlier appeal on jurisdiction. NULL if there is neither. */
     const struct docket_entry        *preceding_entry;
 };
 
@@ -113,8 +112,8 @@ static bool is_party_opposed_to_appeal(const struct court_case_progress *c,
                : role == CASE_PLAINTIFF;
 }
 
-/* Returns the day of the latest step of participant number `party_number` that has one of these
- * codes and is not before the day `first_day`. Year 0: there is none. */
+/* Returns the date of the party's latest appeal-related docket entry that has one of these codes
+ * and is not before `first_day`. The year is 0 if there is none. */
 static struct date date_of_latest_appeal_step_by_party(
     const struct appeals_against_decision *appeals, uint64_t codes, int party_number,
     int32_t first_day)
@@ -128,8 +127,8 @@ static struct date date_of_latest_appeal_step_by_party(
     return day;
 }
 
-/* Whether the same party's appeal is already in the docket. A scan of the appeal may be entered as
- * a second entry, which needs no new service. */
+/* Whether the same party's appeal is already in the docket. This happens if a scan of the appeal is
+ * entered separately; the appeal need not be served again. */
 static bool is_duplicate_appeal_entry(const struct appeals_against_decision *appeals,
                                       const struct docket_entry             *appeal)
 {

@@ -1,7 +1,7 @@
-/* Determines the status of a case's appeals: who must be served with them and may answer, and when
- * the case file is due at the higher court. Only appeals against the newest decision count; before
- * a decision, those against the newest ruling on jurisdiction count. Entries are borrowed from the
- * docket, and a date in the year 0 is absent or unknown. Pure. */
+/* Determines the status of a case's appeals: who must be served, who may answer, and when the case
+ * file is due at the higher court. Only appeals against the newest decision count, or, if the case
+ * is undecided, against the newest ruling on jurisdiction. Results point into the docket. A date in
+ * the year 0 is unknown. Pure. */
 #pragma once
 #include "litigation/appeal_withdrawal.h"
 #include "litigation/case/court_case_progress.h"
@@ -24,8 +24,8 @@ struct appeal_status {
     const struct docket_entry *sent_up;
     /* The last withdrawal of an appeal; set only at APPEAL_STAGE_WITHDRAWN. */
     const struct docket_entry *withdrawal;
-    /* The deadline for sending the case file to the higher court. It is set only at
-     * APPEAL_STAGE_LODGED, once every respondent is served. */
+    /* The deadline for sending the case file to the higher court. It is set only while the appeal
+     * is lodged and every respondent has been served. */
     struct working_day_date    send_by;
 };
 struct appeal_status appeal_status_of(const struct court_case_progress *c);
@@ -43,7 +43,6 @@ struct party_appeal_status {
 struct party_appeal_status appeal_status_of_party(const struct court_case_progress *c,
                                                   int                               party_number);
 
-/* Returns the newest docket entry which shows that the case has gone to the appeal court, or NULL.
- * It says that the file was sent, or that the court's case management system has accepted the
- * appeal. Entries before a transfer to another court do not count. */
+/* Returns the newest docket entry which shows that the case file was sent to the appeal court or
+ * accepted by it, or NULL. Entries before a transfer to another court do not count. */
 const struct docket_entry *appeal_find_referral_to_higher_court(const struct docket *d);

@@ -45,12 +45,12 @@ struct suit_stage_wording {
 };
 struct suit_stage_wording suit_stage_wording(enum suit_stage stage);
 
-/* Labels that the bank's pages show instead of the stage's label while money is in transit. */
+/* Status labels that the bank's pages show while a payment is sent but not yet received. */
 #define DETAIL_AWAITING_MONEY_WORDS "执行完毕，款项待到账"
 #define DETAIL_FEE_SENT_WORDS       "已付待到账"
 enum suit_substage { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, STAGE_DETAILS_N };
-/* Returns the API code and label of a sub-stage of a suit, such as "court fee sent". The result has
- * no colour class, and its code is NULL for DETAIL_NONE. */
+/* Returns the API code and label of a suit's sub-stage, such as "court fee sent". The code is NULL
+ * for DETAIL_NONE. */
 struct suit_stage_wording suit_substage_wording(enum suit_substage detail);
 
 enum case_enforcement_state {
@@ -78,9 +78,8 @@ enum case_debt_state {
     CASE_DEBT_PAID,
     CASE_DEBT_DENIED /* the judgment awards nothing */
 };
-/* What the bank knows about a case. Its milestones are used instead of the court's docket, because
- * they also cover events that staff entered from court documents, and the bank's own application
- * for enforcement. */
+/* What the bank knows about a case. This is more than the court's docket: it includes events that
+ * staff entered from court documents, and the bank's application for enforcement. */
 struct case_status_known_to_bank {
     /* The state of the bank's draft, which decides the stage until a court has received the
      * suit. */
@@ -94,8 +93,8 @@ struct case_status_known_to_bank {
 };
 
 struct case_status_input {
-    /* The court's record of the case. It may be NULL if `bank_view` is given and `defendant` is
-     * not. */
+    /* The court's record of the case. It may be NULL only when the status is computed for the
+     * bank. */
     const struct court_case_progress *court_record;
     const struct case_status_known_to_bank
         *bank_view; /* what the bank knows of the case; NULL for the court's view */
@@ -112,7 +111,7 @@ struct case_status {
      * only member that a defendant may be shown. */
     struct defendant_case_status party;
 };
-/* Computes the case's status on `day`. Only a defendant's view can fail. GZ_MISSING: the defendant
- * was not served. GZ_MALFORMED: a service entry has no date. */
+/* Computes the case's status on `day`. It can fail only if f->defendant is set. GZ_MISSING: the
+ * defendant was not served. GZ_MALFORMED: a service entry has no date. */
 enum gz_err case_status_compute_for_day(const struct case_status_input *f, struct date day,
                                         struct case_status *out);

@@ -178,14 +178,15 @@ bool court_case_has_party(const struct court_case_progress *c, int party_number)
                                   DOCKET_BIT(DROPPED));
 }
 
-/* LAW 民事诉讼法#165: a small claim cannot be appealed. #100: a settlement binds on service. */
+/* Neither a small claim (LAW 民事诉讼法#165) nor a court-approved settlement (#100) can be
+ * appealed. */
 bool court_case_is_unappealable(const struct court_case_progress *c)
 {
     return entry_has_outcome(c->decision, RESULT_MEDIATION) || docket_is_small_claim(&c->docket);
 }
 
-/* Finds the latest day, not before the decision, on which the party was served according to entries
- * with this code. Returns false if there is none. */
+/* Finds the last day on which the party was served, on or after the day of the decision. Only
+ * docket entries whose code is in docket_code_mask count. Returns false if there is none. */
 static bool find_latest_service_date(const struct court_case_progress *c, uint64_t docket_code_mask,
                                      int party_number, struct date *out)
 {

@@ -63,8 +63,8 @@ struct decision_finality {
     enum decision_finality_stage stage;
     /* If the decision has not reached all parties, the number of the first party not served. */
     int                          unserved_party;
-    /* The day on which the decision takes effect. This date and the payment dates are set only at
-     * FINALITY_COMPUTED and FINALITY_CONFIRMED. */
+    /* The day on which the decision takes effect. It and the payment dates below are set only if
+     * `stage` says that this day was computed or confirmed. */
     struct date                  effective_on;
     struct date                  pay_by; /* the last day to pay everything; year 0: unknown */
     /* The due date of a settlement's first instalment; year 0 if there are no instalments. */

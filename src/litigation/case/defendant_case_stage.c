@@ -35,8 +35,9 @@ static bool date_is_before(struct date a, struct date b)
     return date_to_days(a) < date_to_days(b);
 }
 
-/* Returns the domicile of a person who appears in the case under several participant numbers. The
- * result is "abroad" only if every number is marked so, because the earliest deadline applies. */
+/* Returns the domicile of a person who has several participant numbers in the case. The person
+ * counts as abroad only if marked so under every number; otherwise the shorter mainland deadlines
+ * apply. */
 static enum domicile domicile_of_person(const struct docket *d, uint64_t party_mask)
 {
     for (int party_number = 1; party_number <= PARTY_PLACE_MAX; party_number++)
@@ -123,8 +124,8 @@ struct defendant_stage_scan_state {
     struct defendant_case_status status;
     const struct docket         *docket;
     uint64_t                     party_mask, answered_mask, dropped_mask;
-    /* A person who is several participants in the case has several appeal periods. This is the mask
-     * bit of the participant whose period ends first. */
+    /* One person may have several participant numbers in a case. This is the bit of the number
+     * whose appeal period ends first. */
     uint64_t                     appeal_party_bit;
     bool is_small_claim; /* LAW 民事诉讼法#165: a small claim cannot be appealed */
     bool has_appealed;
@@ -229,8 +230,8 @@ static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_st
         break;
     case DOCKET_DISMISSED: move_defendant_to_stage(w, PARTY_DISMISSED, entry); break;
     case DOCKET_EFFECTIVE:
-        /* A defendant whose case was settled or dismissed does not move to the stage "in force": a
-         * settlement binds once it is signed, and a dismissal demands nothing of the defendant. */
+        /* Only a judgment moves the defendant to the stage "in force". A settled or dismissed case
+         * keeps its stage. */
         if (w->status.stage < PARTY_MEDIATED) move_defendant_to_stage(w, PARTY_IN_FORCE, entry);
         break;
     default:

@@ -1,6 +1,5 @@
-/* Determines the stage of a suit for one defendant, from the court's record alone: the service on
- * that defendant and the deadlines that follow from it. Callers use it through
- * case_status_compute_for_day. Pure. */
+/* Determines from the court's docket which stage a suit has reached for one defendant, and that
+ * defendant's deadlines. Pure. */
 #pragma once
 #include "litigation/case/court_case_progress.h"
 #include "litigation/working_day_calendar.h"
@@ -69,9 +68,9 @@ struct defendant_case_status {
      * or has taken effect. Until then the defendant must not see its content. */
     bool may_see_decision;
 };
-/* Computes the defendant's stage and deadlines. If the docket does not say who was served, the
- * defendant counts as served once it records as many services as there are defendants. GZ_MISSING:
- * the defendant was not served. GZ_MALFORMED: a recorded service has no date. */
+/* Computes the defendant's stage and deadlines. If the docket does not say who was served with the
+ * complaint, the defendant counts as served once there are as many service entries as defendants.
+ * GZ_MISSING: the defendant was not served. GZ_MALFORMED: a recorded service has no date. */
 enum gz_err defendant_case_status_on_day(const struct court_case_progress           *c,
                                          struct participant_numbers_of_one_defendant person,
                                          struct date today, struct defendant_case_status *out);

@@ -13,10 +13,9 @@ struct filed_suit_stage_input {
     enum court_filing_state court_state;
     bool                    is_fee_unpaid, is_dismissed;
 };
-/* A rough stage of a suit, derived only from the status of its court filings. Until the latest
- * filing reaches the court, the stage is STAGE_READY. Filings do not show the trial, so an accepted
- * suit stays at STAGE_SERVICE, and a concluded one at STAGE_UNRECORDED. determine_suit_stage.h
- * gives the exact stage. */
+/* A rough stage of a suit, derived only from the status of its court filings. Filings say nothing
+ * about the trial, so the stage tells only whether the suit has reached the court, was accepted, or
+ * has ended. */
 struct filed_suit_progress {
     enum filing_state filing_state; /* state of the latest filing; 0: the suit was never filed */
     enum suit_stage   stage;

@@ -48,9 +48,8 @@ const struct docket_entry *docket_find_last_dated_hearing(const struct docket *d
     return found;
 }
 
-/* Picks the party's attendance entry with the latest recording time, not the last one in the
- * docket. If a court loses entries by restoring a backup, the bank appends them again, so an old
- * entry can come last. */
+/* Finds the most recently recorded entry on the party's attendance at the hearing. Docket order is
+ * not used, because old entries are appended again after the court restores a backup. */
 const struct docket_entry *hearing_find_attendance_entry(const struct docket *d,
                                                          struct date hearing_on, int party_number)
 {

@@ -78,9 +78,8 @@ static bool party_missed_hearing(const struct judgment_obstacle_scan_state *s, i
     return e != NULL && e->result == RESULT_NOT_PRESENT;
 }
 
-/* Returns true, with the defendant's status in *out, if the complaint was served on that defendant.
- * A docket entry about service that names no party counts only if the service date is still
- * certain. */
+/* Returns true, with the defendant's status in *out, if the complaint was served on this defendant
+ * and the date of that service is certain. */
 static bool was_complaint_provably_served(const struct judgment_obstacle_scan_state *s,
                                           int party_number, struct defendant_case_status *out)
 {
@@ -103,8 +102,8 @@ static void check_complaint_was_served(const struct judgment_obstacle_scan_state
                               "没有起诉状的送达记录：请送达后登记");
 }
 
-/* Adds an obstacle for a defendant who has not answered and still had time to do so on the day of
- * the hearing. Once the hearing has begun, this applies only if the defendant was absent.
+/* Adds an obstacle to judgment if a defendant has not answered and the answer period was still
+ * running on the day of the hearing. A defendant who attended the hearing is no obstacle.
  * LAW 民事诉讼法#128 */
 static void check_answer_period_expired(const struct judgment_obstacle_scan_state *s,
                                         int                                        party_number)
@@ -138,9 +137,9 @@ static void check_attendance_is_recorded(const struct judgment_obstacle_scan_sta
                               date_in_chinese(s->hearing->occurs_on).text);
 }
 
-/* Returns the procedure (ordinary, summary or small claim) that applied at the hearing, because a
- * later change does not cure a defect in the summons. Where the court has named no procedure, the
- * ordinary one applies. */
+/* Returns the type of procedure (ordinary, summary or small claim) in force at the hearing; the
+ * default is ordinary. Later changes are ignored, because they cannot make an invalid summons
+ * valid. */
 static enum docket_entry_outcome procedure_type_at_hearing(
     const struct judgment_obstacle_scan_state *s)
 {

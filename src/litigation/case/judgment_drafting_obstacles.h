@@ -4,8 +4,8 @@
 #include "litigation/case/court_case_progress.h"
 #include "litigation/memory_pool.h"
 
-/* The reasons why a judgment cannot be drafted yet. Before the hearing, the first four (up to
- * OBSTACLE_SUMMONS) are only warnings. */
+/* The reasons why a judgment cannot be drafted yet. Before the hearing, those about service, the
+ * answer period, the hearing and the summons are only warnings. */
 enum judgment_obstacle_kind {
     OBSTACLE_UNSERVED,
     OBSTACLE_ANSWER_OPEN,

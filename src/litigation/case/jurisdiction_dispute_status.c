@@ -104,9 +104,8 @@ struct jurisdiction_dispute_status jurisdiction_dispute_status_on_day(
     return s;
 }
 
-/* Whether the dispute over jurisdiction suspends the trial. If the court has not reported a
- * ruling's full outcome, the trial is suspended only if the ruling orders a transfer. Otherwise the
- * court is assumed to be going on with the case. */
+/* Whether a dispute over jurisdiction suspends the trial. If the state of the dispute is unknown,
+ * the trial counts as suspended only if the ruling orders a transfer to another court. */
 bool jurisdiction_dispute_suspends_trial(const struct jurisdiction_dispute_status *s)
 {
     return s->stage == JURISDICTION_UNKNOWN ? docket_entry_orders_transfer(s->ruling)

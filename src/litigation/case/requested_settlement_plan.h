@@ -35,6 +35,6 @@ const char *settlement_missed_instalment_clause(const struct judgment_orders *t)
 /* Appends the Chinese clause that states a defendant's liability and follows the name, such as
  * 对上述款项承担连带责任 (is jointly liable for the above sums). */
 enum gz_err liable_party_append_liability_text(struct liable_party p, struct buf *out);
-/* Appends the instalments as Chinese text, in the format of the field `plan` of a loan.settlement
- * record. */
+/* Appends the instalments as Chinese text of the form "on DATE repay AMOUNT yuan", separated by
+ * semicolons. Settlement records store their payment plan in this form. */
 enum gz_err settlement_instalments_append_text(struct dated_sums instalments, struct buf *out);

@@ -22,9 +22,8 @@ const char *ruling_kind_name(enum ruling_kind kind)
     return names[kind];
 }
 
-/* Returns the docket entry with one of these codes that was recorded at the same moment as `other`,
- * or NULL. For example, a withdrawal has two such entries: the ruling from the court's case
- * management system, and the change of state that the filing platform adds. */
+/* Returns a docket entry with one of these codes that was recorded at the same moment as `other`,
+ * or NULL. One event, such as a withdrawal, can create several entries at once. */
 static const struct docket_entry *find_entry_recorded_at_same_time(const struct docket       *d,
                                                                    const struct docket_entry *other,
                                                                    uint64_t                   codes)
@@ -35,9 +34,8 @@ static const struct docket_entry *find_entry_recorded_at_same_time(const struct 
     return NULL;
 }
 
-/* Classifies the ruling in a docket entry. An unclassified ruling gives RULING_OTHER only if it
- * precedes the case's decision. After the decision, the docket does not show whether a served
- * document was the ruling or the decision. */
+/* Classifies the ruling in a docket entry. A ruling of unknown type is ignored if it follows the
+ * case's decision, because the docket does not show which of the two a later service refers to. */
 enum ruling_kind ruling_kind_of(const struct court_case_progress *c, const struct docket_entry *e)
 {
     if (entry_is_jurisdiction_ruling(&c->docket, e))

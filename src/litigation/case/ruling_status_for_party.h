@@ -41,8 +41,8 @@ struct party_ruling_status ruling_status_for_party(const struct court_case_progr
 struct party_ruling_status ruling_status_for_party_mask(const struct court_case_progress *c,
                                                         const struct docket_entry        *e,
                                                         uint64_t party_mask);
-/* Returns the newest ruling that the defendant with the participant numbers in the bit mask
- * `party_mask` may see. Unclassified rulings are skipped, because they may be about an asset
- * freeze. */
+/* Returns the newest ruling that a defendant may see. party_mask has a bit for each of the
+ * defendant's participant numbers. Rulings of unknown type are hidden, as they could reveal an
+ * asset freeze. */
 struct party_ruling_status ruling_find_newest_visible_to_party(const struct court_case_progress *c,
                                                                uint64_t party_mask);

@@ -1,8 +1,7 @@
 #include "litigation/case/settlement_request_replies.h"
 
-/* Whether docket entry `e` was recorded after `other`, or `other` is NULL. Docket positions only
- * break ties, because entries that a court lost by restoring a backup are appended again at the
- * end. */
+/* Whether docket entry `e` was recorded after `other`; true if `other` is NULL. Docket order only
+ * breaks ties, because old entries are appended again after the court restores a backup. */
 static bool entry_was_recorded_after(const struct docket_entry *e, const struct docket_entry *other)
 {
     if (other == NULL) return true;
@@ -28,9 +27,8 @@ const struct docket_entry *settlement_find_request_entry(const struct docket *d)
     return newest;
 }
 
-/* Whether `e` is the party's reply to this settlement request. The reply's own date is checked too,
- * because after a restore from backup a reply to an earlier request may be recorded after the
- * newest request. */
+/* Whether `e` is the party's reply to this settlement request. It must be both dated and recorded
+ * after the request, because old replies may be recorded again after a restore from backup. */
 static bool is_reply_to_settlement_request(const struct docket_entry *e,
                                            const struct docket_entry *request, int party_number)
 {

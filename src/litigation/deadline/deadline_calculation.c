@@ -118,7 +118,8 @@ static enum gz_err make_deadline_rows(const struct loan_timeline *c, const struc
                                       struct deadline_list *out)
 {
     struct deadline_row               *rows = arena_array(c->arena, c->rows_n, sizeof *rows);
-    /* For each suit, the number of rights that would expire if the suit were no longer pending. */
+    /* For each suit, counts the bank's legal rights that are unexpired only because the suit is
+     * still pending. */
     size_t                            *held = arena_array(c->arena, c->names_n, sizeof *held);
     const struct unevaluated_deadline *earlier = c->rows;
     if (rows == NULL || held == NULL) return GZ_MEMORY;

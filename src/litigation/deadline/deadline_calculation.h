@@ -33,8 +33,8 @@ struct deadline_row {
      * end. */
     struct date                 safe_end, latest_end;
     enum deadline_state         state;
-    /* Missing this deadline may end the suit. This counts the bank's rights that would then
-     * expire. */
+    /* The number of the bank's rights that would expire if the suit ended because this deadline was
+     * missed. */
     size_t                      rights_lost_if_missed;
     enum deadline_warning_level level;
     struct bytes                hearing_time; /* the time of day, if the deadline is a hearing */
@@ -52,9 +52,8 @@ enum gz_err deadline_list_calculate_from_json(struct bytes              request_
                                               struct json_input_errors *refusals,
                                               void                     *deadline_list);
 
-/* The input for calculating a loan's deadlines from the bank's own events. Unlike JSON input, it
- * has no limit on the number of events or the length of names, because exceeding one would hide the
- * loan's deadlines. */
+/* The input for calculating a loan's deadlines from events stored at the bank. The size limits for
+ * JSON input do not apply here, so that a large loan is not rejected and left without deadlines. */
 struct deadline_query {
     struct date                   day;
     const struct loan_event_list *events;
@@ -67,9 +66,9 @@ struct deadline_query {
 enum gz_err deadline_list_calculate(const struct deadline_query *q, struct buf *memory,
                                     struct deadline_list *out);
 
-/* The day on which a suit's judgment takes effect, and the payment deadline. Both may be in the
- * future, and have the year 0 while unknown. The function below calculates them; it returns
- * GZ_MALFORMED if an event is invalid or the loan is too large. */
+/* The day on which a suit's judgment takes effect, and the payment deadline; year 0 while unknown.
+ * Both may be in the future. Calculating them gives GZ_MALFORMED if an event is invalid or the loan
+ * is too large. */
 struct judgment_effective_dates {
     struct date effective_on, pay_by;
 };

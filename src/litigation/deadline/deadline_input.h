@@ -10,14 +10,14 @@ struct deadline_input {
     /* The loan's events, in the order in which they were given */
     struct past_event            *events;
     size_t                        events_n;
-    /* The text of each numbered party, note, suit or asset; entry 0 is empty. */
+    /* The names of the parties, loan notes, suits and assets, indexed by id; entry 0 is empty. */
     struct bytes                 *names;
     size_t                        names_n;
-    /* The party id that stands for the bank in events; 0: no event names the bank. */
+    /* The id by which events refer to the bank as a party; 0 if no event names the bank. */
     uint32_t                      bank;
 };
-/* Parses the JSON input of `guzheng calc deadlines`. GZ_MALFORMED: `refusals` lists every error.
- * GZ_MEMORY: the arena is full. */
+/* Parses a JSON request to calculate a loan's deadlines. GZ_MALFORMED: `refusals` lists every
+ * error. GZ_MEMORY: the arena is full. */
 enum gz_err deadline_input_read(struct bytes request_json, struct json_input_errors *refusals,
                                 struct deadline_input *out);
 /* Converts a loan's events to the input of the deadline calculation. GZ_MALFORMED: the day or an

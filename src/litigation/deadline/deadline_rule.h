@@ -25,13 +25,13 @@ enum procedural_duty_period_kind {
 };
 enum expired_deadline_visibility { DUTY_STAYS, DUTY_GOES };
 
-/* The rule for calculating one kind of deadline. A rule for a procedural step uses all fields. A
- * rule for the expiry of a right uses only its display texts and months[0]. */
+/* The rule for calculating one kind of deadline. If the deadline is the expiry of a right, only
+ * `words` and months[0] are used. */
 struct deadline_rule {
     struct deadline_wording              words;
     enum procedural_duty_holder          holder;
     enum procedural_duty_scope           key;
-    /* The kinds of event that start the duty and those that end it, as bit masks made with ON(). */
+    /* Bit masks of the kinds of event that start and that end the procedural duty. */
     uint64_t                             begins, ends;
     enum procedural_duty_start_condition condition;
     enum procedural_duty_period_kind     period;

@@ -30,8 +30,7 @@ bool                           deadline_code_find(struct bytes text, enum deadli
 enum domicile { DOMICILE_UNSTATED, DOMICILE_MAINLAND, DOMICILE_ABROAD };
 
 /* Returns the deadline of a fixed-length procedural duty, such as answering or appealing, that
- * started on this day. The party is assumed to live in the mainland. It needs no loan history, so a
- * court can use it. */
+ * started on this day. The party is assumed to live in mainland China. */
 struct working_day_date deadline_of_duty_started_on(enum deadline_code code,
                                                     struct date        start_date);
 /* Returns the length of a fixed-length duty in days, before its end is moved to a working day. */

@@ -174,9 +174,9 @@ static void add_guarantor_limitation_deadline(struct loan_timeline              
     timeline_add_deadline(c, row);
 }
 
-/* Adds the deadline for claiming from one guarantor on one loan note. Joint and general guarantees
- * need different steps to keep the claim alive. If the type is unknown, a demand or suit counts
- * only as possibly sufficient. */
+/* Adds the deadline for claiming from one guarantor on one loan note. The action that preserves the
+ * claim differs between joint and general guarantees. If the type of guarantee is unknown, no
+ * action is treated as certain to preserve it. */
 static void add_guarantee_deadline(struct loan_timeline                        *c,
                                    const struct guarantee_period_for_loan_note *s)
 {

@@ -1,11 +1,11 @@
-/* Calculates the ends of periods. Days are numbers from date_to_days, and NO_DAY as input gives
- * NO_DAY. Private to this folder. Pure. */
+/* Calculates the last day of legal periods. Days count from 1970; an absent day (NO_DAY) as input
+ * gives NO_DAY. Private to this folder. Pure. */
 #pragma once
 #include "base/arena.h"
 #include "litigation/deadline/past_loan_event.h"
 #include "litigation/json_value_parsers.h"
 
-/* The years whose holiday calendar applies, indexed from INPUT_YEAR_FIRST. */
+/* For each year from INPUT_YEAR_FIRST, whether its public holidays are taken into account. */
 struct holiday_calendar_years {
     bool is_used[INPUT_YEAR_LAST - INPUT_YEAR_FIRST + 1];
 };

@@ -72,9 +72,8 @@ static void add_mortgage_deadlines(struct loan_timeline *c, struct unevaluated_d
     }
 }
 
-/* Adds the deadlines of the bank's rights under one loan note. `enforce` has, for each of the
- * loan's suits, the deadline for applying for enforcement. An entry whose `suit` is 0 means no
- * deadline. */
+/* Adds the deadlines of the bank's rights under one loan note. enforce[i] is the deadline for
+ * applying to enforce the judgment in the loan's suit i; its `suit` is 0 if there is none. */
 static void add_deadlines_of_loan_note(struct loan_timeline *c, const struct timeline_loan_note *n,
                                        const struct unevaluated_deadline *enforce)
 {

@@ -1,4 +1,5 @@
-/* Reads an event from the JSON of `guzheng calc deadlines`. Private to this folder. Pure. */
+/* Decodes one loan event from a JSON request to calculate deadlines. Private to this folder.
+ * Pure. */
 #pragma once
 #include "litigation/json_to_struct_reader.h"
 #include "litigation/loan_event.h"

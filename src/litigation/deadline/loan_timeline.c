@@ -57,7 +57,8 @@ static void build_state_of_each_suit_from_events(struct loan_timeline *c)
         if (e->suit != 0) apply_event_to_suit(&c->entities[e->suit].suit, e);
 }
 
-/* Inserts an EVENT_IN_FORCE for each judgment in force, after the recorded events of its day. */
+/* Inserts a "judgment takes effect" event for each judgment in force, after the other events of
+ * that day. */
 static void insert_judgment_in_force_events(struct loan_timeline *c, size_t recorded_n)
 {
     const size_t before = c->events_n;

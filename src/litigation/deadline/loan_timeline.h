@@ -51,8 +51,8 @@ struct loan_timeline {
     struct period_calendar                    calendar;
     int32_t                                   day;
     uint32_t                                  bank;
-    /* The events up to the day of the calculation, without repeated filings, and with a derived
-     * event for each judgment that has taken effect. */
+    /* The loan's events up to the calculation day. A suit's repeated filings are left out, and an
+     * event is added for each judgment that has taken effect. */
     struct past_event                        *events;
     size_t                                    events_n;
     /* The state of each loan note, suit, party and asset, indexed by its id. */
@@ -98,8 +98,8 @@ struct party_defendant_status defendant_status_of_party_in_suit(const struct tim
 /* Returns whether the party is domiciled in the mainland or abroad. The newest event on the
  * domicile applies, also to periods that began before that event. */
 enum domicile     domicile_of_party_in_suit(const struct timeline_suit *s, uint32_t party);
-/* Returns an EVENT_IN_FORCE event for the judgment of a filed suit. Its day may be in the future,
- * and is NO_DAY if it cannot be determined yet. */
+/* Creates the event "the judgment takes effect" for a filed suit. Its day may be in the future, and
+ * is NO_DAY if it cannot be determined yet. */
 struct past_event make_event_for_judgment_taking_effect(const struct loan_timeline *c,
                                                         const struct timeline_suit *s);
 

@@ -39,8 +39,8 @@ static bool ids_match_or_are_absent(uint32_t a, uint32_t b)
     return a == 0 || b == 0 || a == b;
 }
 
-/* Whether the procedural duty that `starting_event` began still stands, because no later event has
- * ended or restarted it. */
+/* Whether a procedural duty, such as paying the court fee, is still pending: no event after
+ * `starting_event` has ended or restarted it. */
 static bool is_procedural_duty_still_pending(const struct loan_timeline *c,
                                              const struct deadline_rule *rule,
                                              const struct past_event    *starting_event)

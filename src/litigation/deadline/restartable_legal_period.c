@@ -11,7 +11,8 @@ struct restartable_period_state {
     struct start_of_restartable_legal_period start;
     int                                      months;
     int32_t                                  restarted_on, safe_end, latest_possible_end;
-    /* The pending suit that may keep the period from ending; 0 if there is none. */
+    /* The id of a pending suit that may prevent the legal period from expiring; 0 if there is
+     * none. */
     uint32_t                                 pending_suit;
 };
 
@@ -79,7 +80,8 @@ static void apply_event_to_limitation_period(struct restartable_period_state *r,
     }
 }
 
-/* LAW 民诉解释#517: if enforcement found no assets, the bank may reapply without a time limit. */
+/* Applies an event to the period for applying for enforcement. LAW 民诉解释#517: if enforcement
+ * found no assets, the bank may reapply without a time limit. */
 static void apply_event_to_enforcement_period(struct restartable_period_state *r,
                                               const struct past_event         *e)
 {

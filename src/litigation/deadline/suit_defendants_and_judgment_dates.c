@@ -92,8 +92,8 @@ static int32_t compute_judgment_effective_day(const struct loan_timeline *c,
     return working_day_on_or_after(&c->calendar, latest.last_appeal_deadline) + 1;
 }
 
-/* Builds the event of the suit's judgment taking effect, with the payment deadline. The payment
- * period is taken from the decision's event, or else from the filing's event. */
+/* Creates the event "the judgment takes effect" for a suit, including the deadline for paying the
+ * judgment. */
 struct past_event make_event_for_judgment_taking_effect(const struct loan_timeline *c,
                                                         const struct timeline_suit *s)
 {

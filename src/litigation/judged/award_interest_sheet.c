@@ -82,8 +82,8 @@ static enum gz_err list_calculation_sheet_rows(const struct recalculated_claim *
     return GZ_OK;
 }
 
-/* Removes the references from the interest sheet's values to the data that they came from. The
- * template refers to the bank's data about the suit, which the court does not have. */
+/* Removes the links from the interest sheet's values to their source fields. Those fields are in
+ * the bank's data, which the court does not have. */
 static enum gz_err remove_data_source_links_from_sheet(struct arena *arena, struct paper *sheet)
 {
     struct court_document_row *rows = arena_array(arena, sheet->rows_n, sizeof *rows);
@@ -132,8 +132,8 @@ static enum gz_err add_remarks_on_rate_and_maturity(const struct recalculated_cl
                                 : GZ_OK;
 }
 
-/* Appends a line that states how much was claimed as penalty interest but is awarded as ordinary or
- * compound interest. The judge must know where an awarded item exceeds the item claimed. */
+/* Appends a remark that states how much was claimed as penalty interest but is awarded as ordinary
+ * or compound interest. */
 static enum gz_err explain_penalty_awarded_as_interest(const struct recalculated_claim *claim,
                                                        struct buf                      *out)
 {

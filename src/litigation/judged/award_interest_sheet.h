@@ -5,9 +5,9 @@
 #include "litigation/judged/judgment_award.h"
 #include "litigation/court_document_rows.h"
 
-/* Builds the sheet in the arena. Its rows add up to claim->total, and its footer lists the judge's
- * findings that were applied and the interest that continues. The claim must not have the obstacle
- * OBSTACLE_EARLIER_REPAYMENT. GZ_LIMIT: there are more than PAPER_ROWS_MAX steps. */
+/* Builds the interest calculation sheet of a recalculated claim in the arena. The rows add up to
+ * claim->total; the footer lists the judge's findings and the continuing interest. Do not call this
+ * if an earlier repayment prevented the recalculation. GZ_LIMIT: more than PAPER_ROWS_MAX rows. */
 enum gz_err award_interest_sheet_make(const struct recalculated_claim *claim,
                                       const struct judgment_award *award, const char *case_number,
                                       struct arena *arena, struct paper *out);

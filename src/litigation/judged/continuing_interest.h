@@ -27,8 +27,8 @@ bool continuing_interest_parse_rate(struct continuing_interest *a, const char *t
                                     struct memory_pool *pool);
 /* Returns the awarded principal or the awarded interest, whichever `base_kind` selects. */
 int64_t awarded_principal_or_interest(enum interest_base_kind base_kind, struct awarded_sums sums);
-/* Looks in `list` for the interest that accrues on principal or on interest, as base_kind selects.
- * Returns it if it is the only such item and accrues on the full awarded sum; otherwise NULL. */
+/* Returns the only item of `list` that accrues on base_kind (principal or interest). Returns NULL
+ * if there are several or none, or if its base is not the full awarded sum. */
 const struct continuing_interest *find_sole_interest_accruing_on_whole_award(
     struct continuing_interest_list list, enum interest_base_kind base_kind,
     struct awarded_sums sums);

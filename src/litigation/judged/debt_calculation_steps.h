@@ -52,8 +52,8 @@ struct judgment_debt judgment_debt_with_calculation_steps(const struct judgment_
                                                           struct dated_sums payments, int32_t day,
                                                           struct debt_calculation_steps *steps);
 
-/* Adds interest periods to the step being calculated: one for each stretch of days in which
- * term.rate plus `floating` stays the same. Does nothing if s is NULL. */
+/* Adds the interest period `term` to the current calculation step, split wherever the floating rate
+ * changes. Does nothing if s is NULL. */
 void debt_steps_add_interest_periods(struct debt_calculation_steps *s,
                                      struct debt_interest_period    term,
                                      const struct judgment_rate    *floating);

@@ -17,7 +17,7 @@ struct dated_sums {
     size_t            n;
 };
 
-/* Cached data stores these values as numbers, so add new values only at the end. */
+/* The state of an instalment plan. The numbers are stored in a cache, so only append new values. */
 enum instalment_plan_state {
     INSTALMENT_PLAN_NONE, /* there are no instalments */
     INSTALMENT_PLAN_RUNNING,
@@ -48,10 +48,10 @@ struct instalment_plan_status {
     int32_t first_missed_day; /* the due day of the first instalment not paid on time; 0: none */
 };
 
-/* Compares the payments with the instalments due, paying the earliest instalment first. Payments
- * must be sorted by day and exclude reversed ones. An unpaid instalment is overdue if it was due
- * before first_unexpired_day. That day should be yesterday until the nightly import of yesterday's
- * repayments is due. `each_status` may be NULL; otherwise it receives one status per instalment. */
+/* Applies the payments to the instalments, earliest first. Payments must be sorted by day and
+ * exclude reversed ones. Unpaid instalments due before first_unexpired_day are overdue; pass
+ * yesterday until yesterday's repayments should have been imported. `each_status`, if not NULL,
+ * receives each instalment's status. */
 struct instalment_plan_status instalment_plan_status_on_day(const struct judgment_debt_terms *t,
                                                             const struct dated_sum *payments,
                                                             size_t n, int32_t first_unexpired_day,

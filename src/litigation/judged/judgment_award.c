@@ -16,8 +16,9 @@ bool award_party_is_liable_as_heir(const struct award_defendant *p)
     return p->found_liability == LIABLE_COLLATERAL && (p->is_heir || !p->has_collateral);
 }
 
-/* Compares a defendant's liability as the judge found it with the liability claimed. A negative
- * result means less than claimed. A debtor and a joint guarantor owe the plaintiff the same. */
+/* Compares the liability that the judge found for a defendant with the liability claimed. A
+ * negative result means less than claimed. Liability as debtor and as joint guarantor count as
+ * equal. */
 static int compare_liability_with_claimed(const struct award_defendant *p)
 {
     if (p->found_liability == LIABLE_UNNAMED) return 0;

@@ -14,8 +14,8 @@ struct award_defendant {
     /* The limit covers principal only, and interest comes on top */
     bool           is_principal_limit;
     bool           has_unread_limit; /* the complaint's cap on the liability could not be parsed */
-    /* Whether the defendant gave collateral. For a defendant without collateral, LIABLE_COLLATERAL
-     * stands for an heir's liability, which is limited to the inheritance. */
+    /* Whether the defendant gave collateral. If not, a liability of LIABLE_COLLATERAL means that
+     * the defendant is an heir, liable only up to the inheritance. */
     bool           has_collateral;
     bool           is_heir; /* the party is sued as an heir, with or without collateral */
 };
@@ -23,7 +23,7 @@ struct award_defendant {
 bool award_party_is_liable_as_heir(const struct award_defendant *p);
 
 struct award_decision_input {
-    const struct recalculated_claim *claim; /* NULL: the court cannot recalculate */
+    const struct recalculated_claim *claim; /* NULL if the court cannot recalculate the claim */
     /* The judge's finding (or a proposed one) on each of the plaintiff's assertions. An assertion
      * without a finding (RESULT_ABSENT) is assumed true, and the award is then provisional. */
     struct {
@@ -53,8 +53,8 @@ struct judgment_award {
     fen                                total;
     struct date                        counted_until, accrues_from;
     int                                day_base;
-    /* The amounts that keep bearing interest: principal first, then interest, each by rising
-     * rate. */
+    /* The amounts that keep bearing interest. Principal comes before interest; within each, the
+     * lowest rate comes first. */
     struct awarded_continuing_interest accruals[2 * CLAIM_NOTES_MAX];
     size_t                             accruals_n;
     /* True if the contract's rate has changed in the past, but the judgment fixes future interest
@@ -84,9 +84,8 @@ struct judge_payment_and_fee_choices {
                                       plaintiff */
 };
 enum { JUDGMENT_USUAL_DAYS = 10 };
-/* Converts an award with an amount into a judgment's orders (operative part), leaving the text
- * field `other` empty. Defendants whose liability is undecided are left out. The caller must call
- * pool_check_for_failed_allocation to detect a failed allocation. */
+/* Converts a calculated award into a judgment's orders (operative part). Defendants whose liability
+ * is undecided are left out. The caller must check `pool` for a failed allocation. */
 struct judgment_orders award_to_judgment_orders(const struct judgment_award         *a,
                                                 struct judge_payment_and_fee_choices choices,
                                                 struct memory_pool                  *pool);

@@ -69,8 +69,8 @@ static int32_t cap_day_at_eve_of_bankruptcy(const struct judgment_debt_terms *t,
     return t->bankrupt_on != 0 && day >= t->bankrupt_on ? t->bankrupt_on - 1 : day;
 }
 
-/* Returns the unrounded interest of one period: its base amount times the sum of its days' rates.
- * `floating` is added to the period's own rate. */
+/* Returns the unrounded interest for one period. Each day's rate is the period's fixed rate plus
+ * that day's value of the floating rate. */
 static exact unrounded_interest_of_period(const struct debt_calculation_state *w,
                                           struct debt_interest_period          term,
                                           const struct judgment_rate          *floating)
@@ -218,8 +218,8 @@ static void accrue_and_deduct_payment(struct debt_calculation_state *w, struct d
     w->paid += payment.amount;
 }
 
-/* Applies the payments in order and returns the debt on `day`. Pass only payments that the awarded
- * sums do not reflect yet. If the terms have a penalty for late payment, it is treated as owed. */
+/* Applies the payments in order and returns the judgment debt on `day`, including any agreed
+ * penalty for late payment. Do not pass payments that the judgment has already deducted. */
 static struct judgment_debt debt_after_payments(const struct judgment_debt_terms *t,
                                                 const struct dated_sum *payments, size_t n,
                                                 int32_t day, struct debt_calculation_steps *steps)

@@ -53,9 +53,9 @@ struct judgment_debt_terms {
     /* A floating rate that is added to compound_rate, the fixed rate charged on unpaid interest. */
     struct judgment_rate compound_floating;
     int32_t interest_until; /* the last day of ordinary interest; 0: it runs until payment */
-    /* The number of entries in `bases`, which are sorted by day. Each entry gives the principal
-     * that bears interest up to and including its day, in place of the awarded principal. This
-     * allows for repayments during the suit, and for loan notes whose interest starts later. */
+    /* The length of `bases`, which gives the interest-bearing principal over time, sorted by day.
+     * Each entry's amount applies up to and including its day. This covers repayments during the
+     * suit, and loan notes whose interest starts later. */
     size_t  bases_n;
     const struct dated_sum     *bases;
     struct late_payment_penalty late;

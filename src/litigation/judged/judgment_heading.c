@@ -38,8 +38,8 @@ static void copy_normalised_text(struct bytes text, char *out, size_t size)
     out[n] = 0;
 }
 
-/* Returns the length of the case number that begins with the bracket at text[0], or 0. The length
- * includes a suffix such as 之一 (no. 1), which tells a ruling's number from that of its case. */
+/* Returns the length of the case number at the start of `text`, or 0 if there is none. The length
+ * includes a suffix such as 之一 (no. 1), with which a court numbers its rulings within a case. */
 static size_t case_number_length(const char *text)
 {
     static const char digits[] = "0123456789";
@@ -91,9 +91,9 @@ bool judgment_heading_has_case_number(const struct paper_head *head, const char 
     return folded[0] != 0 && strcmp(folded, head->case_number) == 0;
 }
 
-/* Returns the offset of a character within the judgment's first order, or 0. The offset lies after
- * the introductory phrase 判决如下 (it is ordered as follows), because that phrase may be the last
- * line of the page before. */
+/* Returns an offset inside the judgment's first order, or 0 if none is found. The offset is a few
+ * characters past the phrase 判决如下 (it is ordered as follows), because a page break may follow
+ * that phrase. */
 static size_t find_offset_of_first_judgment_order(struct bytes pdf_text)
 {
     static const uint32_t lead_in[] = {U'判', U'决', U'如', U'下'};
@@ -113,9 +113,8 @@ static size_t find_offset_of_first_judgment_order(struct bytes pdf_text)
     return found;
 }
 
-/* Finds the page of the judgment's first order, and how far down that page it is, measured in
- * lines. The last page may be half empty, so the previous page's line count is used if it is
- * larger. */
+/* Finds the page of the judgment's first order, and its position on that page as a percentage of
+ * the lines. If the previous page has more lines, its line count is used as the page height. */
 struct pdf_page_position judgment_first_order_position(struct bytes pages)
 {
     pages.n = text_utf8_front(pages);

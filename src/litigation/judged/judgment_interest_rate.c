@@ -94,7 +94,7 @@ static bool parse_number_as_millionths(struct bytes *rest, int64_t *millionths)
         /* The loop's i++ wraps this to 0, so the search restarts for the next digit */
         i = SIZE_MAX;
     }
-    int64_t rate; /* the digits are parsed as a percentage, so the number may be at most 100 */
+    int64_t rate; /* the percentage parser is reused, so numbers above 100 are rejected */
     if (rate_parse_percent((struct bytes){digits, n}, &rate) != GZ_OK || rate == 0 ||
         rate > RATE_WHOLE || rate % (PPM / PER_CENT) != 0)
         return false;

@@ -20,8 +20,8 @@ struct prime_rate_announcement {
     struct date from;
     int32_t     one_year, five_years;
 };
-/* Announcements of the loan prime rate (LPR) that are newer than the built-in table
- * data/legal/lpr.tbl, sorted by day. They are ignored for the period that the table covers. */
+/* Announcements of the loan prime rate (LPR), sorted by day, that extend the built-in table
+ * data/legal/lpr.tbl. Where the two overlap, the table wins. */
 struct prime_rate_announcements {
     struct prime_rate_announcement *all;
     size_t                          n;
@@ -39,9 +39,9 @@ struct judgment_rate {
     const char                     *assumed_period;
     struct prime_rate_announcements newer_announcements;
 };
-/* Parses a rate's text. A daily rate is multiplied by day_base, the days in a year. Returns false
- * for an unknown form, or a rate of 0 or above 100 % a year. Courts rarely support more than 24 %,
- * so a higher rate must name its period, as the judgment does: a bare 43.5 is a typo for 4.35. */
+/* Parses an interest rate from text. A daily rate is multiplied by day_base, the days in a year.
+ * Returns false for an unknown format, or a rate of 0 or above 100% a year. To catch typos such as
+ * 43.5 for 4.35, a rate above 24% is accepted only with a word such as "annual". */
 bool  judgment_rate_decode(struct bytes text, int day_base, struct judgment_rate *out);
 /* Returns the sum of the annual rates, in 10⁻¹², of the days from `first_day` to the day before
  * `end_day`. */

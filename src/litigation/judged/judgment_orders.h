@@ -99,8 +99,8 @@ struct judgment_orders judgment_orders_make_empty(enum decision_document_kind do
  */
 const struct liable_party *judgment_orders_find_liable_party(const struct judgment_orders *p,
                                                              int party_number);
-/* LAW 民法典#203: an instalment on a rest day is due on the next working day. */
+/* Returns the instalment's due day, moved to the next working day if necessary. LAW 民法典#203 */
 int32_t                    instalment_due_day(struct dated_sum instalment);
-/* The first instalment that is due on this day or later, whatever was paid. NULL: there is none. */
+/* Returns the first instalment due on or after this day, paid or not; NULL if there is none. */
 const struct dated_sum    *judgment_orders_next_instalment(const struct judgment_orders *p,
                                                            int32_t                       day);

@@ -116,9 +116,8 @@ static struct bytes text_of_court_orders(struct bytes                text,
     return (struct bytes){0};
 }
 
-/* Cuts off the calculation sheet appended to a draft judgment, because the sheet repeats figures
- * that the judge may have changed in the orders. The sheet's heading is sought in the normalised
- * form that pdf_pages_to_continuous_text produces. */
+/* Cuts off the calculation sheet at the end of a judgment's text, because the sheet may still show
+ * figures that the judge has changed in the orders. `text` must already be normalised. */
 static struct bytes cut_off_appended_interest_calculation(struct bytes text)
 {
     for (size_t at = 0; at < text.n; at++)

@@ -1,9 +1,8 @@
-/* Compares the recorded orders (operative part) of a decision with the text of its sealed PDF,
- * which the judge may have edited. These figures must occur in the text: every non-zero sum, every
- * rate, the last day of counted interest and each instalment's day. Only the text after the last
- * introductory phrase counts, such as 判决如下 (it is ordered as follows), and an appended
- * calculation sheet does not. A decision that awards no debt needs no interest date. The check does
- * not tell whether a figure is in the correct clause. Pure. */
+/* Checks that the recorded orders (operative part) of a decision match its sealed PDF, which the
+ * judge may have edited. The PDF must contain every non-zero sum, rate and instalment date and, if
+ * a debt is awarded, the last day of counted interest. Only the text between the last phrase like
+ * 判决如下 (it is ordered as follows) and any calculation sheet is searched. The check does not
+ * tell whether a figure is in the correct clause. Pure. */
 #pragma once
 #include "litigation/judged/judgment_orders.h"
 
@@ -15,7 +14,8 @@ enum judgment_orders_pdf_match {
 };
 struct judgment_orders_pdf_check {
     enum judgment_orders_pdf_match match;
-    /* The figures that the PDF lacks, each after its field's label, such as “本金”300,000.00元. */
+    /* The figures that were not found in the PDF, as display texts such as “本金”300,000.00元
+     * ("principal" 300,000.00 yuan). */
     struct {
         const char **all;
         size_t       n;

@@ -9,7 +9,8 @@ static struct bytes name_of_party(const struct loan_calculation *c, const struct
     return name.n > 0 ? name : borrower.n > 0 ? borrower : BYTES_LIT("借款人");
 }
 
-/* LAW 破产法#46: the borrower's bankruptcy stops interest. Another party's is only reported. */
+/* Applies a bankruptcy record. The borrower's bankruptcy stops interest (LAW 破产法#46). The
+ * bankruptcy of another party is only reported to staff. */
 static void apply_bankruptcy_record(struct loan_calculation *c, const struct loan_entry *e)
 {
     if (!loan_record_is_about_borrower(c, e)) {

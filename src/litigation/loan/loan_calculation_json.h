@@ -11,23 +11,23 @@ struct loan_calculation_request {
      * NULL. */
     const struct loan_claim_saved_with_draft_suit *suit;
 };
-/* These two functions parse a loan calculation's input, and the result stored with a draft suit,
- * from JSON. Their output points into `text` and the arena of `refusals`. GZ_MALFORMED: `refusals`
- * lists every validation error. */
+/* Parses a loan calculation's input from JSON; the next function parses the result stored with a
+ * draft suit. The output points into `text` and refusals->arena. GZ_MALFORMED: `refusals` lists
+ * every validation error. */
 enum gz_err loan_input_decode(struct bytes text, struct json_input_errors *refusals,
                               void *loan_input);
 enum gz_err loan_decode_claim_saved_with_draft(struct bytes              text,
                                                struct json_input_errors *refusals,
                                                void                     *loan_earlier);
 
-/* Appends a loan calculation's result as JSON, with the changes since a suit's draft unless `since`
- * is NULL. */
+/* Appends a loan calculation's result as JSON. If `since` is not NULL, the JSON also says how the
+ * loan has changed since its suit was drafted. */
 enum gz_err loan_result_encode_json(const struct loan_calc_result              *a,
                                     const struct loan_changes_since_suit_draft *since,
                                     struct buf                                 *out);
 
-/* Buffers that loan_calculate_json reuses between calls. That function turns a JSON request into a
- * JSON result, or appends the validation errors and returns GZ_MALFORMED. */
+/* Reusable buffers for loan_calculate_json, which calculates a loan's claim from a JSON request.
+ * For an invalid request it outputs the errors and returns GZ_MALFORMED. */
 struct loan_calculation_buffers {
     struct buf input, result;
 };

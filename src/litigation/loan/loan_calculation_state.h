@@ -23,7 +23,8 @@ struct loan_calculation {
     struct loan_entry             *entries;
     struct parsed_loan_record_list entries_by_kind[LOAN_KINDS]; /* the valid records, by kind */
 
-    struct loan_entry        contract; /* the terms in force; `record` is NULL without a contract */
+    /* The contract terms in force; contract.record is NULL if none */
+    struct loan_entry        contract;
     /* The contract's interest rate at the time when its penalty rate was set. */
     int64_t                  penalty_base_rate;
     size_t                   changes_n, postponed_ends_n;
@@ -39,7 +40,7 @@ struct loan_calculation {
 
     size_t                              reports_n;
     struct screening_problem_list_node *reports;
-    /* A screening result or a text did not fit into the arena. */
+    /* True if an allocation failed because the arena is full. */
     bool                                is_full;
 };
 
@@ -56,7 +57,7 @@ struct reported_screening_problem {
 void loan_report_screening_problem(struct loan_calculation *c, enum screening_finding_code code,
                                    const struct reported_screening_problem *problem);
 enum gz_err  loan_list_screening_results(struct loan_calculation *c, struct loan_calc_result *out);
-/* Moves the text in c->scratch to the arena. `write_result` is the result of writing that text. */
+/* Moves the text in c->scratch to the arena. Sets c->is_full if `write_result` is an error. */
 struct bytes loan_move_scratch_text_to_arena(struct loan_calculation *c, enum gz_err write_result);
 struct bytes loan_format_yuan(struct loan_calculation *c, int64_t amount);
 struct bytes loan_format_day(struct loan_calculation *c, int32_t day);
@@ -70,8 +71,8 @@ enum gz_err  loan_calculate_in_growing_arena(const struct loan_calc_input *q, st
                                              const char **why);
 enum gz_err  loan_parse_records_and_index_by_kind(struct loan_calculation *c);
 enum gz_err  loan_determine_contract_terms(struct loan_calculation *c);
-/* Whether a notice or status record names the borrower or nobody. If another party has the same
- * name, the record must also have the borrower's identity number or credit code. */
+/* Whether a notice or status record concerns the borrower (assumed if it names no party). If
+ * another party has the same name, the identity number or credit code must match too. */
 bool         loan_record_is_about_borrower(struct loan_calculation *c, const struct loan_entry *e);
 enum gz_err  loan_create_notes_from_drawdowns(struct loan_calculation *c,
                                               /* more loan notes than this give GZ_LIMIT */

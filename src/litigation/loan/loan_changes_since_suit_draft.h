@@ -31,12 +31,13 @@ enum loan_change_kind {
     LOAN_CHANGE_REPAID = 1 << 4,
 };
 struct loan_changes_since_suit_draft {
-    /* The records are unchanged, so no change is reported and nothing is recalculated. */
+    /* True if the loan's records have not changed since the suit was drafted; nothing is
+     * recalculated then. */
     bool             are_records_unchanged;
     unsigned         change_kinds; /* a mask of enum loan_change_kind; 0: no relevant change */
     int64_t          repaid_since; /* fen repaid on or after the suit's calculation date */
-    /* True if the current records still give a claim for the date for which the suit was
-     * calculated. */
+    /* True if the claim could be recalculated from the current records, as of the suit's original
+     * calculation date. */
     bool             has_recalculated;
     struct loan_sums recalculated, at_drafting;
 };

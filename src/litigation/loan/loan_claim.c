@@ -97,8 +97,8 @@ static enum gz_err combine_claims_of_notes(struct loan_calculation *c, struct lo
     return GZ_LIMIT;
 }
 
-/* Returns the first day on which the loan may enter or leave default without new records. A
- * repayment dated today or later takes effect on the next day, so that day is a candidate too. */
+/* Returns the first day on which the loan's default status could change without any new record.
+ * This may be the day after a recorded repayment that is too recent to count yet. */
 static struct date find_day_default_status_may_change(struct loan_calculation *c)
 {
     const struct parsed_loan_record_list *paid = &c->entries_by_kind[LOAN_KIND_REPAYMENT];

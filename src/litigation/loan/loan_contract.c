@@ -125,7 +125,7 @@ static bool record_changes_contract_term(const struct loan_entry *in_force,
     return loan_entry_numeric_value(e, field) != loan_entry_numeric_value(in_force, field);
 }
 
-/* Appends the terms that `e` changes, such as "年利率3.45%、到期日2027-03-15", or nothing. */
+/* Appends, as Chinese text, each contract term that the record `e` changes, with its new value. */
 static enum gz_err describe_changed_terms(const struct loan_entry *in_force,
                                           const struct loan_entry *e, struct buf *out)
 {

@@ -42,8 +42,8 @@ static bool notice_was_delivered(const struct loan_entry *notice)
            loan_entry_text_is(notice, LOAN_DELIVERY, "已签收");
 }
 
-/* Whether the record concerns this loan note. If the note's drawdown record is unreadable, no
- * records were linked to the note beforehand, so the note numbers are compared here. */
+/* Whether the record concerns this loan note. Records that are not linked to any note, for example
+ * because the drawdown is unreadable, are matched by note number. */
 static bool record_concerns_loan_note(struct loan_calculation *c, const struct loan_entry *e,
                                       const struct loan_note *n)
 {
@@ -55,8 +55,9 @@ static bool record_concerns_loan_note(struct loan_calculation *c, const struct l
 
 /* --- adding events for a loan note's drawdown and changes of maturity ------------------------- */
 
-/* Returns the loan note's maturity under one of its repayment plans. Principal that the first plan
- * does not cover is due at the end of the drawdown's term. */
+/* Returns the loan note's maturity under one of its repayment plans: normally the last instalment's
+ * day. If the first plan leaves principal unscheduled, the end of the drawdown's term applies
+ * instead. */
 static int32_t maturity_under_plan(const struct loan_note *n, size_t plan_index)
 {
     const struct loan_repayment_plan *plan = &n->plans[plan_index];
@@ -68,9 +69,9 @@ static int32_t maturity_under_plan(const struct loan_note *n, size_t plan_index)
     return plan_index == 0 && rest > LOAN_LITTLE_FEN && end > last ? end : last;
 }
 
-/* Adds an EVENT_EXTENDED for each supplementary agreement that extends the loan note and is dated
- * from `from` to the day before `to`. An agreement extends a note only if the note was due at the
- * end of the contract's term. */
+/* Adds an event for each supplementary agreement dated in [from, to) that postpones the loan note's
+ * maturity. An agreement affects the note only if the note was due at the end of the contract's
+ * term. */
 static void add_extension_agreement_events(struct loan_event_derivation_state *x,
                                            const struct loan_note *n, int32_t from, int32_t to,
                                            int32_t *maturity)
@@ -90,9 +91,9 @@ static void add_extension_agreement_events(struct loan_event_derivation_state *x
     }
 }
 
-/* Adds events for the note's drawdown and each change of its maturity, and returns the last
- * maturity. A plan that brings the maturity forward is included too; otherwise the limitation
- * period would be counted from too late a day. */
+/* Adds events for the loan note's drawdown and each change of its maturity, and returns the final
+ * maturity. A change to an earlier date counts too, because the limitation period then starts
+ * earlier. */
 static int32_t add_drawdown_and_maturity_events(struct loan_event_derivation_state *x,
                                                 const struct loan_note             *n)
 {
@@ -110,9 +111,8 @@ static int32_t add_drawdown_and_maturity_events(struct loan_event_derivation_sta
     return maturity;
 }
 
-/* Adds an event for every delivered notice that declares the loan note due early. The deadline
- * rules then choose the notice that counts, because the claim calculation may not know the note's
- * real maturity. */
+/* Adds an event for every delivered notice that accelerates the loan note. The deadline rules
+ * decide later which notice takes effect. */
 static void add_acceleration_notice_events(struct loan_event_derivation_state *x,
                                            const struct loan_note             *n)
 {
@@ -168,8 +168,8 @@ static void add_default_and_payoff_events(struct loan_event_derivation_state *x,
     if (settled_on != LOAN_NEVER) ADD_DERIVED(x, SETTLED, n, .on = settled_on);
 }
 
-/* Whether an accelerated note has been paid off. The plan still shows interest for the days after
- * the acceleration, but penalty interest replaced it, so that part of the arrears is ignored. */
+/* Whether an accelerated loan note has been paid off. Interest that the repayment plan schedules
+ * after the acceleration is ignored, because penalty interest replaces it. */
 static bool is_paid_after_acceleration(const struct loan_calculation *c, const struct loan_note *n)
 {
     if (n->acceleration == NULL || n->overdue_since == LOAN_NEVER ||
@@ -181,8 +181,8 @@ static bool is_paid_after_acceleration(const struct loan_calculation *c, const s
            LOAN_LITTLE_FEN;
 }
 
-/* Sets *out to the loan note's default date, or LOAN_NEVER. Arrears that are too small to sue on do
- * not count as a default. Arrears for which no claim can be calculated do count. */
+/* Sets *out to the loan note's default date, or LOAN_NEVER. Arrears that are too small to sue on
+ * are ignored, but arrears whose amount cannot be calculated count as a default. */
 static enum gz_err calculate_note_default_day(struct loan_calculation *c, struct loan_note *n,
                                               int32_t *out)
 {

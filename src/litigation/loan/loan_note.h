@@ -20,9 +20,10 @@ struct loan_sums {
 struct loan_instalment {
     int32_t due;
     int64_t principal, interest; /* the amounts that the repayment plan states */
-    bool is_early_repayment; /* this is principal that was repaid early, before a new plan began */
-    int32_t adjusted_due;    /* the due day after adding grace days and skipping rest days */
-    int64_t interest_due;    /* the calculated interest for the period */
+    /* The entry is an early repayment of principal, not a planned instalment */
+    bool    is_early_repayment;
+    int32_t adjusted_due; /* the due day after adding grace days and skipping rest days */
+    int64_t interest_due; /* the calculated interest for the period */
 };
 struct loan_repayment_plan {
     int32_t                 day;
@@ -82,8 +83,8 @@ struct loan_note {
     bool                     is_sold; /* assigned to another creditor, and not assigned back */
 
     bool                   is_sued;
-    /* The input for calculating this note's claim. This field, `claimed`, instalments_n and
-     * repayment_method are valid only if the note is to be sued on. */
+    /* The input for calculating this loan note's claim. This field and the next three are set only
+     * if the bank will sue on the note. */
     struct claim_loan_note claim_input;
     struct loan_sums       claimed;
     /* The number of instalments in the claim's schedule, including those not yet due. */

@@ -2,8 +2,8 @@
  * program calculates for the same day. */
 #include "litigation/loan/loan_calculation_state.h"
 
-/* A payment due on a weekend or holiday is deferred to the next working day. Banking systems that
- * ignore this typically charge penalty interest for this many more days. */
+/* The extra days of penalty interest that a banking system typically charges if it fails to move a
+ * due date from a weekend or holiday to the next working day. */
 enum { REST_DAYS_USUAL = 3 };
 
 static const struct loan_entry *find_last_record_with_balance(const struct loan_note *n)

@@ -7,7 +7,7 @@ enum {
     /* If the bank's own balance for a loan note is zero, no suit is filed for a claim below this
      * amount. */
     REST_OF_SETTLED_FEN = 100 * 100,
-    /* How far a penalty rate may be off, in millionths, after rounding to 0.01 % */
+    /* The largest error, in ppm, from rounding a penalty rate to 0.01%. */
     SURCHARGE_ROUNDING_PPM = 50,
     PER_CENT = 100,
 };

@@ -53,8 +53,8 @@ static bool default_began_with_small_unpaid_interest(const struct loan_note *n)
     return first.principal <= LOAN_LITTLE_FEN && 4 * first.interest < due;
 }
 
-/* Reports a year without a new plan or rate change, because a rate based on the loan prime rate
- * (LPR) is reset every year. The plans and the rate changes are both sorted by day. */
+/* Warns if a loan that follows the loan prime rate (LPR) goes a year without a rate change or a new
+ * repayment plan. Such a rate is reset yearly, so a record may be missing. */
 static void report_missing_prime_rate_reset(struct loan_calculation *c, const struct loan_note *n)
 {
     const int32_t end = n->maturity < c->day ? n->maturity : c->day;

@@ -124,9 +124,8 @@ static void update_arrears_for_day(struct arrears_calculation_state *w, int32_t 
         return;
     }
     a->since = LOAN_NEVER;
-    /* During an acceleration, penalty interest replaces the plan's interest for the same days. So
-     * when the arrears are cleared, the penalty interest paid is credited to the next interest
-     * instalment. */
+    /* The arrears are cleared. Credit the penalty interest paid during an acceleration to the next
+     * interest instalment, because both cover the same days. */
     a->interest_repaid = (a->interest < 0 ? -a->interest : 0) + w->penalty_repaid;
     w->interest_due = w->penalty_repaid = 0;
 }

@@ -64,8 +64,8 @@ struct plan_interest_check_state {
     struct day_count_convention       convention;
 };
 
-/* Whether the row's interest matches ours within one fen plus half a fen per day, since some
- * systems round daily. */
+/* Whether the instalment's stated interest matches the calculated interest. The tolerance is one
+ * fen plus half a fen per day, since some banking systems round daily. */
 static bool instalment_interest_matches(const struct plan_interest_check_state *f, int32_t from,
                                         const struct loan_instalment *row)
 {

@@ -107,9 +107,8 @@ static int64_t sum_principal(const struct loan_instalment *rows, size_t n)
     return sum;
 }
 
-/* Drops the old instalments that are due after the new plan's date. Also lists the possible start
- * days of the new plan's first interest period. These are the new plan's date, and the interest due
- * dates of the last kept instalment and of the dropped ones. */
+/* Drops the instalments that a new repayment plan replaces: those due after the plan's date. Also
+ * collects the days on which the new plan's first interest period could start. */
 static enum gz_err drop_superseded_instalments(struct loan_calculation *c, struct loan_note *n,
                                                struct loan_repayment_plan *plan)
 {
@@ -129,9 +128,9 @@ static enum gz_err drop_superseded_instalments(struct loan_calculation *c, struc
     return GZ_OK;
 }
 
-/* When a new repayment plan replaces an old one, compares the principal in the earlier instalments
- * plus the new plan with the amount drawn. A smaller sum means that the rest was repaid early. A
- * larger sum means that arrears were rolled into the new plan. */
+/* Checks that the kept instalments and a new repayment plan together add up to the principal drawn.
+ * A shortfall is treated as an early repayment, and an excess as arrears rolled into the new
+ * plan. */
 static void reconcile_plan_with_drawn_amount(struct loan_calculation *c, struct loan_note *n,
                                              const struct loan_repayment_plan *plan)
 {

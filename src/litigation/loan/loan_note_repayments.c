@@ -95,8 +95,8 @@ static void sort_payments(const struct repayments_for_duplicate_check *p,
 
 /* --- finding repayments that were recorded twice ---------------------------------------------- */
 
-/* Removes duplicates from a list that is sorted so that they are adjacent. A reversal counts as a
- * duplicate even if its day differs. */
+/* Removes duplicate payments from a list in which duplicates are adjacent. Two reversals of the
+ * same transaction are duplicates even if their dates differ. */
 static void remove_duplicate_payments(struct loan_calculation               *c,
                                       struct repayments_for_duplicate_check *p)
 {
@@ -193,7 +193,8 @@ static void report_possible_duplicate_payments(struct loan_calculation          
 
 /* --- applying reversals that cancel repayments ------------------------------------------------ */
 
-/* Applies one reversal. `list` holds the repayments with the reversed number, sorted by day. */
+/* Cancels the repayments that a reversal refers to. `list` holds the repayments with the reversed
+ * transaction number, sorted by day. */
 static void apply_payment_reversal(struct loan_calculation                    *c,
                                    const struct repayment_for_duplicate_check *reversal,
                                    const struct repayment_for_duplicate_check *list, size_t n)

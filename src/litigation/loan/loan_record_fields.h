@@ -74,7 +74,7 @@ enum loan_field {
 
 struct loan_record_kind_schema {
     const char *name;
-    /* The required and the optional fields, as masks of LOAN_FIELD_BIT */
+    /* Bit masks of the fields that this kind of record must have and may have. */
     uint64_t    required_fields, optional_fields;
 };
 extern const struct loan_record_kind_schema loan_kinds[LOAN_KINDS];

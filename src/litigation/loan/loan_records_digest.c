@@ -48,8 +48,8 @@ static void hash_loan_record_as_json(struct hasher *h, const struct loan_entry *
          left != 0; left &= left - 1) {
         const enum loan_field field = (enum loan_field)__builtin_ctzll(left);
         const struct bytes    text = loan_entry_text(e, field);
-        /* The party's number stays out of the digest, because courts that run an earlier release do
-         * not read that field and must compute the same digest. */
+        /* The party's identity number is left out of the digest. Courts on an older software
+         * version ignore that field, and must get the same digest. */
         if (text.n == 0 || field == LOAN_PARTY_NUMBER) continue;
         hash_json_string(h, join, bytes_str(loan_field_name(field)));
         hash_json_string(h, ":", text);

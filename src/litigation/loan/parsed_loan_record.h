@@ -1,5 +1,5 @@
-/* A loan's record in the form that the claim calculation uses (struct loan_entry). Corrections are
- * applied, values are parsed, and the record is marked as counting or not. Pure. */
+/* A loan's record, prepared for the claim calculation: corrections are applied, values are parsed,
+ * and a flag says whether the record affects the claim. Pure. */
 #pragma once
 #include "base/arena.h"
 #include "core/crypto/hash.h"
@@ -35,7 +35,7 @@ struct loan_entry {
     enum record_use_in_claim  use;
     int32_t                   day;  /* the day of occurred_at, counted since 1970-01-01 */
     const struct loan_note   *note; /* NULL: the record concerns all notes, or matches none */
-    /* A mask with LOAN_FIELD_BIT of each field that a correction has changed. */
+    /* A bit mask of the record's fields that a correction has changed. */
     uint64_t                  corrected;
     struct parsed_loan_field {
         struct bytes text;
@@ -58,7 +58,8 @@ struct bytes loan_entry_text(const struct loan_entry *e, enum loan_field field);
 int64_t      loan_entry_numeric_value(const struct loan_entry *e, enum loan_field field);
 bool         loan_entry_has_field(const struct loan_entry *e, enum loan_field field);
 bool    loan_entry_text_is(const struct loan_entry *e, enum loan_field field, const char *word);
-/* Returns the day in this field, or the record's own day if the field is absent. */
+/* Returns the date in this field as a day number. If the field is absent, returns the record's
+ * date. */
 int32_t loan_entry_day(const struct loan_entry *e, enum loan_field field);
 
 /* Whether the entry is a notice that declares the loan due early or terminates the contract. */

@@ -252,9 +252,8 @@ static bool is_newest_records_statement_readable(
     return e == GZ_MISSING && !last_records_list->hides_listed_groups;
 }
 
-/* Whether the bank has failed to state which of the loan's records are the newest. A loan may have
- * several separately numbered groups of records, and the bank's latest statement must cover each.
- * Also true at the maximum number of groups, because there may be more that were not counted. */
+/* Whether the bank has failed to declare the last record of each of the loan's record groups. Also
+ * true if the list of groups is full, because further groups may have been left out. */
 static bool bank_did_not_declare_where_records_end(const struct completeness_check_state *c)
 {
     if (c->last_records_list == NULL || c->groups->n == CHAIN_MATTERS_MAX) return true;
@@ -264,9 +263,8 @@ static bool bank_did_not_declare_where_records_end(const struct completeness_che
     return false;
 }
 
-/* Whether the bank has hidden a field of this record that the court needs. The bank's statements of
- * which records are the newest must be fully readable, even old ones, because they may reveal an
- * omitted record. */
+/* Whether the bank has withheld from the court a required field of this record. A record that lists
+ * the loan's newest records must be disclosed in full, because it may reveal an omission. */
 static bool record_hides_required_field(const struct loan_record_at_court *l)
 {
     if (l->role == COURT_RECORD_LAST_RECORDS_LIST) return !is_newest_records_statement_readable(l);
@@ -305,8 +303,8 @@ static void add_period_without_records(struct loan_records_completeness *s, stru
         (struct period_without_records){from, to, (int)(date_to_days(to) - date_to_days(from))};
 }
 
-/* Tracks whether a loan's main group of records names all the loan's other record groups that have
- * a contract or drawdown in evidence. */
+/* A loan's records may be split into a main group and further groups. This tracks whether the main
+ * group refers to every other group that holds a contract or drawdown submitted as evidence. */
 struct record_group_listing_tracker {
     enum { GROUP_NOT_SEEN, GROUP_UNLISTED, GROUP_LISTED } group_listing[CHAIN_MATTERS_MAX];
     size_t unlisted_groups_n;
@@ -315,9 +313,9 @@ struct record_group_listing_tracker {
 
 /* Whether this record proves that the bank has omitted no earlier record of the loan. Call this for
  * each record, oldest first.
- * A loan's records may form several numbered groups, and only records of the main group count as
- * proof. The main group must already contain the contract and drawdowns, or name the groups that
- * do. Otherwise the bank could later pass off any large group as the main one. */
+ * A loan's records may be split into groups, and only records of the main group count as proof.
+ * That group must already contain, or refer to, the contract and the drawdowns. Otherwise the bank
+ * could later pass off another group as the main group. */
 static bool record_proves_none_omitted_earlier(const struct completeness_check_state *c,
                                                const struct loan_record_at_court     *l,
                                                size_t                                 group_index,
@@ -343,9 +341,8 @@ static bool record_proves_none_omitted_earlier(const struct completeness_check_s
     return l == c->last_records_list || (t->has_contract_or_drawdown && t->unlisted_groups_n == 0);
 }
 
-/* Lists the periods in which the loan has no records, because the court cannot rule out that the
- * bank omitted some there. The input records are sorted by their position in the evidence log, and
- * so by date. */
+/* Lists the periods in which the loan has no records, since the bank may have omitted records
+ * there. The input records are in log order, which is date order. */
 static void list_periods_without_records(const struct completeness_check_state *c)
 {
     struct record_group_listing_tracker ties = {0};

@@ -21,7 +21,7 @@ struct loan_record_at_court {
     enum record_role_in_completeness_check role;
     enum loan_record_kind                  kind;
     struct date  proven_on; /* the day by which the record provably existed; year 0: unknown */
-    /* A mask with LOAN_FIELD_BIT of each field whose value the court can see */
+    /* A bit mask of the record's fields that the bank has disclosed to the court. */
     uint64_t     disclosed_field_mask;
     /* The record is a correction of a field that a court may see, so it must disclose the new
      * value. */
@@ -29,23 +29,23 @@ struct loan_record_at_court {
     bool         is_delivered; /* the bank has delivered the record to the court */
     bool         is_evidence;  /* a party has submitted the record as evidence */
     bool         has_undelivered_correction;
-    /* Set only in a record that states which of the loan's records are the newest. It lists the
-     * last record of each of the loan's other separately numbered groups. */
+    /* The last record of each of the loan's other record groups, one per line. Set only in the
+     * special record with which the bank declares a loan's newest records. */
     struct bytes listed_groups;
-    /* This record states which of the loan's records are the newest, but the court may not have
-     * been shown all of that statement. */
+    /* True if this record lists the loan's newest records, but the bank may have withheld part of
+     * that list from the court. */
     bool         hides_listed_groups;
 };
 
 struct loan_record_group {
     char     handle[ENTRY_MATTER_SIZE + 1];
-    /* A party has submitted as evidence a record of this group that affects the claim. */
+    /* True if a claim-related record from this group of loan records was submitted as evidence. */
     bool     is_in_evidence;
     /* The court has these loan records without a gap up to this sequence number */
     uint64_t delivered_until_seq;
 };
-/* The separately numbered groups of records that make up the sued loan. A group is included if a
- * record of it that affects the claim is in evidence, or if the bank has declared it part of the
+/* A loan's records may be split into separately numbered groups. This lists the sued loan's groups:
+ * those with a claim-related record in evidence, and those that the bank has declared part of the
  * loan. Empty unless a contract is in evidence. */
 struct loan_record_groups {
     size_t                   n;
@@ -63,8 +63,8 @@ struct completeness_check_input {
     /* The default date that the bank claims. The search for periods without records starts on this
      * day, or at the first record if the year is 0. */
     struct date                        default_on;
-    /* The day up to which records are expected: today, or the day on which the bank stopped
-     * delivering. */
+    /* The day up to which the court expects the loan's records: today, or the day on which the bank
+     * stopped sending them. */
     struct date                        day;
 };
 /* Checks whether the court has all records of the sued loan; records of other loans are ignored.

@@ -1,6 +1,5 @@
-/* Holds events from the courts' case system that cannot be applied yet. After a restore the case
- * system sends all events again, and they may arrive before their filing is resubmitted. An event
- * that arrives before its case number also waits here. */
+/* Queues events from the courts' case system that cannot be applied yet, because their filing has
+ * no case number or was lost in a restore from backup and is not yet resubmitted. */
 #pragma once
 #include "core/entry.h"
 #include "store/db/db.h"
@@ -26,9 +25,8 @@ enum gz_err case_event_enqueue(struct db *db, const struct new_case_system_event
 /* Reports whether any event is queued for the filing with this receipt ID. If so, later events for
  * that filing must be queued too, to keep their order. */
 enum gz_err case_event_is_queued_for_receipt_id(struct db *db, struct bytes receipt_id, bool *out);
-/* Returns the oldest queued event whose case is now known. Either its filing exists and has a case
- * number (possibly from this event), or its case was linked to a suit resubmitted after a database
- * restore. GZ_MISSING: there is none. */
+/* Returns the oldest queued event that can now be applied, because its court case can be matched to
+ * a filing. GZ_MISSING: there is none. */
 enum gz_err case_event_get_next_ready_to_apply(struct db *db, struct queued_case_system_event *out);
 /* Removes an event from the queue. Requires a transaction. */
 enum gz_err case_event_dequeue(struct db *db, uint64_t seq);

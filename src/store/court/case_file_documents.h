@@ -98,7 +98,7 @@ enum gz_err case_file_item_visit_next_to_send(struct db *db, int64_t now_ms,
 /* Visits the items of all suits that a clerk must import into the case system by hand. */
 enum gz_err case_file_visit_items_to_import_by_hand(struct db *db, file_item_visitor visit,
                                                     void *ctx);
-/* Sets the next attempt to send every waiting or refused item to next_ms. */
+/* Postpones the sending of all waiting or refused case file documents to next_ms. */
 enum gz_err case_file_item_postpone_all_unsent(struct db *db, int64_t next_ms);
 /* Returns since when the most delayed case file has waited, either for a document to be sent or for
  * its file list to be updated. An alarm uses this. GZ_MISSING: nothing is delayed. */

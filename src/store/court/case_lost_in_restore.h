@@ -20,15 +20,16 @@ typedef enum gz_err (*lost_case_visitor)(void *ctx, const struct case_lost_in_re
  * case numbers were assigned. */
 enum gz_err lost_case_visit_all_at_court(struct db *db, struct bytes court, lost_case_visitor visit,
                                          void *ctx);
-/* Visits the cases lost in a restore that this suit may be a resubmission of: those at its court
- * that were submitted before it. */
+/* Visits the cases that were lost in a database restore and that this suit may be resubmitting: the
+ * earlier cases at the same court. */
 enum gz_err lost_case_visit_possible_matches_for_suit(struct db *db, const struct filing_row *suit,
                                                       lost_case_visitor visit, void *ctx);
 /* Assigns a case whose suit was lost in a restore, with all its past and future events, to the suit
  * filed_id. Requires a transaction. */
 enum gz_err lost_case_link_to_suit(struct db *db, const struct case_lost_in_restore *c,
                                    int64_t filed_id);
-/* If the suit filed_id replaces one that was lost in a restore, overwrites receipt_id with the lost
- * suit's receipt ID, by which the case system still knows the case. */
+/* If the suit filed_id was resubmitted after being lost in a database restore, sets receipt_id to
+ * the original receipt ID, which the courts' case system still uses. Otherwise receipt_id is
+ * unchanged. */
 enum gz_err lost_case_get_original_receipt_id(struct db *db, int64_t filed_id,
                                               char receipt_id[ENTRY_ID_SIZE + 1]);

@@ -8,8 +8,9 @@ struct case_system_queued_suit {
     bool     is_received; /* The case system has received the suit. */
     uint64_t tries;
     int64_t  next_ms; /* When to send the suit, or to ask for its case number. */
-    /* The clerk who approved the suit was warned that it may duplicate a case lost in a database
-     * restore. The warning covered the case system's events up to this number. */
+    /* The approving clerk was warned that this suit may duplicate a case lost in a database
+     * restore. This is the sequence number of the last case system event included in that
+     * warning. */
     uint64_t last_warned_event_seq;
 };
 /* Adds a suit to the queue for the case system, or replaces its entry. Requires a transaction. */

@@ -31,10 +31,9 @@ enum gz_err clerk_downloads_delete_older_than(struct db *db, int64_t before_ms);
 /* Finds a download by its token. Returns GZ_MISSING if this account has no such download. */
 enum gz_err clerk_download_get_by_token(struct db *db, struct bytes token, const char *account,
                                         struct clerk_download *out);
-/* Lists the account's newest downloads whose import into the courts' case system is not yet
- * confirmed. A download is listed if it was fetched, and has a document of this court that the case
- * system still lacks. A filed_id other than 0 limits the search to that suit. `out` receives an
- * array of struct clerk_download. */
+/* Appends a struct clerk_download for each of the account's newest completed downloads that contain
+ * a document of this court not yet imported into the case system. A nonzero filed_id limits the
+ * search to that suit. */
 enum gz_err clerk_downloads_list_not_imported(struct db *db, const char *account,
                                               struct bytes court, int64_t filed_id,
                                               struct buf *out);

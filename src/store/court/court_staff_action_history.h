@@ -1,6 +1,6 @@
-/* Details of court staff's actions on a filing that are stored outside the filing's status JSON:
- * corrected values, transfers between courts, and who acted. Each belongs to the docket entry with
- * the same millisecond timestamp. */
+/* Stores the details of court staff's actions that are kept out of a filing's status JSON:
+ * corrected values, transfers between courts, and who acted. A row is linked to its docket entry by
+ * having the same timestamp. */
 #pragma once
 #include "base/buf.h"
 #include "store/db/db.h"
@@ -41,8 +41,8 @@ enum gz_err filing_set_last_handling_clerk(struct db *db, int64_t filed_id, stru
 enum gz_err filing_get_last_handling_clerk(struct db *db, int64_t filed_id, struct bytes court,
                                            struct buf *clerk_name);
 
-/* Appends the name of the court staff member who acted at at_ms, according to the audit trail. An
- * action on the filing with this reference is preferred to other actions at that time, such as on
- * its follow-up filings. GZ_MISSING: nobody acted then. */
+/* Appends the name of the court staff member who acted at at_ms, according to the audit trail. If
+ * several acted at that time, the one who acted on this filing is chosen. GZ_MISSING: nobody acted
+ * then. */
 enum gz_err court_action_find_actor_name(struct db *db, struct bytes filing_reference,
                                          int64_t at_ms, struct buf *actor_name);

@@ -37,8 +37,8 @@ enum gz_err list_defendant_change_counts_for_court(struct db *db, struct bytes c
                                                    struct buf *out);
 
 struct defendant_document_row {
-    /* The document's SM3 digest is stored with its upload and not in this row. document.is_sent is
-     * derived from sent_ms. */
+    /* Two members of `document` have no column in this row: the SM3 digest is stored with the
+     * upload, and is_sent is derived from sent_ms. */
     struct defendant_document document;
     int64_t                   upload_id, received_ms, sent_ms, removed_ms;
     struct bytes              encrypted_data;

@@ -20,10 +20,9 @@ struct duplicate_suit_hash {
 enum gz_err duplicate_suit_hashes_replace(struct db *db, int64_t filed_id,
                                           enum duplicate_suit_hash_role     role,
                                           const struct duplicate_suit_hash *hashes, size_t n);
-/* An SQL condition: the suit f has no dismissal in force. The suit's state does not show
- * dismissals, so this searches the docket's JSON. It compares the number of dismissals
- * ("code":"dismissed") with the number of entries that cancel one ("result":"dismissed"). Each is
- * counted by how much replace() lengthens the text. */
+/* An SQL condition: the suit f is not currently dismissed. That holds if its docket (JSON) has no
+ * more dismissals ("code":"dismissed") than cancellations of a dismissal ("result":"dismissed"). To
+ * count a phrase, the SQL appends one character to each occurrence and measures the length. */
 #define SUIT_NOT_DISMISSED                                                                         \
     " (instr(f.status, '\"code\":\"dismissed\"') = 0"                                              \
     " OR length(replace(f.status, '\"code\":\"dismissed\"', '\"code\":\"dismissed\"+'))"           \

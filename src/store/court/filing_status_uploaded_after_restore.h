@@ -1,6 +1,6 @@
-/* After its database is restored from a backup, the court recovers a filing's status from a copy
- * that the filer uploads. This table points to the last such upload for each filing, to avoid
- * searching the filer's other uploads. A row is deleted together with its upload. */
+/* Maps each filing to the copy of its status that the filer last uploaded. The court uses such
+ * copies to recover statuses after its database is restored from a backup. A row is deleted
+ * together with its upload. */
 #pragma once
 #include "store/court/filing_file_upload.h"
 

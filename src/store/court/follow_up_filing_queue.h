@@ -14,8 +14,8 @@ struct queued_follow_up_filing {
 /* Queues a follow-up filing for the case system, or replaces its entry. Requires a transaction. */
 enum gz_err follow_up_queue_put(struct db *db, const struct queued_follow_up_filing *r);
 enum gz_err follow_up_queue_remove(struct db *db, int64_t filed_id); /* Requires a transaction. */
-/* Returns the follow-up filing that has been due longest, skipping those whose suit still waits for
- * its case number. GZ_MISSING: there is none. */
+/* Returns the queued follow-up filing (a request in an existing suit) that is most overdue for
+ * sending. Filings whose suit has no case number yet are skipped. GZ_MISSING: there is none. */
 enum gz_err follow_up_queue_next_due(struct db *db, int64_t now_ms,
                                      struct queued_follow_up_filing *out);
 /* Reports whether a follow-up filing that was ready to send before before_ms has still not reached

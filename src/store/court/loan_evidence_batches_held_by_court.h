@@ -31,8 +31,8 @@ struct loan_records_completeness_check {
     int64_t  filed_id;
     /* Whether the records are complete (enum loan_records_completeness_verdict). */
     int      verdict;
-    /* A counter that shows whether the suit has changed since its loan records were last checked
-     * for gaps. 0 forces a new check, as when more records have arrived. */
+    /* The suit's change counter at the time of the last check for missing loan records. 0 forces a
+     * new check. */
     uint64_t change_number;
 };
 /* Reads the outcome of the last check of whether the bank has sent all records of a suit's loan.

@@ -1,5 +1,5 @@
-/* Counts the evidence records that were lost when the database was restored from a backup (table
- * outbox_lost), and were recovered when their filings were submitted again. */
+/* Counts the evidence records that were lost in a restore from backup and later recovered from
+ * resubmitted filings. */
 #pragma once
 #include "store/db/db.h"
 

@@ -55,9 +55,8 @@ enum gz_err next_changed_suit_id(struct db *db, uint64_t *change_number, int64_t
 #define SHARES(role)                                                                               \
     " AND EXISTS (SELECT 1 FROM suit_mark a CROSS JOIN suit_mark b WHERE a.filed_id = ?1"          \
     " AND a.role = " role " AND b.hash = a.hash AND b.role = a.role AND b.filed_id = f.id)"
-/* The court's lists run this query for every suit shown, so it must be fast. It matches the hashes
- * of the loan and of a defendant through indexes before it reads the other suit's large row,
- * because many suits may share only a contract or only a guarantor. */
+/* Finds another suit about the same loan and parties. The query runs for every suit in a court's
+ * list, so it matches the indexed hashes first and reads the other suit's large row last. */
 #define DUPLICATE_SQL(side)                                                                        \
     "SELECT f.reference, f.court FROM loan_mark loan CROSS JOIN suit_mark own"                     \
     " CROSS JOIN suit_mark m CROSS JOIN loan_mark same CROSS JOIN filed f"                         \

@@ -36,8 +36,8 @@ enum duplicate_search_direction { DUPLICATE_EARLIER, DUPLICATE_LATER };
 enum gz_err find_duplicate_suit_for_same_loan(struct db *db, int64_t filed_id,
                                               enum duplicate_search_direction direction,
                                               struct duplicate_suit          *out);
-/* Says which suit lacks the data for a reliable search for duplicate suits: this one (loan or
- * parties unknown), or another between the same parties (loan unknown). */
+/* Why the check for a duplicate suit is inconclusive. THIS_SUIT: this suit's loan or parties are
+ * unknown. OTHER_SUIT: another suit has the same parties, but its loan is unknown. */
 enum why_duplicate_suit_check_is_inconclusive {
     DUPLICATE_DOUBT_NONE,
     DUPLICATE_DOUBT_THIS_SUIT,
@@ -45,7 +45,7 @@ enum why_duplicate_suit_check_is_inconclusive {
 };
 enum gz_err explain_inconclusive_duplicate_suit_check(
     struct db *db, int64_t filed_id, enum why_duplicate_suit_check_is_inconclusive *out);
-/* Appends a cache key made of the stored result of comparing the suit with its evidence, and the
- * reference of an earlier suit that it duplicates, if any. */
+/* Appends a cache key that changes with the result of comparing the suit with its evidence, and
+ * with the earlier suit that this suit duplicates, if any. */
 enum gz_err build_cache_key_of_suit_evidence_check(struct db *db, int64_t filed_id,
                                                    struct buf *out);

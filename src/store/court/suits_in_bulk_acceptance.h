@@ -14,9 +14,9 @@ struct acceptance_batch_suit {
 };
 /* Adds a suit to a batch. Requires a transaction. */
 enum gz_err acceptance_batch_add_suit(struct db *db, const struct acceptance_batch_suit *m);
-/* Marks one edit of a suit in a batch as harmless. The batch stores each suit's change counter to
- * detect edits, and this moves it from `old_number` to `new_number`. Does nothing if another number
- * is stored. Requires a transaction. */
+/* Updates the change counter that a bulk acceptance batch remembers for a suit, so that a harmless
+ * edit does not count as a change. Does nothing unless the stored counter is `old_number`. Requires
+ * a transaction. */
 enum gz_err acceptance_batch_set_suit_change_number(struct db *db, int64_t filed_id,
                                                     uint64_t old_number, uint64_t new_number);
 /* Reads a suit's batch membership. Returns GZ_MISSING if the suit was never put into a batch. */

@@ -15,8 +15,7 @@ struct db_follower {
     /* Waits until all commits so far are on the backup disk. */
     enum gz_err (*await)(struct db_follower *f);
     enum gz_err (*note_file)(struct db_follower *f, const char *path);
-    /* Returns whether this process has used the component that copies commits to the backup disk,
-     * that is, has called its `admit` or `await` callback. */
+    /* Returns whether this process has called the `admit` or `await` callback yet. */
     bool (*is_used)(struct db_follower *f);
     void (*close)(struct db_follower *f);
 };

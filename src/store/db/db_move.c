@@ -1,5 +1,5 @@
-/* Engine-specific SQL in this file begins with a space, so that the tests which prepare every
- * statement on both engines skip it. */
+/* SQL in this file that works on only one database engine begins with a space. The space tells the
+ * test that prepares every statement on both engines to skip it. */
 #include "store/db/db_move.h"
 
 #include <inttypes.h>
@@ -177,9 +177,8 @@ enum gz_err db_move_begin(const struct db_move *m)
 
 /* --- Copying the rows to the target database -------------------------------------------------- */
 
-/* Sets p->target_has_data if this table shows that the target database is already in use. Only four
- * tables are checked. They are empty in a new database, and are among the first to receive rows
- * when it is used. */
+/* Sets p->target_has_data if the target database already has rows in table `t`. Only four tables
+ * are checked, which are empty in a new database and fill as soon as it is used. */
 static enum gz_err detect_existing_data_in_target(struct db_move_traversal_state *p,
                                                   const struct db_move_table     *t)
 {

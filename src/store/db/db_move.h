@@ -19,9 +19,9 @@ struct db_move {
  * used for other writes afterwards. GZ_CONFLICT: the tables differ, or a newer program has upgraded
  * `from`. */
 enum gz_err db_move_begin(const struct db_move *m);
-/* Copies the business and the identity database to the target, without firing triggers. Either one
- * is skipped if the target already has rows in it, and *target_had_data is then set. That can
- * happen if an earlier copy was killed after its commit. */
+/* Copies both databases (business data and identity data) to the target, without firing triggers. A
+ * database that already has rows on the target, as after an interrupted run, is skipped, and
+ * *target_had_data is set. */
 enum gz_err db_move_copy_rows(const struct db_move *m, bool *target_had_data);
 
 struct db_comparison_totals {
@@ -30,9 +30,9 @@ struct db_comparison_totals {
 /* Compares every value of every row. GZ_MISMATCH: *why names the first difference in each table. */
 enum gz_err db_move_compare(const struct db_move *m, struct db_comparison_totals *out);
 
-/* Commits the target database. The caller then records the data's new location and calls
- * db_move_mark_source_abandoned. That marks a PostgreSQL source as no longer usable, because other
- * machines may still be configured to connect to it. */
+/* Commits the copied data in the target database. The caller must then record the data's new
+ * location and call db_move_mark_source_abandoned, which stops other machines from using an old
+ * PostgreSQL database. */
 enum gz_err db_move_commit(const struct db_move *m);
 enum gz_err db_move_mark_source_abandoned(const struct db_move *m);
 /* Returns GZ_CONFLICT if the data has been moved out of this PostgreSQL database. db must be a

@@ -14,9 +14,8 @@ enum { DB_POOL_FIRST = 4 };
 
 struct db_pool;
 
-/* Creates the pool. Takes ownership of the connection *writer and its identity database, even on
- * error. That connection then runs only the sessions' transactions. Fails with GZ_IO or
- * GZ_MEMORY. */
+/* Creates the connection pool. The pool takes ownership of *writer, even on error, and runs all
+ * transactions on that connection. Fails with GZ_IO or GZ_MEMORY. */
 enum gz_err db_pool_open(struct db **writer, struct db_pool **out);
 void        db_pool_close(struct db_pool **pool); /* Close all sessions first. Use with DEFER. */
 

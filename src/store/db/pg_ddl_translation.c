@@ -25,7 +25,7 @@ static void take_sql_identifier(struct bytes *rest, char out[NAME_SIZE])
 /* --- Translating table definitions to PostgreSQL ---------------------------------------------- */
 
 /* Makes a column default to its maximum plus one, which is how SQLite numbers rows. A PostgreSQL
- * sequence would leave gaps, but the program stores ranges of records as a first ID and a count. */
+ * sequence is not used, because it leaves gaps and the program relies on consecutive record IDs. */
 static enum gz_err add_max_plus_one_id_default(const struct ddl_translation *d, const char *column)
 {
     TRY(buf_add_all(d->sql_after, "CREATE OR REPLACE FUNCTION next_", d->table,

@@ -256,9 +256,8 @@ static enum gz_err run_security_settings_query(struct pg_lease *lease, const cha
     return await_lease_answer(lease, sent, r);
 }
 
-/* Stores this machine's security settings for the other machine of the pair to read. It also
- * deletes the settings of any machine that is neither this one nor the active one, because that
- * machine has been replaced. */
+/* Stores this machine's security settings for its failover partner to read. The settings of
+ * machines that have left the active/standby pair are deleted. */
 enum gz_err pg_lease_publish_security_settings(struct pg_lease *lease, const char *settings_json)
 {
     static const char sql[] =

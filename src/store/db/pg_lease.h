@@ -1,13 +1,13 @@
 /* The lease that decides which process of an active/standby pair is active. It is one row in
- * PostgreSQL, accessed over a dedicated connection. It is not part of the migrations, because a
- * standby must not migrate. Not thread-safe. The functions return GZ_BUSY while no primary
- * answers. */
+ * PostgreSQL, accessed over a dedicated connection. Its table is created outside the schema
+ * migrations, which a standby process must not run. Not thread-safe. The functions return GZ_BUSY
+ * while no primary server answers. */
 #pragma once
 #include "store/db/db_server.h"
 
 #define PG_LEASE_EPOCH "SELECT epoch FROM pair.lease"
-/* The suffix of the installation IDs of both machines in a failover pair. A takeover terminates
- * only the database sessions whose ID has it, because other sessions do not use the lease. */
+/* The suffix that marks the installation ID of a machine in a failover pair. A takeover terminates
+ * only the database sessions of installations with this suffix. */
 #define PG_LEASE_HOME_MARK "+"
 
 struct failover_node {

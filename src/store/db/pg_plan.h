@@ -1,6 +1,6 @@
 /* Caches the PostgreSQL translation of an SQL statement for one connection, and encodes its
- * parameter values. A statement is prepared with the types of the bound values, because the server
- * would infer a 32-bit integer from `? = 0`. */
+ * parameter values. Parameter types are stated explicitly, because the server would otherwise infer
+ * a 32-bit integer for `? = 0`. */
 #pragma once
 #include "store/db/pg_reconnecting_link.h"
 

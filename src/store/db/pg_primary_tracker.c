@@ -26,14 +26,13 @@ struct pg_primary_tracker {
     pthread_mutex_t search_lock;
     int64_t         next_search_ms;
     size_t          last_found; /* The index in login.hosts that is tried first. */
-    /* The connection that tests whether a server can serve as primary. It stays open between
-     * attempts, because each closed one would leave a session on the server, waiting for the
-     * standby. */
+    /* The connection used to test whether a server can act as primary. It is reused across
+     * attempts, because closing it would leave a blocked session behind on the server each time. */
     PGconn         *probe;
     PGresult       *probe_result;
     bool            probe_was_warned;
-    /* The number of this process's last confirmed commit, noted when a new primary server is
-     * probed. That server must have this commit. */
+    /* The number of this process's last confirmed commit when the test of a new primary server
+     * began. The new primary must contain that commit. */
     int64_t         confirmed_commit_at_probe;
 };
 
@@ -166,8 +165,8 @@ static void search_for_primary(struct pg_primary_tracker *p)
     p->next_search_ms = state == DB_SERVER_HEALTHY ? 0 : clock_monotonic_ms() + SEARCH_EVERY_MS;
 }
 
-/* Searches for the primary server if it was lost. During the first search after a loss, other
- * threads wait instead of failing, so that one broken connection fails no request. */
+/* Searches for the primary server if it was lost. Other threads wait for the first search, so that
+ * a brief disconnection causes no errors. During later searches they get GZ_BUSY at once. */
 enum gz_err pg_primary_search_if_lost(struct pg_primary_tracker *p)
 {
     if (!p->is_lost) return GZ_OK;

@@ -1,7 +1,7 @@
-/* Tracks which host is the primary, for all connections of a pool. When one connection is lost, all
- * are considered lost. One thread then searches for the primary, while the others fail at once. A
- * primary is accepted only when its standby has caught up, because a restarted server exposes
- * commits that the standby has not confirmed. Thread-safe. */
+/* Tracks which PostgreSQL host is the primary, for all connections of a pool. Thread-safe.
+ * After any connection is lost, one thread at a time searches for the primary. A host is accepted
+ * only after its standby has caught up, because a restarted server may show commits that are not
+ * replicated yet. */
 #pragma once
 #include "store/db/pg_connection.h"
 
@@ -39,9 +39,9 @@ struct pg_commit_counters {
     _Atomic int64_t pending_since_ms; /* When the pending commit was sent, or 0. */
 };
 struct pg_commit_counters *pg_primary_commit_counters(struct pg_primary_tracker *p);
-/* A printf format for SQL that returns the number of a process's last commit. The argument is the
- * process's random ID. The SQL also writes a dummy message to the write-ahead log, which makes it
- * wait until the standby server has all earlier commits. */
+/* SQL that returns the number of this process's last commit; %lld is the process's random ID. The
+ * dummy log message forces the query to wait until the standby server has received all earlier
+ * commits. */
 #define PG_CONFIRM_COMMITS                                                                         \
     "SELECT pg_logical_emit_message(true, 'guzheng', '');"                                         \
     "SELECT n FROM guzheng.last_commit WHERE who = %lld"

@@ -45,8 +45,8 @@ static bool is_cross_join_on(struct bytes s)
     return sql_begins_with(s, "ON");
 }
 
-/* Detects a WHERE with only a column name. SQLite treats the column as a boolean, and one partial
- * index is defined that way. */
+/* Detects a WHERE clause that consists of just an integer column. SQLite accepts that as a boolean
+ * condition, but PostgreSQL does not. */
 static bool is_where_with_bare_boolean_column(struct bytes s)
 {
     return sql_take_phrase(&s, "WHERE") && !bytes_eq(sql_next_token(&s), BYTES_LIT("true")) &&

@@ -50,9 +50,9 @@ static enum gz_err append_unnest_from_clause(const struct pg_batch *b, struct bu
     return buf_add_str(out, ") many");
 }
 
-/* Copies the SQL, replacing each parameter $i with the column many.pi, which holds the batch's
- * values for that parameter. A parameter that has only ever been NULL has no type yet, so it
- * becomes a literal NULL. */
+/* Copies the SQL, replacing each parameter with a reference to the batch's array of values for it
+ * ($1 becomes many.p1). A parameter whose values are all NULL has no known type, so it becomes a
+ * literal NULL. */
 static enum gz_err append_sql_with_array_columns(const struct pg_batch *b, struct bytes sql,
                                                  struct buf *out)
 {

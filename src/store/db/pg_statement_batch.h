@@ -11,8 +11,8 @@ struct pg_batch {
     int64_t         first_number;
     size_t          n;
     int             parameter_count;
-    /* The first array numbers the sets of values in the batch. Each further array holds all values
-     * of one parameter. */
+    /* The batch's values by column: arrays[0] holds the row numbers, and arrays[i] holds all values
+     * of parameter i. */
     struct buf      arrays[1 + PG_PARAMETERS_MAX];
 };
 void pg_batch_fini(struct pg_batch *b);

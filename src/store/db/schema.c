@@ -4,8 +4,9 @@
 
 #include "base/err.h"
 
-/* `record` is small and is updated when the log answers. The large, immutable columns are in
- * record_body, so that an update does not rewrite them. row_sum is a row checksum (row_sum.h). */
+/* The initial schema. A record is split over two tables, so that updating its small columns (table
+ * `record`) does not rewrite the large, immutable ones (table `record_body`). The column row_sum is
+ * a row checksum (row_sum.h). */
 static const char version_1[] =
     "CREATE TABLE batch ("
     " id INTEGER PRIMARY KEY,"
@@ -147,9 +148,8 @@ static const char version_5[] = "CREATE TABLE matter_identity ("
                                 "ALTER TABLE record_file ADD COLUMN side INTEGER NOT NULL DEFAULT "
                                 "0 CHECK (side IN (0, 1));" CREATE_VAULT_STATE;
 
-/* Recreates the table of idempotency keys without the request's digest, which would survive the
- * destruction of the loan's encryption key. The linked record identifies the request instead. The
- * old table was never written to. */
+/* Recreates the table of idempotency keys without the hash of each request, because that hash would
+ * remain after the loan's data is destroyed. No rows are lost: the old table was never used. */
 static const char version_6[] = "DROP TABLE idempotency;"
                                 "CREATE TABLE idempotency ("
                                 " key BLOB PRIMARY KEY CHECK (length(key) = 32),"
@@ -713,8 +713,8 @@ static const char version_21[] =
     " status TEXT NOT NULL"
     ") STRICT;";
 
-/* A table that finds a loan by the hash of its normalised contract number, if the number was
- * originally written differently (matter.h). */
+/* Maps the hash of a normalised contract number to its loan. Only loans whose number was entered in
+ * a non-normalised form have a row (matter.h). */
 static const char version_22[] = "CREATE TABLE matter_number ("
                                  " folded BLOB PRIMARY KEY CHECK (length(folded) = 32),"
                                  " matter_id INTEGER NOT NULL REFERENCES matter (id)"

@@ -17,8 +17,8 @@ struct schema {
     uint64_t           application_id;
     size_t             steps_n;
     const char *const *steps;
-    /* The number of initial migration steps, which run only on SQLite and need not be compatible
-     * with a running older version. The number never changes. */
+    /* How many of the first migration steps run only on SQLite and are exempt from the backward
+     * compatibility rules. This number never changes. */
     size_t             early_n;
 };
 extern const struct schema schema_bank, schema_court, schema_identity;

@@ -1,9 +1,9 @@
 #include "store/db/schema.h"
 
 // clang-format off
-/* Creates the tables for the agreements to which customers consent, for when each was shown, and
- * for customers' requests about their data. A request's is_open is 1 or NULL. NULLs never conflict
- * in a unique index, so only open requests are limited to one of each kind. */
+/* Creates the tables for consent agreements, for when each agreement was shown, and for customers'
+ * requests about their data. A closed request has is_open NULL instead of 0, so that the unique
+ * index applies only to open requests. */
 const char schema_privacy[] =
     "CREATE TABLE agreement_text ("
     " id INTEGER PRIMARY KEY,"

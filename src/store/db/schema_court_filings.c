@@ -169,8 +169,8 @@ const char schema_filings_4[] =
     " receipt_id TEXT PRIMARY KEY CHECK (length(receipt_id) = 36),"
     " filed_id INTEGER NOT NULL REFERENCES filed (id)"
     ") STRICT, WITHOUT ROWID;"
-    /* Before approving a suit, a clerk is warned about cases whose filing was lost in a restore
-     * from backup. This column notes the newest event about such cases that the clerk was shown. */
+    /* Adds the sequence number of the last case system event that the approving clerk was warned
+     * about. Such warnings concern cases whose filing was lost in a restore from backup. */
     "ALTER TABLE case_link ADD COLUMN told_event INTEGER NOT NULL DEFAULT 0;"
     /* Counts the records that the court lost in a restore from backup, and recovered when their
      * filings were submitted again. */
@@ -220,8 +220,8 @@ const char schema_desk_steps[] =
     " WHERE instr(status, '\"result\":\"referred\"') > 0;"
     "CREATE INDEX audit_court_act ON audit (at_ms) WHERE action IN ('court_act', 'court_told');";
 
-/* Indexes that keep queries fast with a whole province's filings: one for the court staff's lists
- * of filings (filing_list_index.h), and one for the deadlines to review a new suit. */
+/* Creates two indexes on filings: one for the court staff's lists (filing_list_index.h), and one
+ * for the deadlines to review new suits. */
 const char schema_desk_indexes[] =
     "CREATE INDEX filed_listed ON filed (court, state, about_id, accept_by, place);"
     "CREATE INDEX filed_waiting ON filed (accept_by) WHERE state = 1 AND about_id IS NULL;";

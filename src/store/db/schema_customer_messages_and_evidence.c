@@ -28,8 +28,8 @@ const char schema_customer_phone[] =
     " PRIMARY KEY (uuid, suit_id)"
     ") STRICT, WITHOUT ROWID;";
 
-/* Creates the court's table of encrypted evidence files that a plaintiff has sent to the court on
- * behalf of the defendants (store/court/evidence_files_for_defendants.h). */
+/* Creates the court's table of the encrypted evidence files that a plaintiff has provided for the
+ * defendants (store/court/evidence_files_for_defendants.h). */
 const char schema_kept_files[] =
     "CREATE TABLE kept_file ("
     " id INTEGER PRIMARY KEY,"

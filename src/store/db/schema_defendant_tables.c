@@ -96,21 +96,20 @@ const char schema_parties[] =
     " PRIMARY KEY (filed_id, account)"
     ") STRICT, WITHOUT ROWID;";
 
-/* Adds a flag for documents in which a defendant confirms an address. The table's CHECK constraint
- * allows no new document kind, so the row poses as a withdrawn "request". An older release then
- * neither forwards it nor reuses its number. */
+/* Adds a flag that marks a document in which a defendant confirms an address. The table's CHECK
+ * constraint forbids new document kinds, so such a document is stored as a withdrawn "request".
+ * Older releases then neither forward it nor reuse its number. */
 const char schema_party_addresses[] =
     "ALTER TABLE party_paper ADD COLUMN is_address INTEGER NOT NULL DEFAULT 0;";
 
-/* Adds a flag for a defendant's reply to a request for a mediation statement (调解书). The row
- * poses as a withdrawn document of the kind "request", so that an older release does not forward
- * it. */
+/* Adds a flag that marks a defendant's reply to a request for a mediation statement (调解书). Such
+ * a reply is stored as a withdrawn "request" document, so that older releases, which ignore the
+ * flag, do not forward it. */
 const char schema_settlement_replies[] =
     "ALTER TABLE party_paper ADD COLUMN is_settlement INTEGER NOT NULL DEFAULT 0;";
 
-/* Adds a flag for a defendant's appeal. The row poses as a withdrawn document of the kind
- * "request", so that an older release ignores it. The new index finds the few suits whose docket
- * has an appeal. */
+/* Adds a flag that marks a defendant's appeal, and an index of appealed suits. An appeal is stored
+ * as a withdrawn "request" document, so that older releases ignore it. */
 const char schema_appeals[] =
     "ALTER TABLE party_paper ADD COLUMN is_appeal INTEGER NOT NULL DEFAULT 0;"
     "CREATE INDEX filed_appealed ON filed (id) WHERE instr(status, '\"code\":\"appeal') > 0;";

@@ -3,9 +3,9 @@
 #include "base/err.h"
 #include "store/db/schema.h"
 
-/* Creates the separate database for encrypted identity data. Its rows have their own IDs, which
- * reveal nothing about the loans. At start-up the program looks for rows that no loan or record
- * refers to, and the table `swept` holds how far it got. */
+/* Creates the separate database for encrypted identity data. Its row IDs are independent of loan
+ * IDs, and so reveal nothing about the loans. The table `swept` holds the progress of the start-up
+ * scan for orphaned rows. */
 static const char identity_1[] =
     "CREATE TABLE identity_matter ("
     " id INTEGER PRIMARY KEY,"

@@ -20,11 +20,11 @@ const char schema_loan_branches[] = "CREATE TABLE loan_branch ("
                                     "CREATE INDEX record_branch_matter ON record (matter_id, id)"
                                     " WHERE kind IN ('loan.contract', 'evidence.correction');";
 
-/* Builds a trigger that marks a loan as changed (loan_change_feed.h), so that the staff's lists are
- * refreshed whichever code wrote the change. The triggers' conditions use these values:
- * - a suit's state 5: its first draft is in progress;
- * - a cached list entry's basis 0: the entry was invalidated;
- * - a loan key of one byte: the loan was destroyed. */
+/* Builds a trigger that marks a loan as changed (loan_change_feed.h), so that the staff's lists get
+ * refreshed. Values in the triggers' conditions:
+ * - suit state 5: the suit's first draft is in progress;
+ * - column `basis` 0: the cached list entry was invalidated;
+ * - an encryption key of one byte: the loan's data was destroyed. */
 #define RECORD_LOAN_CHANGE(name, event, loan)                                                      \
     "CREATE TRIGGER " name " AFTER " event " BEGIN INSERT INTO loan_change (place, matter_id)"     \
     " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), " loan                         \
@@ -50,8 +50,7 @@ const char schema_loan_changes[] =
 // clang-format on
 
 /* Creates the queue for checking whether the bank can sue on each loan
- * (pre_suit_screening_queue.h). Every row of the table `matter` is queued at once, and its first
- * check finds out whether it is a loan at all. */
+ * (pre_suit_screening_queue.h), and queues all existing loans. */
 const char schema_screening_queue[] =
     "CREATE TABLE loan_look ("
     " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
@@ -70,9 +69,9 @@ const char schema_screening_queue[] =
     ") STRICT;"
     "INSERT INTO look_feed SELECT 1, coalesce(max(id), 0), 0, 0, 0, 0 FROM record;";
 
-/* Creates the schedule of each loan's completeness markers (end_of_loan_records_marker_schedule.h).
- * Such a marker is a record that shows a court that no later record of the loan was withheld. A
- * second table holds since when markers have been written. */
+/* Creates the schedule for adding "end of records" markers to loans
+ * (end_of_loan_records_marker_schedule.h). Such a marker proves to a court that the bank has
+ * withheld none of the loan's latest records. */
 const char schema_tally_plans[] = "CREATE TABLE tally_plan ("
                                   " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
                                   " default_day INTEGER NOT NULL,"

@@ -7,7 +7,7 @@
     " WHERE id = NEW.suit_id ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;"
 
 /* Creates the table of the bank's motions in existing suits (motion_row.h). The large columns come
- * last, so that counting never reads them. */
+ * last, so that queries that only count motions need not read them. */
 // clang-format off
 const char schema_motions[] =
     "CREATE TABLE motion ("

@@ -185,8 +185,8 @@ static bool is_same_wal_generation(const struct wal_monitored_database   *f,
     return since->frames > 0 && memcmp(since->salt, f->index_header.salt, sizeof since->salt) == 0;
 }
 
-/* Finds out whether the write-ahead log (WAL) holds all changes made after `since`. If the WAL was
- * reset meanwhile, it holds them all only if the database file is unchanged. */
+/* Finds out whether the write-ahead log (WAL) still holds all changes made after `since`. After a
+ * reset of the WAL, that is true only if the database file has not been modified. */
 enum gz_err wal_reader_check_for_missed_changes(struct wal_reader *t, size_t database_index,
                                                 const struct wal_end_position_at_poll *since,
                                                 enum wal_change_since_poll            *out)

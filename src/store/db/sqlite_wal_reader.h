@@ -49,7 +49,8 @@ enum gz_err wal_reader_get_highest_row_ids(struct wal_reader *t, struct db_highe
 enum wal_change_since_poll {
     WAL_UNCHANGED,
     WAL_GROWN,
-    WAL_HAS_GAP, /* The WAL lacks some changes, so the whole file must be read. */
+    /* Some changes are no longer in the WAL, so the whole database file must be read. */
+    WAL_HAS_GAP,
 };
 enum gz_err wal_reader_check_for_missed_changes(struct wal_reader *t, size_t database_index,
                                                 const struct wal_end_position_at_poll *since,

@@ -5,8 +5,8 @@
 
 struct period_lost_in_db_restore {
     int64_t  id;
-    /* The start of the period lost in a restore: the last time that the log server answered the
-     * bank, according to the restored database. 0 if it never did. */
+    /* The start of the period whose data was lost in a restore from backup. It is the last contact
+     * with the log server that the restored database records, or 0. */
     int64_t  start_ms;
     int64_t  detected_ms; /* When the bank noticed that a restore had lost this period's data. */
     /* When an operator imported the lost period's submissions from the log. 0: not yet. */

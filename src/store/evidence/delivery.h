@@ -59,13 +59,13 @@ enum gz_err delivery_add(struct db *db, struct delivery *d);
 enum gz_err delivery_set(struct db *db, const struct delivery *d);
 /* Reads the submitted batch file's row with this ID. GZ_MISSING: there is none. */
 enum gz_err batch_file_delivery_get(struct db *db, int64_t id, struct delivery *out);
-/* Finds the first batch file in a series of corrections: the one whose rejected rows `d` corrects,
- * directly or indirectly. That file's name determines what kind of rows the whole series holds. */
+/* Finds the original batch file whose rejected rows `d` corrects, directly or through earlier
+ * correction files. The original's name determines what kind of rows all these files hold. */
 enum gz_err delivery_origin(struct db *db, const struct delivery *d, struct delivery *out);
 /* Returns the oldest batch file that waits to be read. GZ_MISSING: there is none. */
 enum gz_err batch_file_delivery_oldest_waiting(struct db *db, struct delivery *out);
-/* Returns the first waiting batch file with an ID above after_id that is next in line in its upload
- * folder. Folders with a file being imported are skipped. GZ_MISSING: there is none. */
+/* Returns the next batch file to import with an ID above after_id. Each upload folder's files are
+ * imported one at a time, oldest first. GZ_MISSING: there is none. */
 enum gz_err batch_file_next_ready_to_import(struct db *db, int64_t after_id, struct delivery *out);
 typedef enum gz_err (*delivery_visitor)(void *ctx, const struct delivery *d);
 /* Visits up to DELIVERY_PAGE submitted batch files, newest first, whose upload folder's name begins

@@ -16,8 +16,8 @@ static struct row_sum merged_loan_row_checksum(int64_t matter_id, struct joined_
     return sum;
 }
 
-/* Finds the loan that matter_id denotes after any merging of duplicate loans. The query may read
- * any of the merged loan's rows, because all of them hold the same loan ID and record count. */
+/* Finds the loan that matter_id belongs to after duplicate loans were merged. One matching row is
+ * enough, because all rows of a merged loan hold the same loan ID and record count. */
 enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_loan *out)
 {
 

@@ -1,7 +1,7 @@
-/* Merges duplicate loans. A "matter" is a group of records, normally all records of one loan. In an
- * upgraded database, one loan may have a matter for each source system and each spelling of its
- * contract number. Blockchain entries name their matter permanently, so all these matters remain.
- * They are linked to one main matter, whose ID is the loan's ID. */
+/* Merges duplicate loans. A "matter" is the ID under which a loan's records are stored. Older
+ * releases could create several matters for one loan. Blockchain entries refer to their matter
+ * permanently, so a merge keeps every matter and links it to a main matter, whose ID is the loan's
+ * ID. */
 #pragma once
 #include "store/db/db.h"
 

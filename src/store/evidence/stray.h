@@ -11,8 +11,8 @@ enum unmatched_reason {
     UNMATCHED_LOAN_NOTE = 2, /* No drawdown of the loan has the record's loan note number. */
 };
 
-/* Marks a record as naming an unknown contract or loan note. Does nothing if it is already marked,
- * has an annotation, or its loan was destroyed. Requires a transaction. */
+/* Marks a record as referring to an unknown contract or loan note. Does nothing if the record is
+ * already marked or annotated, or if its loan's data was destroyed. Requires a transaction. */
 enum gz_err unmatched_record_add(struct db *db, struct bytes uuid, int64_t loan_id,
                                  enum unmatched_reason reason);
 /* Removes all of a loan's records from the list of records that name an unknown contract or loan

@@ -28,8 +28,9 @@ struct stored_debtor_notice_letter {
 };
 /* Adds a letter. GZ_CONFLICT: the number is taken. Requires a transaction. */
 enum gz_err notice_letter_add(struct db *db, const struct stored_debtor_notice_letter *n);
-/* Updates a letter's delivery state, the day on which that state began, and the loan's record count
- * at that time. A dropped letter is not changed. Requires a transaction. */
+/* Stores a letter's delivery state, the day on which that state began, and how many records the
+ * loan had then. A letter that was abandoned (LETTER_DROPPED) is not changed. Requires a
+ * transaction. */
 enum gz_err notice_letter_set_delivery_state(struct db                                *db,
                                              const struct stored_debtor_notice_letter *n);
 

@@ -16,8 +16,7 @@ struct filing_todo {
 enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t);
 /* Removes a filing's finished task. GZ_MISSING: there is no such task. */
 enum gz_err filing_todo_mark_done(struct db *db, int64_t filing_id, enum filing_staff_task task);
-/* Removes the filing's to-do tasks that end by themselves when the filing advances
- * (filing_staff_task_closes_automatically). */
+/* Removes those of a filing's to-do tasks that become obsolete when the filing's state advances. */
 enum gz_err filing_todo_remove_auto_closing_tasks(struct db *db, int64_t filing_id);
 
 /* Reports whether any filing has this task. */

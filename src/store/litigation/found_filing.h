@@ -1,6 +1,6 @@
-/* Filings in the bank's name that a court has but the bank did not know of. Either the bank's
- * database was restored, or someone else used its key. Rows are never deleted, so that a reference
- * is never reused. The court's statuses hold no personal data. */
+/* Stores the filings that a court holds in the bank's name but the bank has no record of. That
+ * happens after the bank's database is restored, or if someone else uses the bank's key. Rows hold
+ * no personal data and are never deleted, so that no filing reference is reused. */
 #pragma once
 #include "base/buf.h"
 #include "store/db/db.h"
@@ -49,8 +49,8 @@ enum gz_err filing_known_only_to_court_put(struct db                            
  * is none. */
 enum gz_err filing_known_only_to_court_get(struct db *db, struct bytes reference,
                                            struct filing_known_only_to_court *out);
-/* Of the filings discovered at a court and not yet resolved, returns the one whose recheck is most
- * overdue. One that keeps failing thus cannot block the others. GZ_MISSING: no check is due. */
+/* Returns the unresolved filing that is most overdue for a recheck, among those that a court holds
+ * but the bank had no record of. GZ_MISSING: no check is due. */
 enum gz_err filing_known_only_to_court_next_to_check(struct db *db, int64_t now_ms,
                                                      struct filing_known_only_to_court *out);
 /* Schedules an immediate recheck of every filing that the bank has discovered at a court. Requires

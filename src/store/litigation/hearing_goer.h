@@ -14,8 +14,8 @@ struct hearing_goer {
     /* The date for which the hearing was scheduled at the time when the attendee was chosen. */
     struct date chosen_for;
 };
-/* Sets or replaces who attends a suit's hearings. `suit` is the suit's reference. It may also name
- * a suit that is known only from events that staff have entered by hand. Requires a transaction. */
+/* Sets who attends the hearings of the suit with the reference `suit`. The suit need not have a row
+ * of its own; it may be known only from manually entered events. Requires a transaction. */
 enum gz_err hearing_goer_put(struct db *db, int64_t loan_id, const char *suit,
                              const struct hearing_goer *g);
 /* Makes to_account attend the suit's hearing instead of from_account, which may be disabled.

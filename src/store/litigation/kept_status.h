@@ -15,6 +15,6 @@ void kept_status_fini(struct kept_status *k); /* Use with DEFER. */
 /* Saves the last status that a court reported for a filing before losing its data, and replaces any
  * status saved earlier. Requires a transaction. */
 enum gz_err kept_status_put(struct db *db, const struct kept_status *k);
-/* Reads the last status that a court reported before it lost data of this filing. GZ_MISSING: the
- * court is not known to have lost anything. */
+/* Reads the saved copy of a filing's status from before the court lost data about the filing.
+ * GZ_MISSING: no such loss is known. */
 enum gz_err kept_status_get(struct db *db, int64_t filing_id, struct kept_status *out);

@@ -14,10 +14,11 @@ struct cached_list_entry {
     int64_t    matter_id, suit_id;
     /* Rises with each change to any cached list entry, from 1. list_cache_put sets it. */
     uint64_t   change_number;
-    /* Detects a stale entry for a suit. It is the sum of the draft's timestamp and the numbers of
-     * the loan's records and manual edits, so it changes with any of them. 0 means invalidated. */
+    /* Detects a stale suit entry: the sum of the draft's timestamp, the loan's record count and its
+     * manual edit count. 0 means that the entry was invalidated. */
     uint64_t   source_version;
-    uint64_t   filing_version;  /* For a suit: changes as its court filings progress. */
+    /* For a suit's entry: a number that changes whenever one of the suit's filings changes. */
+    uint64_t   filing_version;
     struct buf encrypted_entry; /* The encrypted list entry. Empty if there is nothing to list. */
 };
 void cached_list_entry_fini(struct cached_list_entry *o); /* Use with DEFER. */
@@ -27,8 +28,8 @@ enum gz_err list_cache_put(struct db *db, struct cached_list_entry *o);
 /* Stores a suit's rebuilt list entry, unless another entry was stored for that suit since it was
  * found to be stale. */
 enum gz_err list_cache_put_unless_concurrently_updated(struct db *db, struct cached_list_entry *o);
-/* Invalidates a loan's cached list entry, so that the loan is checked again. Use it for changes
- * that add no record. Requires a transaction. */
+/* Invalidates a loan's cached list entry. Call this after a change that adds no evidence record to
+ * the loan. Requires a transaction. */
 enum gz_err list_cache_invalidate_loan(struct db *db, int64_t matter_id);
 /* Invalidates the cached list entries of all suits that are not filed yet, or for which the court
  * has requested missing material. Requires a transaction. */
@@ -51,9 +52,9 @@ enum gz_err list_cache_visit_unsued_loans(struct db *db, cached_list_entry_visit
 enum gz_err list_cache_visit_loans_needing_robot_data(struct db *db, size_t max,
                                                       cached_list_entry_visitor visit, void *ctx);
 
-/* Visits up to max suits whose cached list entry is missing or stale, missing ones first. *total
- * receives the number of all such suits. The visitor gets no encrypted content. A suit is left out
- * if its loan's data was destroyed and its entry is already empty. */
+/* Visits up to max suits whose cached list entry is missing or stale, missing ones first, without
+ * the encrypted content. *total receives the number of all such suits. Suits of destroyed loans are
+ * skipped once their entry is empty. */
 enum gz_err list_cache_visit_stale_suits(struct db *db, size_t max, cached_list_entry_visitor visit,
                                          void *ctx, size_t *total);
 /* Visits the suits of one loan whose cached list entry is missing or stale. */

@@ -1,6 +1,6 @@
-/* Caches the history of each loan that can have deadlines (app/litigation/history/loan_history.h),
- * as of the last check of whether the bank can sue (pre_suit_screening_queue.h). The history is
- * encrypted with the loan's keys. */
+/* Caches each loan's history (app/litigation/history/loan_history.h), from which its deadlines are
+ * calculated. The history is encrypted with the loan's keys, and is refreshed with each check of
+ * whether the bank can sue (pre_suit_screening_queue.h). */
 #pragma once
 #include "store/db/db.h"
 

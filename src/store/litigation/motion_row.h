@@ -35,8 +35,8 @@ struct motion_head {
     int64_t           suit_id;
     char              reference[FILING_REFERENCE_MAX + 1];
     char              kind[FILING_KIND_MAX + 1];
-    /* The motion's state for display. Once a court has the motion's filing, it is MOTION_RECEIVED
-     * whatever is stored. */
+    /* The state to display. It is MOTION_RECEIVED once the court has received the motion,
+     * regardless of the stored state. */
     enum motion_state state;
     int64_t           drafted_by, changed_ms;
 };

@@ -1,6 +1,6 @@
 /* Finds out whether a loan has received records since a given time or sequence number, without
- * decrypting anything. Completeness markers, which only show where a loan's records end, do not
- * count as new records. */
+ * decrypting anything. The "end of records" markers that the program adds for courts are
+ * ignored. */
 #pragma once
 #include "store/db/db.h"
 

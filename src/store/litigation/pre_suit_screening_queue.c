@@ -5,10 +5,10 @@
 #include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 
-/* The queue is sorted by due_ms, lowest first. Instead of a time, that column may hold a priority:
- * - negative: the loan has new records; the value is minus the newest record's ID;
- * - 0: a mass recheck, for a loan that appears in the staff's lists;
- * - 1: a recheck of all loans.
+/* The queue is sorted by due_ms, lowest first. Values that are not real times act as priorities:
+ * - minus the newest record's ID: the loan has new records;
+ * - 0: all loans are being rechecked, and this one is in the staff's lists;
+ * - 1: all loans are being rechecked.
  * WATCHED (2^50) is subtracted from a negative value to put listed or sued loans first. */
 #define WATCHED "1125899906842624"
 #define IS_LISTED(loan)                                                                            \
@@ -44,10 +44,10 @@ static enum gz_err store_screening_queue_progress(struct db                     
                   f->settings_hash, f->day);
 }
 
-/* Queues a check of whether the bank can sue for each loan affected by changes between the
- * checkpoints `from` and `to`. Generated records (exhibits, and markers of where a loan's records
- * end) are not changes. If the clock was set back to an earlier date, all loans are queued, because
- * their next checks were scheduled too late. */
+/* Queues a check of whether the bank can sue for each loan that changed between the progress marks
+ * `from` and `to`. Records that the program itself generates, such as exhibits, are ignored. If the
+ * clock was set back to an earlier date, all loans are queued, because their checks were scheduled
+ * too late. */
 enum gz_err screening_queue_enqueue_changed_loans(struct db                             *db,
                                                   const struct screening_queue_progress *from,
                                                   const struct screening_queue_progress *to)

@@ -19,8 +19,8 @@ struct loan_due_for_screening {
     bool     is_due_to_change;
 };
 
-/* How far the screening queue is up to date: the last record and loan change that it has processed,
- * and the settings and date that it used. */
+/* The progress of the job that queues loans for a check of whether the bank can sue: the last
+ * record and loan change processed, and the settings and date used. */
 struct screening_queue_progress {
     int64_t  last_record_id, last_change_number;
     /* A hash of the settings that define when a loan is in default, and a hash of all settings. */
@@ -28,8 +28,8 @@ struct screening_queue_progress {
     int64_t  day; /* The date on which the queue was last updated, in days since 1970. */
 };
 enum gz_err screening_queue_get_progress(struct db *db, struct screening_queue_progress *out);
-/* Queues a check of whether the bank can sue for each loan affected by changes since the checkpoint
- * `from`. Stores `to` as the new checkpoint. Requires a transaction. */
+/* Queues a check of whether the bank can sue for each loan that has changed since the progress mark
+ * `from`, and stores `to` as the new mark. Requires a transaction. */
 enum gz_err screening_queue_enqueue_changed_loans(struct db                             *db,
                                                   const struct screening_queue_progress *from,
                                                   const struct screening_queue_progress *to);
@@ -40,9 +40,8 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
  * - the rest, by due time. */
 enum gz_err screening_queue_list_due(struct db *db, int64_t until_ms,
                                      struct loan_due_for_screening *list, size_t max, size_t *n);
-/* Returns up to max loans that are due by until_ms, ordered by ID and starting after
- * list[0].loan_id. In this order a pass over the queue always ends, even if more loans keep
- * becoming due. */
+/* Returns up to max loans that are due by until_ms, in ID order, starting after list[0].loan_id. ID
+ * order guarantees that a scan of the queue ends, even while more loans become due. */
 enum gz_err screening_queue_list_due_in_loan_id_order(struct db *db, int64_t until_ms,
                                                       struct loan_due_for_screening *list,
                                                       size_t max, size_t *n);

@@ -6,29 +6,26 @@
 #include "store/litigation/filing.h"
 
 enum { DELIVERY_FAULT_MAX = 600 };
-/* The due time that means that no more loan records are sent to the court, because staff have
- * marked the suit as ended. Sending resumes if they undo that. */
+/* A special due time that suspends sending a loan's records to the court. It is set while staff
+ * have marked the suit as ended. */
 #define DELIVERY_SUSPENDED (-1)
 
 /* The progress of sending one sued loan's records to the court. Times are Unix seconds, and 0 means
  * none. */
 struct progress_of_sending_records_to_court {
     int64_t  filing_id; /* The ID of the filing that opened the suit. */
-    /* Two counters, noted when sending was last scheduled: the filing's status changes and the
-     * loan's records. If either has changed since, sending is due again. */
+    /* The filing's version and the loan's record count when sending was last scheduled. If either
+     * has changed since, sending is due again. */
     uint64_t filing_version, loan_record_count;
     int64_t  due_s;
-    /* The ID of the newest completeness marker (a record that shows where the loan's records end)
-     * that the court has accepted. */
+    /* The ID of the newest "end of records" marker that the court has accepted. Such a marker
+     * closes each transfer of a loan's records. */
     int64_t  delivered_end_marker_id;
-    /* When the court last got all of the loan's records: the time of that transfer's closing
-     * record. */
+    /* The time up to which the court last received the loan's complete records. */
     int64_t  delivered_s;
-    /* The ID of the last record of the transfer now in progress. It is a completeness marker, which
-     * shows the court where the loan's records end. */
+    /* The ID of the "end of records" marker that closes the transfer now in progress. */
     int64_t  pending_end_marker_id;
-    /* The SM3 hash of the last ZIP of records for which an audit log entry about sending it was
-     * written. */
+    /* The SM3 hash of the last ZIP of records whose sending was written to the audit log. */
     char     audited_zip_hash[2 * HASH_SIZE + 1];
     /* Since when sending records to the court has been failing. */
     int64_t  failing_since_s;
@@ -42,9 +39,8 @@ enum gz_err get_progress_of_sending_records_to_court(
 enum gz_err put_progress_of_sending_records_to_court(
     struct db *db, const struct progress_of_sending_records_to_court *d);
 
-/* Advances *filing_id, which is 0 at first, to the next filed suit whose loan records may have to
- * be sent to the court. Besides a due time, a new status, a new record or a second filing can cause
- * that. Suits filed on a website are skipped. GZ_MISSING: none is left. */
+/* Advances *filing_id, which is 0 at first, to the next filed suit that may have loan records to
+ * send to the court. Suits filed on a website are skipped. GZ_MISSING: none is left. */
 enum gz_err next_suit_with_records_to_send_to_court(struct db *db, int64_t now_s,
                                                     int64_t *filing_id);
 /* Finds a filed suit for which sending the loan's records to the court has been failing since
@@ -58,8 +54,8 @@ enum gz_err filings_count_sent_in_period(struct db *db, int64_t from_s, int64_t 
                                          int64_t *last_sent_s);
 /* Counts all records of a loan, including those of loans that were merged into it. */
 enum gz_err loan_count_records(struct db *db, int64_t loan_id, uint64_t *out);
-/* Returns the sequence number of the last record, with an ID up to record_id, that is stored under
- * the loan ID matter_id. Returns 0 if there is none. */
+/* Returns the highest sequence number among the loan's records with an ID up to record_id, or 0 if
+ * there are none. */
 enum gz_err loan_sequence_number_as_of_record_id(struct db *db, int64_t matter_id,
                                                  int64_t record_id, uint64_t *out);
 /* Returns the ID of the record with this sequence number under the loan ID matter_id. */

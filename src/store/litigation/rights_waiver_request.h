@@ -1,6 +1,6 @@
-/* Requests to waive one of the bank's rights, and a second person's decision on each. The details
- * are in an evidence record. Any source system could submit such a record, so a waiver is valid
- * only if this table shows it as confirmed. */
+/* Requests to waive one of the bank's rights, and a second person's decision on each. A waiver
+ * counts only once it is confirmed here. The evidence record with its details is not enough,
+ * because any source system can submit records. */
 #pragma once
 #include "core/entry.h"
 #include "store/db/db.h"

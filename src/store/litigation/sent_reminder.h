@@ -3,8 +3,8 @@
 #pragma once
 #include "store/db/db.h"
 
-/* A pseudo-recipient. Its rows store since when each to-do item has been waiting for somebody to
- * open it. */
+/* A special recipient name. A row with this recipient stores since when a to-do item has been
+ * waiting unopened. */
 #define REMINDER_UNSEEN_MARK ""
 
 /* The buffer size for a to-do item's identifier, including the NUL. */

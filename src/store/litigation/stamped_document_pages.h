@@ -29,8 +29,8 @@ struct stamped_document_or_page {
     int64_t    stamped_by;       /* The ID of the account that sealed or uploaded the document. */
     int64_t    stamped_ms;
     struct buf encrypted_file;
-    /* True if the document belongs to a motion. Storing it then does not flag the suit as having
-     * documents to file. This field is not stored. */
+    /* True if the document belongs to a motion, and so must not mark the suit itself as having
+     * unfiled documents. This field is not stored. */
     bool       belongs_to_motion;
 };
 void stamped_pages_fini(struct stamped_document_or_page *p); /* Use with DEFER. */

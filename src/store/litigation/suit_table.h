@@ -38,8 +38,8 @@ enum gz_err suit_get_newest_of_loan(struct db *db, int64_t matter_id, struct sui
 /* Keeps a copy of the suit's current version, if a reviewer has approved or returned it. Call it
  * before suit_update, in the transaction that redrafts the suit. */
 enum gz_err suit_save_copy_of_reviewed_draft(struct db *db, int64_t id);
-/* Reads the version of a suit that a reviewer last approved or returned before it was redrafted:
- * its state, version number, hash and encrypted draft. GZ_MISSING: there is no such version. */
+/* Reads the last reviewed (approved or returned) version of a suit that has since been redrafted.
+ * GZ_MISSING: there is no such version. */
 enum gz_err suit_get_last_reviewed_draft(struct db *db, const struct suit *s, struct suit *out);
 /* Counts the suits whose reference begins with `prefix`. */
 enum gz_err suit_count_by_reference_prefix(struct db *db, struct bytes prefix, uint64_t *out);

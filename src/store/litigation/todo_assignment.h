@@ -17,9 +17,8 @@ enum gz_err todo_assignment_put(struct db *db, const struct todo_assignment *h);
 /* Returns the account to which a to-do item is assigned. GZ_MISSING: the item was never
  * assigned. */
 enum gz_err todo_assignment_get(struct db *db, int64_t loan_id, const char *code, int64_t *account);
-/* Deletes the assignments of a loan's to-do items to this account, to a disabled account or to
- * nobody. The officer in charge of the suit is then responsible for those items again. Requires a
- * transaction. */
+/* Returns a loan's to-do items to the officer in charge of the suit, if they are assigned to
+ * `account`, to a disabled account or to nobody. Requires a transaction. */
 enum gz_err todo_assignments_revert_to_suit_officer(struct db *db, int64_t loan_id,
                                                     int64_t account);
 /* Passes all of one account's assignments to another. Requires a transaction. */

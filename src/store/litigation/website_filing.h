@@ -32,16 +32,16 @@ enum gz_err website_filing_of_robot_task(struct db *db, int64_t task_id,
  * GZ_MISSING: there is none. */
 enum gz_err next_website_filing_whose_robot_task_changed(struct db                 *db,
                                                          struct website_filing_row *out);
-/* Identifies a robot task and the court website and account that it uses, for looking up the other
- * filings made there. */
+/* A filter for the filings that other robot tasks than task_id made on the same court website and
+ * account. */
 struct filter_for_other_filings_on_same_website {
     /* The court's website, and the account used on it. An empty login means any account. */
     struct bytes website, login;
     int64_t      task_id;
 };
-/* The most receipt numbers that are listed from other filings on a court's website. A robot needs
- * them so as not to mistake one for its own. Listing them gives GZ_BUSY while another filing was
- * submitted but its number is not stored yet. */
+/* Limits the list of other filings' receipt numbers on a court's website. A robot uses that list to
+ * tell which receipt belongs to its own filing. Listing gives GZ_BUSY while another submitted
+ * filing has no stored receipt number yet. */
 enum { SITE_RECEIPTS_MAX = 1000 };
 typedef enum gz_err (*website_receipt_visitor)(void *ctx, const char *receipt);
 enum gz_err list_website_receipts_of_other_filings(

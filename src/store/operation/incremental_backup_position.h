@@ -6,9 +6,9 @@
 
 enum { JOURNAL_ID_SIZE = 16 };
 
-/* Identifies one incremental backup file. Its ID is secret, so that nobody can forge the next file.
- * The database stores that ID encrypted, because otherwise it would show in the write-ahead log,
- * which lies beside the backup files. */
+/* Identifies one incremental backup file. The ID is a secret that prevents forging the next file.
+ * It is stored encrypted, because the database's write-ahead log is kept beside the backup
+ * files. */
 struct incremental_backup_file_identity {
     uint64_t number; /* The incremental backup file's number, from 1. 0 means no file. */
     uint8_t  secret_id[JOURNAL_ID_SIZE];

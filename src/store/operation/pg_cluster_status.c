@@ -27,8 +27,8 @@ enum gz_err pg_cluster_retain_wal(struct db *db)
 }
 
 /* Finds out whether commits wait for a standby server, and whether they wait for the backup client
- * that streams the WAL. With quorum commit, any member's confirmation counts. Commits then count as
- * waiting for a standby only if all members are standbys, and likewise for the backup client. */
+ * that streams the WAL. With quorum commit, any one member can confirm a commit, so a kind of
+ * client counts only if all quorum members are of that kind. */
 enum gz_err pg_cluster_get_replication(struct db *db, struct pg_replication_status *out)
 {
     static const char sql[] =

@@ -7,9 +7,9 @@
 struct cosigned_record_counts {
     int64_t records, within_minute;
 };
-/* Counts the records received in [from, to) that the courts have cosigned, and how many of them
- * were cosigned within a minute. Records that entered the log together use the times of the oldest
- * one. */
+/* Counts the records received in [from, to) that the courts have cosigned, and how many were
+ * cosigned within a minute. All records of one submitted batch are given the delay of the batch's
+ * oldest record. */
 enum gz_err stats_count_cosigned_records(struct db *db, struct time from, struct time to,
                                          struct cosigned_record_counts *out);
 /* Returns when the courts last cosigned a record, or 0 for never. stats_last_filing_time returns

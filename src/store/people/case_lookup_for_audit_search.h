@@ -14,9 +14,8 @@ static inline int64_t audit_id_list_at(const struct buf *ids, size_t i)
     return all[i];
 }
 
-/* Appends the IDs of the filings that have this case number, at any court level or in enforcement.
- * In a bank's database it appends their loans' IDs instead. The case number is normalised before
- * the comparison. */
+/* Finds the filings with this case number (trial, appeal or enforcement), after normalising the
+ * number. Appends the filings' IDs in a court's database, and the loans' IDs in a bank's. */
 enum gz_err audit_find_filings_or_loans_by_case_no(struct db *db, struct bytes case_number,
                                                    struct buf *ids);
 

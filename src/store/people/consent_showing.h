@@ -25,8 +25,8 @@ enum gz_err consent_text_shown_to_user_get_latest(struct db                     
 /* Records that an agreement was shown. This function and those below require a transaction. */
 enum gz_err consent_text_shown_to_user_put(struct db                               *db,
                                            const struct consent_text_shown_to_user *s);
-/* Deletes the note that a consent agreement's text was shown to the user, so that each display
- * permits only one action. GZ_MISSING: the note was already used. */
+/* Deletes the row that says that a consent agreement was shown to the user. The user must then be
+ * shown the agreement again before another action. GZ_MISSING: there is no such row. */
 enum gz_err consent_text_shown_to_user_delete(struct db                               *db,
                                               const struct consent_text_shown_to_user *s);
 enum gz_err consent_showings_forget(struct db *db, int64_t loan_id);

@@ -1,6 +1,6 @@
-/* Caches each loan's lender and sub-branch from its corrected contract, so that access checks need
- * not decrypt anything. A background job fills the table from the records, in order. A row is
- * deleted when the loan's keys are destroyed. */
+/* Caches each loan's lender and sub-branch, as stated in its contract and any corrections, so that
+ * access checks need not decrypt anything. A background job fills the table. A row is deleted when
+ * the loan's keys are destroyed. */
 #pragma once
 #include "store/db/db.h"
 

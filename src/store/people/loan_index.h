@@ -1,10 +1,8 @@
 /* The index by which staff search for loans. It holds keyed hashes of each loan's names and numbers
  * (app/loan/find_loans.h), and the loan's lender and contract template. A background job fills it
  * from the records. A loan's rows are deleted when its keys are destroyed.
- *
- * The index is partitioned into ranges of LOAN_INDEX_PART consecutive loan IDs, and a search
- * queries every partition. In a single tree ordered by hash, each insert would dirty its own
- * page. */
+ * The index is partitioned by ranges of loan IDs, so that inserts for new loans touch few database
+ * pages. A search queries every partition. */
 #pragma once
 #include "store/db/db.h"
 

@@ -158,8 +158,8 @@ static enum gz_err was_first_admin_account_created(struct db *db, bool *out)
     return GZ_OK;
 }
 
-/* Returns whether staff must sign in with personal accounts. Until they must, this runs for every
- * request, so it reads the accounts' history only if that can change the result. */
+/* Returns whether staff must sign in with personal accounts. This may run for every request, so the
+ * accounts' history is read only when it can affect the result. */
 enum gz_err staff_sign_in_mode_get(struct db *db, enum staff_sign_in_mode *out)
 {
     static const char sql[] =

@@ -1,6 +1,6 @@
-/* A staff account with its life cycle state (compliance/staff_account_state_machine.h), its second
- * factor and its history. An account made by `guzheng account add` has the state ACCOUNT_NONE. Days
- * are counted from 1970. Functions that write require a transaction. */
+/* A staff account with its life cycle state, its second login factor and its history. An account
+ * that was created on the command line has the life cycle state ACCOUNT_NONE. Days are counted from
+ * 1970. Functions that write require a transaction. */
 #pragma once
 #include "compliance/staff_account_state_machine.h"
 #include "core/crypto/hash.h"
@@ -54,9 +54,9 @@ enum staff_sign_in_mode {
     SIGN_IN_OPEN_WITH_TOTP,
     SIGN_IN_NAMED_ACCOUNTS,
 };
-/* Returns whether staff must sign in with personal accounts (docs/dev/threat-model.md). They must
- * if a start day for that rule is stored. They also must once `guzheng people begin` has run and an
- * operator, a security officer and an auditor have each used an account. */
+/* Returns whether staff must sign in with personal accounts (docs/dev/threat-model.md). The rule
+ * applies once its start day is stored. It also applies once the first administrator account exists
+ * and an operator, a security officer and an auditor have each used their account. */
 enum gz_err staff_sign_in_mode_get(struct db *db, enum staff_sign_in_mode *out);
 
 /* When the checks for dormant staff accounts began, and when the last one ran (0: never). Once they

@@ -16,8 +16,8 @@ struct loan_data_collected_by_robots {
 void loan_data_collected_by_robots_fini(
     struct loan_data_collected_by_robots *c); /* Use with DEFER. */
 
-/* Records that a new group of robot tasks was requested for the loan, and keeps the previous
- * results. Requires a transaction. */
+/* Stores the ID of the group of robot tasks that was just requested for the loan. Results from
+ * earlier tasks are kept. Requires a transaction. */
 enum gz_err mark_robot_tasks_requested_for_loan(struct db *db, int64_t matter_id,
                                                 int64_t task_group_id);
 /* Replaces the data collected about a loan, unless a newer group of tasks than c->task_group_id was

@@ -56,17 +56,18 @@ enum gz_err robot_task_get(struct db *db, int64_t id, struct robot_task *out);
 enum gz_err robot_task_bring_forward_tasks_of_loan(struct db *db, int64_t matter_id,
                                                    int64_t   not_before_ms,
                                                    uint64_t *rescheduled_count);
-/* Selects the next robot task to start: one that is due and runs the given script. It is skipped if
- * the website refused its login, or another browser has reserved that login. */
+/* A filter for choosing the next due robot task that runs the given script. A task is skipped if
+ * its website account was rejected or is reserved by another browser. */
 struct startable_robot_task_filter {
     struct bytes script_name, target_system, browser;
-    /* If true, a task is selected even if its website account is reserved or was rejected. */
+    /* If true, a task is selected even if another robot is using its website account, or the
+     * website has rejected that account's login. */
     bool         ignores_login_availability;
 };
 enum gz_err robot_task_next_startable(struct db                                *db,
                                       const struct startable_robot_task_filter *filter,
                                       int64_t now_ms, struct robot_task *out);
-/* Makes the leases expire now on the tasks that this robot is running with this script and website
+/* Expires the leases of all tasks that this robot is running with this script and website
  * account. */
 enum gz_err robot_task_expire_leases(struct db *db, struct bytes script_name, struct bytes robot,
                                      struct bytes login);
@@ -88,8 +89,8 @@ struct robot_task_backlog {
 };
 enum gz_err robot_task_count_backlog(struct db *db, struct bytes script_name, int64_t now_ms,
                                      struct robot_task_backlog *out);
-/* How many robot tasks have ended since a given time, either completed or stopped for a person to
- * handle, and how many of them were stopped. */
+/* Counts of the robot tasks that ended in a period: all of them, and those that stopped unfinished
+ * and need a person's help. */
 struct ended_and_stopped_robot_task_counts {
     uint64_t ended, stopped;
 };

@@ -9,9 +9,9 @@ struct robot_task_metadata {
     int64_t               not_before_ms, created_ms, begun_ms, ended_ms;
 };
 typedef enum gz_err (*robot_task_metadata_visitor)(void *ctx, const struct robot_task_metadata *h);
-/* Visits the robot tasks that are unfinished, need action by staff, or ended since since_ms. Tasks
- * that were requested together are adjacent, newest group first. A task that stopped for staff to
- * fix is reported as cancelled if a newer task runs the same script for that loan. */
+/* Visits the robot tasks that are unfinished, need action by staff, or ended since since_ms. They
+ * are grouped by request, newest first. A stopped task is reported as cancelled if a newer task
+ * runs the same script for the same loan. */
 enum gz_err robot_task_metadata_list(struct db *db, int64_t since_ms,
                                      robot_task_metadata_visitor visit, void *ctx);
 

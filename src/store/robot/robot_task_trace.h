@@ -30,9 +30,9 @@ enum gz_err robot_newest_screenshot_id(struct db *db, int64_t task_id, int64_t *
 /* Deletes a finished task's files of one kind, once they are stored elsewhere. */
 enum gz_err robot_files_remove_of_task(struct db *db, int64_t task_id, enum robot_file_kind kind);
 
-/* Deletes the files of tasks that ended before before_ms. robot_task_delete_old deletes such tasks
- * with all their data. Each function removes up to max, sets *removed and requires a transaction.
- */
+/* robot_file_delete_old deletes the files of tasks that ended before before_ms, and
+ * robot_task_delete_old deletes the tasks too. Both remove at most max rows, set *removed and
+ * require a transaction. */
 enum gz_err robot_file_delete_old(struct db *db, int64_t before_ms, size_t max, uint64_t *removed);
 enum gz_err robot_task_delete_old(struct db *db, int64_t ended_before_ms, size_t max,
                                   uint64_t *removed);

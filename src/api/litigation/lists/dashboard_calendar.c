@@ -36,9 +36,8 @@ static void add_labelled_count_if_nonzero(json_t *items, const char *label, size
         json_array_append_new(items, JSON_OBJECT_OF(PUT("what", label), PUT("n", count)));
 }
 
-/* Counts all users' to-do items of one day by kind; the list must be sorted by kind. If
- * `includes_non_deadlines` is true, court dates that require nothing of the bank are counted
- * too. */
+/* Counts one day's to-do items of all users by kind. The list must be sorted by kind. Dates that
+ * need no action by the bank count only if `includes_non_deadlines` is true. */
 static json_t *todo_counts_of_day_json(const struct todo_list *l, struct date day,
                                        bool includes_non_deadlines)
 {

@@ -142,8 +142,8 @@ static json_t *menu_counters_json(const struct dashboard_totals *today)
         const struct daily_todo_group *t = &l->tasks[i];
         if (t->kind == DAY_APPROVE || t->kind == DAY_MOTION_REVIEW)
             reviews += (json_int_t)t->tasks_n;
-        /* Tasks about motions do not count towards the menu's counter for the filings page, because
-         * that page does not list motions. */
+        /* Motions are not counted for the filings page's menu badge, because that page does not
+         * list them. */
         if (t->kind == DAY_MOTION_REVIEW || t->kind == DAY_MOTION) continue;
         if (t->kind == DAY_ROBOT_ASKS || t->kind == DAY_ROBOT_STOPPED || t->kind == DAY_SCANS ||
             t->kind == DAY_SET_BACK || t->kind == DAY_FOUND || t->kind == DAY_APPROVE)
@@ -181,8 +181,7 @@ static json_t *background_jobs_json(const struct dashboard_totals *t)
 }
 
 /* Adds a row to the dashboard's recent events, unless `count` is 0. The row links to the suits with
- * an event of the kind `code`. If `code` is NULL, the row counts received records and links to the
- * upload page. */
+ * an event of the kind `code`, or to the upload page if `code` is NULL. */
 static void add_recent_event_row(json_t *list, const char *label, uint64_t count, const char *code)
 {
     if (count == 0) return;

@@ -12,9 +12,8 @@ struct dashboard_inputs {
     struct todo_display_options            view;
     struct robot_pending_work_counts       robots;
 };
-/* Builds the Today dashboard without the progress figures of background jobs. `l` must be a freshly
- * read to-do list, and is modified: tasks that belong to no suit are added, and items that are not
- * displayed are removed. */
+/* Builds the Today dashboard, except for the progress of background jobs. The to-do list `l` is
+ * modified, so pass a freshly read one. */
 enum gz_err dashboard_build_json(const struct dashboard_inputs *from, struct todo_list *l,
                                  json_t **out);
 

@@ -27,8 +27,8 @@ enum gz_err todo_owner_filter_parse(const char *text, enum todo_owner_filter *ou
 enum gz_err todo_display_options_parse(const struct http_request   *r,
                                        struct todo_display_options *out, struct buf *why);
 
-/* Similar to-do items share one dashboard row. todo_row_key writes the key of the item's row.
- * todo_item_key writes that key plus the loan's ID, which identifies the single item. */
+/* Writes the key of the dashboard row that shows this to-do item. Items with the same kind, due
+ * date and next step share one row. */
 void todo_row_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 void todo_item_key(const struct todo_item *d, char out[TODO_KEY_SIZE]);
 
@@ -40,7 +40,7 @@ struct todo_item_and_row_counts {
 struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
                                                         enum todo_owner_filter  filter,
                                                         int64_t first_day, int64_t last_day);
-/* Adds the to-do rows and their groups to the JSON object `to`. Also removes from `l` the items
- * that the view `v` does not show. */
+/* Adds the to-do rows and their groups to the JSON object `to`. As a side effect, items hidden by
+ * the display options are removed from the list `l`. */
 enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_display_options *v,
                                         json_t *to);

@@ -113,9 +113,8 @@ static bool is_fee_task_of_suit_filed_on_website(struct db *db, const struct fil
     return t->task == FILING_TASK_FEE && website_filing_get(db, t->filing_id, &s) == GZ_OK;
 }
 
-/* Returns the text that describes a filing's task to staff. If a filing on a court's website is a
- * duplicate or unverified, the text is the RPA robot's report, which includes the website's
- * reference numbers. */
+/* Returns the text that describes a filing's to-do task to staff. For a duplicate or unverified
+ * filing on a court's website, this is the filing robot's report. */
 static const char *filing_task_message_for_staff(const struct case_detail_builder *d,
                                                  const struct filing_todo *t, const json_t *detail)
 {
@@ -266,9 +265,8 @@ static bool may_enter_withdrawal_by_hand(const struct suit_status *s, const stru
            account_role_allows(who, ACT_TASK_DONE);
 }
 
-/* Returns the advice shown to staff for the case's current stage. If the filing has an open problem
- * that the page shows nowhere else, such as being stuck, that problem's message is returned
- * instead. */
+/* Returns the advice shown to staff for the suit's current stage. A problem with the filing, such
+ * as a stuck submission, takes precedence. */
 static const char *advice_for_current_suit_stage(const struct suit_status *s)
 {
     static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,

@@ -3,9 +3,8 @@
 #pragma once
 #include "app/litigation/lists/suit_list_cache.h"
 
-/* Appends the filed suits and their batches as JSON. A client that already has the list (see
- * `cursor`) gets only the changed suits, and the removed ones under "gone". If nothing has changed,
- * nothing is appended. */
+/* Appends the filed suits and their batches as JSON. If `cursor` shows that the client already has
+ * the list, appends only the suits changed or removed since, and nothing if there are none. */
 enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
                                        const struct permission_request *who, struct date today,
                                        struct list_cache_cursor *cursor, struct buf *out);

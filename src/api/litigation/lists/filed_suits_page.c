@@ -82,10 +82,9 @@ static uint64_t hash_account_permissions(const struct permission_request *p)
     return read_be64(digest.b);
 }
 
-/* Returns the list of filed suits. A polling page sends a tag (like an ETag) of the list that it
- * shows, and gets only the changes since then. It gets the whole list again if the user's
- * permissions have changed, or if a new year has begun, because the suggested batch name contains
- * the year. */
+/* Returns the list of filed suits. A polling page sends a version tag (like an ETag) and gets only
+ * the changes since that version. The tag becomes invalid when the user's permissions change or a
+ * new year begins. */
 static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context *p = ctx;

@@ -14,13 +14,12 @@ struct filing_batch_totals_list {
     size_t                      n;
     struct filing_batch_totals *list;
 };
-/* Frees the contents; for use with DEFER. */
 void        filing_batches_fini(struct filing_batch_totals_list *b);
 /* Adds a filed suit to its batch's totals. */
 enum gz_err filing_batch_totals_add_suit(struct filing_batch_totals_list *b,
                                          const struct cached_suit        *s);
-/* Returns a JSON array with each batch's name, courts, filing time, number of suits per stage and
- * total claim. "is_open" is true while any of its suits is in a stage before CASE_FILED. */
+/* Returns a JSON array with each filing batch's name, courts, filing time, number of suits per
+ * stage and total claim. */
 json_t     *filing_batches_json(const struct filing_batch_totals_list *b);
 /* Suggests the first unused batch name of this year, such as 2026年第 3 批 (batch 3 of 2026). */
 json_t *filing_batches_suggest_name(const struct filing_batch_totals_list *b, struct date today);

@@ -61,8 +61,8 @@ enum gz_err suit_with_status_load(const struct suit_access_context *v, struct su
     return GZ_OK;
 }
 
-/* Adds the changes to the loan since the suit was drafted. If there are none, it adds the changes
- * since the suit was filed, so that staff still see them while they draft new documents. */
+/* Adds to the JSON how the loan has changed since the suit was drafted or, if it has not, since the
+ * suit was filed. */
 static enum gz_err add_loan_changes_to_json(const struct litigation_context *l,
                                             struct suit_with_status *c, json_t *to)
 {
@@ -90,8 +90,9 @@ static enum gz_err add_supplement_replies_to_json(const struct litigation_contex
     return GZ_OK;
 }
 
-/* If the court has asked for missing material, adds the clerk's remark, the staff's replies, and
- * how the new documents would answer each of the court's requests. */
+/* If the court has asked for missing material, adds the clerk's remark and the bank staff's replies
+ * to the JSON. If the suit was redrafted since, also adds a preview of the response to the
+ * court. */
 static enum gz_err add_supplement_request_to_json(const struct litigation_context *l,
                                                   struct suit_with_status *c, json_t *to)
 {

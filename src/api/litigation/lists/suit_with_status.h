@@ -30,13 +30,11 @@ struct suit_with_status {
      * documents can still be approved or filed. */
     struct suit_changes changes;
 };
-void suit_with_status_fini(
-    struct suit_with_status *c); /* Frees the contents; for use with DEFER. */
+void        suit_with_status_fini(struct suit_with_status *c);
 /* Loads the status and summary of c->suit, which the caller sets. GZ_ERASED: the loan's data were
  * destroyed. GZ_MISSING: the suit is outside the viewer's access scope. */
 enum gz_err suit_with_status_load(const struct suit_access_context *v, struct suit_with_status *c);
-/* Adds the suit's details that are too slow to compute for lists: the loan's changes since drafting
- * ("changes", "is_settled") and any court request for missing material, with the bank's response
- * ("clerk_says", "replies", "answers"). */
+/* Adds to the JSON the suit's details that are too slow to compute for lists: the loan's changes
+ * since drafting, and any court request for missing material with the bank's response. */
 enum gz_err suit_add_loan_changes_and_court_requests(const struct litigation_context *l,
                                                      struct suit_with_status *c, json_t *to);

@@ -34,8 +34,8 @@ struct dashboard_request {
     struct dashboard_inputs          sources;
 };
 
-/* Adds one pending task's deadline to the hash that detects an outdated cached dashboard. The
- * database keeps no change counter for these tasks, but they are few enough to hash each time. */
+/* Hashes a pending task's deadline into the dashboard's cache version, so that a changed deadline
+ * invalidates the cache. Pending tasks are few enough to hash on every request. */
 static enum gz_err add_task_deadline_to_cache_version(void                            *version,
                                                       const struct work_item_deadline *due)
 {
@@ -76,9 +76,9 @@ static enum gz_err compute_dashboard_cache_version(void *ctx, struct hasher *ver
     return work_item_deadlines_visit_all(x->db, add_task_deadline_to_cache_version, version);
 }
 
-/* Writes the Today page for the cache as two JSON objects separated by a NUL. The first holds the
- * fast-changing progress fields, so that a poll can update them without parsing the large second
- * object. */
+/* Serialises the dashboard for the cache as two JSON objects separated by a NUL: the progress of
+ * background jobs, and everything else. The progress can then be updated without parsing the large
+ * remainder. */
 static enum gz_err serialize_dashboard_for_cache(json_t *answer, struct buf *out)
 {
     DEFER(json_unref) json_t *moving = dashboard_extract_job_progress_fields(answer);
@@ -105,8 +105,8 @@ static enum gz_err build_dashboard_for_cache(void *ctx, struct account_id_filter
 {
     const struct dashboard_request *x = ctx;
     struct account                  nobody = x->call->who;
-    /* The shared dashboard must not be personal. So it is built for a placeholder user with the
-     * caller's role and an ID that no account has. */
+    /* A dashboard that is cached for all users must hold nothing personal, so build it for a dummy
+     * user who has the caller's role. */
     nobody.id = INT64_MAX;
     DEFER(todo_list_fini)
     struct todo_list          l = {.viewer = account_filter == NULL ? NULL : &nobody,

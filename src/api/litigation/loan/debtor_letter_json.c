@@ -46,11 +46,9 @@ static enum letter_delivery_status letter_state_in_json(const json_t *letter)
     return (enum letter_delivery_status)json_member_int(letter, "state");
 }
 
-/* Sets this deadline as the due date of each undelivered letter that would meet it. If no letter
- * meets the deadline, notes that one must be written. Call this for the deadlines in date order,
- * because a letter keeps its first due date.
- * A letter that was delivered in time also meets the deadline, which may still be listed because
- * the list is updated with a delay. */
+/* Copies a legal deadline, as the due date, to each undelivered letter to the debtor that would
+ * meet it. If there is no suitable letter, notes that one must be written. Call this in date order,
+ * because a letter's due date is set only once. */
 static void set_letter_due_dates_from_deadline(const struct debtor_letter_list_builder *x,
                                                const struct loan_history               *history,
                                                const struct deadline                   *row,

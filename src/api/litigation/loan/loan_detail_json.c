@@ -313,9 +313,9 @@ static json_t *field_correction_json(struct db *db, const struct kind_field *fie
                      "why", json_of_bytes(voucher_recorded(current->by, BYTES_LIT("reason"))));
 }
 
-/* A record type may define an event's time twice, as a date and as a timestamp, although only one
- * value is stored. Returns true for the definition whose format the value lacks, so that the page
- * shows the time only once. */
+/* Returns whether this field would show an event's time a second time. A record type may declare
+ * the same time both as a date and as a timestamp; only the field that matches the stored value's
+ * format is shown. */
 static bool is_redundant_time_field(const struct kind_field *field, struct bytes text)
 {
     return (voucher_is_same_field(field->name, BYTES_LIT("occurred_at")) ||

@@ -223,8 +223,8 @@ static void split_field_label_and_position(json_t *field)
                         json_stringn(place, mark == NULL ? 0 : strlen(place) - strlen("）")));
 }
 
-/* Returns the OCR fields for display. Each field's confidence is recomputed, because earlier
- * program versions stored a low confidence even for fields that are not marked as doubtful. */
+/* Returns the fields that OCR has read, for display. Their confidence is recomputed, because older
+ * releases sometimes stored too low a value. */
 static json_t *ocr_fields_json(const json_t *result)
 {
     json_t *fields = array_member_or_empty(result, "fields");

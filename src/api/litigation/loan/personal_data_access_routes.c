@@ -165,7 +165,9 @@ static enum gz_err download_export(void *ctx, struct page_call *call, json_t **a
     if (e != GZ_OK) return add_reason_to_client_error(call, e, why);
     TRY(buf_addf(&watermark, "%s（%s） %s 导出编号 %s", call->who.person, call->who.name,
                  export_time_text(call->now.s, at), export_request_number(&x, number)));
-    reading.act = ACT_EXPORT_ASK; /* Makes the export recheck that the user may see each loan. */
+    /* Use the permission for requesting exports, so that the user's access to each loan is checked
+     * again. */
+    reading.act = ACT_EXPORT_ASK;
     const struct export_context w = {l, &reading, call->now, &call->why};
     audit_note_set_number_of_items_listed((size_t)x.rows_n);
     TRY(export_write_archive(&w, x.kind, buf_bytes(&selection), buf_bytes(&watermark),

@@ -20,9 +20,9 @@ static const struct deadline *find_bank_deadline(const struct post_judgment_cont
     return NULL;
 }
 
-/* Finds the suit's latest event of this kind. The last parameter selects the event's party or, for
- * a waiver, the waived deadline. Appeals dated before the judgment are ignored, because they were
- * against a procedural ruling. */
+/* Finds the suit's latest event of this kind for the given party or, if the event is a waiver, for
+ * the given deadline. Appeals dated before the judgment are ignored, because they were not against
+ * the judgment. */
 static const struct loan_event *find_suit_event(const struct post_judgment_context *o,
                                                 enum loan_event_kind                kind,
                                                 const char *party_or_deadline_code)

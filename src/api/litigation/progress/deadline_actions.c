@@ -22,8 +22,8 @@
  * - `waiver_label`: the label of the button that waives it; NULL if there is none. */
 static const struct options_for_meeting_deadline {
     const char *events, *letter_kind, *waiver_label;
-    /* True if such an event is an act of the bank itself, like its own appeal, so that the event's
-     * party is the bank. */
+    /* True if the bank itself must act to meet the deadline, as with its own appeal. The form's
+     * party is then preset to the bank. */
     bool        is_party_bank;
 } remedies_by_deadline[LAST_DAY_CODES] = {
     [LAST_DAY_ACCEPT] = {.events = "accepted supplement_due"},
@@ -175,9 +175,9 @@ static json_t *prefilled_value_of_form_field(const struct loan_history       *hi
                : manual_entry_value_text(history, initial_values, m);
 }
 
-/* Returns whether the form for entering an event asks for an overpaid court fee. It does so only
- * once a fee has been paid. A form opened from a deadline (`initial_values` is set) never asks,
- * because it records a new payment. */
+/* Returns whether the form for entering an event has a field for an overpaid court fee. The field
+ * appears only after a fee has been paid, and never in a prefilled form, which records a new
+ * payment. */
 static bool form_asks_for_overpaid_amount(const struct deadline_action_context *o,
                                           const json_t                         *initial_values,
                                           const struct manual_entry            *corrected)
@@ -330,7 +330,8 @@ static const struct form_field reason_fields[] = {{"reason", "理由", .type = T
 json_t *deadline_waiver_action(const struct deadline_action_context *o, const struct deadline *row)
 {
     const char *name = remedies_by_deadline[row->code].waiver_label;
-    /* Staff are not offered to waive a deadline that does not yet require any work. */
+    /* Do not offer the button for waiving a deadline that does not yet require any work from
+     * staff. */
     const bool  is_quiet =
         row->who == DEADLINE_OF_COURT
              ? row->state == DEADLINE_RUNNING && row->code != LAST_DAY_REFUND
@@ -403,9 +404,8 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
     if (remedies->is_party_bank) json_object_set_new(known, "party", json_string(EVENT_BANK));
     json_t *actions =
         buttons_to_enter_named_events_json(o, event_names_allowed_for_deadline(o, row), known);
-    /* Once no more documents are to be served on the defendants, the action that records service is
-     * useless. Existing API clients still expect the action, so it is marked "is_past" rather than
-     * removed. */
+    /* If nothing remains to be served on the defendants, mark the button for recording service as
+     * obsolete. It is not removed, because existing API clients expect it. */
     if (is_serving_defendants_no_longer_needed(o, row))
         json_object_set_new(json_array_get(actions, 0), "is_past", json_true());
     /* Under a general (not joint) guarantee, the bank keeps its claim on the guarantor only by

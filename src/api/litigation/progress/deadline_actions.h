@@ -27,8 +27,8 @@ const char *event_names_that_satisfy_deadline(const struct deadline_action_conte
  * prefilled fields, such as the suit or asset. */
 json_t     *buttons_to_enter_named_events_json(const struct deadline_action_context *o,
                                                const char *event_names, const json_t *initial_values);
-/* Returns a button for each kind of event that staff can enter for the loan. It also appends to
- * `wanted_keys` the keys of the buttons whose events are in the space-separated `wanted_events`. */
+/* Returns a button for each kind of event that staff can enter for the loan. `wanted_events` is a
+ * space-separated list of event names; those that get a button are appended to `wanted_keys`. */
 json_t     *buttons_to_enter_all_loan_events_json(const struct deadline_action_context *o,
                                                   struct bytes wanted_events, json_t *wanted_keys);
 /* Returns the actions on a manual entry: correcting and revoking it or, for a pending waiver, the

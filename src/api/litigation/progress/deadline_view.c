@@ -71,8 +71,8 @@ static json_t *deadline_rows_json(struct db *db, const struct deadline_action_co
         json_t *shown = deadline_row_json(o->loan->history, row),
                *acts = actions_to_meet_or_extend_deadline(o, row);
         json_t *motion = motion_status_text(db, o->loan->history, row);
-        /* The deadline's first action normally links to the form for writing a motion. Once the
-         * motion exists, the action links to the motion itself. */
+        /* If a motion has already been drafted for this deadline, the first button links to that
+         * motion instead of to a blank form. */
         if (motion != NULL && account_role_allows(o->who, ACT_SUIT_DRAFT))
             json_object_update_new(
                 json_array_get(acts, 0),

@@ -1,5 +1,5 @@
-/* Presents a point that staff must verify (discrepancies_to_verify.h) as a question in a loan's
- * list of deadlines, with the actions that resolve it. */
+/* Turns a discrepancy in a suit's data into a question for staff, with the actions that resolve
+ * it. */
 #pragma once
 #include "api/litigation/progress/open_questions_about_suits.h"
 

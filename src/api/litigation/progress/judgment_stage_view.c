@@ -25,9 +25,8 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
     const struct {
         const char *label;
         int64_t     asked, given;
-        /* True for the row of the court fee. If the judgment awards less of the fee than claimed,
-         * the bank loses nothing, because the court usually refunds the part that the defendants
-         * need not pay. */
+        /* True for the court fee. A lower award is no loss to the bank here, because the court
+         * usually refunds the difference. */
         bool        is_fee;
     } lines[] = {{"本金", a.principal, g.principal, false},
                  {"利息、罚息、复利", a.interest + a.penalty + a.compound,
@@ -232,9 +231,9 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
     return debt->is_less_than_claimed ? "部分支持" : "全部支持";
 }
 
-/* Returns whether the court has refunded a fee that the entered judgment still charges to the
- * defendants. Refunds are recorded without an amount, so staff must deduct the fee by hand. Refunds
- * of an overpayment, and refunds before the judgment, do not count. */
+/* Returns whether the court refunded its fee after a judgment that charges this fee to the
+ * defendants. Staff must then deduct the fee by hand, because refunds are recorded without an
+ * amount. */
 static bool is_refunded_fee_charged_to_defendants(const struct post_judgment_context *o)
 {
     const struct loan_history *h = o->suit.history;
@@ -251,8 +250,8 @@ static bool is_refunded_fee_charged_to_defendants(const struct post_judgment_con
 
 struct find_document_by_hash_state {
     struct hash wanted_hash;
-    /* `seen` counts the filing's court documents visited so far. `number` is the 1-based position
-     * of the wanted document, or 0 if the bank has not downloaded it yet. */
+    /* The number of documents visited so far, and the 1-based position of the wanted document (0 if
+     * not found). */
     size_t      seen, number;
 };
 

@@ -172,8 +172,8 @@ enum gz_err prompt_for_next_decision_on_suit_json(const struct litigation_contex
                                          status.stage));
 }
 
-/* Events that concern the loan itself, such as a bankruptcy, are always listed first, because they
- * can happen at any stage of a suit. */
+/* Appends the names of the events that can happen next. Events that can happen at any stage of a
+ * suit, such as a bankruptcy, come first. */
 enum gz_err append_possible_event_names(const struct deadline_action_context *o, struct buf *names)
 {
     const struct loan_deadlines *loan = o->loan;

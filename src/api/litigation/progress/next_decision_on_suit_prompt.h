@@ -5,14 +5,14 @@
 #include "api/litigation/progress/open_questions_about_suits.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 
-/* Builds the prompt that says what staff should now decide about this suit, or what the suit is
- * waiting for. *out is left unchanged before the suit's documents are ready, and after it has ended
- * without a judgment. Call this outside a transaction. */
+/* Builds the prompt that tells staff what to decide next about this suit, or what the suit is
+ * waiting for. *out is left unchanged if the suit's stage has no prompt. Call this outside a
+ * transaction. */
 enum gz_err prompt_for_next_decision_on_suit_json(const struct litigation_context        *l,
                                                   struct loaded_suit                     *s,
                                                   const struct deadline_action_context   *o,
                                                   const struct unresolved_suit_questions *questions,
                                                   json_t                                **out);
-/* Appends the space-separated names of the events that fit the loan's deadlines and the stages of
- * its suits. The server accepts other events too, because courts do not report every step. */
+/* Appends the space-separated names of the events that staff are likely to enter next, given the
+ * loan's deadlines and the stages of its suits. These are only suggestions. */
 enum gz_err append_possible_event_names(const struct deadline_action_context *o, struct buf *names);

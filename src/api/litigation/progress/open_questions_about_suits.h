@@ -9,9 +9,8 @@
     "仍有财产被查封、冻结：请立即申请法院解除，否则须赔偿损失"         \
     "（《最高人民法院关于人民法院办理财产保全案件若干问题的规定》第23条）。"
 
-/* Returns a new array [{"reference", "name", "end"?}] with the loan's ended suits and its current
- * one, oldest first. Suits known only from manual entries are left out. NULL: they cannot be
- * read. */
+/* Returns a new JSON array of the loan's past and current suits, oldest first, or NULL if they
+ * cannot be read. Suits that staff only recorded by hand are left out. */
 json_t *loan_suit_list_json(struct db *db, const struct loan_deadlines *loan);
 
 /* An open question about a suit, such as a missing due date, that staff must resolve. */
@@ -24,8 +23,8 @@ struct unresolved_suit_question {
     /* Set if the question asks staff to verify a fact. Entering an event cannot answer such a
      * question. */
     const struct discrepancy_to_verify  *fact_to_verify;
-    /* Set if the question is about a record in which a name fits several parties. Such a question
-     * belongs to no suit, and no event answers it. */
+    /* Set if the question asks staff which party a loan record means, because the name in the
+     * record fits several parties. */
     const struct ambiguous_party_record *ambiguous_record;
 };
 struct unresolved_suit_questions {

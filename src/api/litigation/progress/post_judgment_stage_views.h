@@ -16,7 +16,8 @@ struct post_judgment_context {
 enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, json_t *stages);
 
 struct post_judgment_stage {
-    json_t *json, *texts, *facts, *items, *actions; /* `json` owns the four arrays. */
+    /* The page section as a JSON object, and borrowed pointers to its four arrays. */
+    json_t *json, *texts, *facts, *items, *actions;
     bool    has_state;
 };
 /* Each function fills one section, such as appeal, of a decided suit's page. The caller sets the
@@ -31,19 +32,19 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 
 /* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The
- * page then hides the stages about money, so that the judgment stays in view. */
+ * suit's page then hides its sections about money. */
 bool    judgment_is_neither_final_nor_recorded(const struct post_judgment_context *o);
 /* Sets the status label and colour shown for one stage of a decided suit, such as enforcement.
  * `date_text` is the date of that status; NULL or "" if none. */
 void    post_judgment_stage_set_status(struct post_judgment_stage *stage, const char *colour,
                                        const char *status_label, const char *date_text);
-/* These add a sentence, or a line with a label and value, to one stage on a decided suit's page.
- * Both take ownership of `text`, and add nothing if it is NULL. */
+/* Adds a sentence to one stage on a decided suit's page. Takes ownership of `text`, and adds
+ * nothing if it is NULL. The next function does the same for a labelled value. */
 void    post_judgment_stage_add_text(struct post_judgment_stage *stage, json_t *text);
 void    post_judgment_stage_add_labelled_row(struct post_judgment_stage *stage, const char *label,
                                              json_t *text);
-/* These two functions append a button to `actions`, provided that the user may enter a suit's
- * events by hand. The first takes ownership of `form`, the button's form fields (may be NULL). */
+/* Appends a button to `actions` if the user may record a suit's events by hand. Takes ownership of
+ * `form`, the button's form fields, which may be NULL. */
 void    post_judgment_add_action_button(const struct post_judgment_context *o, json_t *actions,
                                         struct ui_action_button act, json_t *form);
 void    post_judgment_add_button_to_revoke_entry(const struct post_judgment_context *o,

@@ -88,8 +88,7 @@ static enum gz_err read_all_hearings(const struct litigation_pages_context *p,
     return hearing_list_read(l, p->days, date_in_beijing(call->now));
 }
 
-/* Adds the bank officer in charge of the hearing's suit to `json`. A suit that is known only from
- * manually entered events has no officer. */
+/* Adds the bank officer in charge of the hearing's suit to `json`, if the suit has one. */
 static enum gz_err add_hearing_officer_to_json(struct db *db, const struct hearing *h, json_t *json)
 {
     struct account    officer;
@@ -145,8 +144,8 @@ static enum gz_err assign_court_document_number(void *numbers, const struct cour
     return json_put(numbers, hex, json_integer((json_int_t)json_object_size(numbers) + 1));
 }
 
-/* Reads the suit's docket and numbers the court's documents. A suit that was filed in person at the
- * court has neither. */
+/* Reads the suit's docket and assigns numbers to the documents that the court has issued. Does
+ * nothing for a suit filed on paper. */
 static enum gz_err read_docket_and_document_numbers(struct suit_progress_request *c,
                                                     struct suit_as_filed         *court_record,
                                                     json_t                       *document_numbers)

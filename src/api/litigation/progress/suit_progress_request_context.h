@@ -21,7 +21,6 @@ struct suit_progress_request {
     json_t    *suit_json;        /* The suit's stored JSON, borrowed from `loaded`; NULL if none. */
     struct buf attendee_choices; /* The possible attendees (choose_hearing_attendee.h). */
 };
-/* Frees the contents; for use with DEFER. */
 void        suit_progress_request_fini(struct suit_progress_request *c);
 /* Loads the suit that the URL path names. If the path names a loan instead, `suit_reference`
  * selects one of its suits. GZ_MISSING, with call->why: the suit does not exist or is outside the

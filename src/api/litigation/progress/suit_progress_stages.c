@@ -22,8 +22,9 @@ struct suit_stage_builder {
     const struct suit_progress_inputs *source;
     const struct loan_history         *history;
     const struct suit_in_history      *suit;
-    json_t *json, *facts, *actions; /* `facts` and `actions` are owned by `json`. */
-    bool    has_state;
+    /* The stage's JSON object, and borrowed pointers to its arrays of facts and actions. */
+    json_t                            *json, *facts, *actions;
+    bool                               has_state;
 };
 
 static const struct loan_event *last_suit_event_of_kinds(const struct suit_stage_builder *g,
@@ -130,8 +131,8 @@ static void fill_court_fee_stage(struct suit_stage_builder *g)
                                     : fee.unconfirmed_payment.amount;
     if (sum > 0 && money_add_grouped(money_of_fen(sum), &state) == GZ_OK)
         (void)buf_add_str(&state, " 元");
-    /* When a suit ends, the deadline for its court fee disappears. That does not mean that the
-     * court has confirmed the payment. */
+    /* An ended suit has no fee deadline any more, so compare the amounts to see whether the court
+     * has confirmed the payment. */
     const bool is_unconfirmed =
         has_refund && suit_event_ending_without_judgment(g->history, g->suit->reference) != NULL &&
         money_cmp(g->suit->fee_credited.sum, g->suit->fee.sum) < 0;

@@ -128,8 +128,8 @@ static void set_hearing_time(const struct suit_progress_inputs *s, const struct 
             json_stringn(time_encode(entry->occurs_at, BEIJING_MINUTES, text) + 11, 5));
 }
 
-/* Returns a docket entry's stage. If the suit ended without a judgment, its decisions are
- * procedural rulings (on preservation, withdrawal or jurisdiction) and go under "ended". */
+/* Returns the stage of the suit under which a docket entry is shown. If the suit ended without a
+ * judgment, the court's decisions are shown under the stage "ended". */
 static const char *suit_stage_of_docket_entry(const struct suit_progress_inputs *s,
                                               const struct docket_entry         *entry)
 {

@@ -35,6 +35,6 @@ json_t     *suit_progress_step_json(const struct suit_progress_inputs *s,
 const char *docket_entry_party_key(const struct suit_progress_inputs *s,
                                    const struct docket_entry         *entry);
 
-/* Returns whether a court's file of this type (`file_type`) holds data for the program only. People
- * read a PDF with the same content. */
+/* Returns whether this type of court file holds data for the program rather than a document for
+ * people to read. */
 bool court_file_is_machine_readable(const char *file_type);

@@ -27,7 +27,8 @@ struct court_fee_row {
     /* An extra JSON field of the row. Each list of fees has a different one. */
     const char *extra_field_name, *extra_field_value;
     const char *voucher_number; /* The voucher number of a payment in transit; otherwise NULL. */
-    struct date pay_by;         /* The deadline of a payment in transit. */
+    /* The due date of a fee that the bank has paid but the court has not yet confirmed. */
+    struct date pay_by;
 };
 /* The three lists on the page of court fees. Each buffer holds a JSON array's elements as text,
  * without the brackets. */
@@ -135,8 +136,8 @@ static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t
     return reply_with_court_fee_lists(&sheet, call->reply);
 }
 
-/* Records one suit's fee payment or refund, or adds it to `refused`. A refusal does not stop the
- * rest of the batch, because those payments have really been made. */
+/* Records one suit's court fee payment or refund. On failure, adds the suit to `refused`, so that
+ * the rest of the batch is still recorded. */
 static enum gz_err record_fee_payment_or_refund(const struct litigation_context   *l,
                                                 struct page_call                  *call,
                                                 struct court_fee_payment_or_refund entry,

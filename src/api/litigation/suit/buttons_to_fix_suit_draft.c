@@ -265,9 +265,9 @@ void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actio
                                                   .fields = why});
 }
 
-/* Adds one of two buttons: send a document to the court again, or decide not to sue through this
- * system. If a suit is already drafted, the second is replaced by a button to abandon that suit,
- * which must happen first. */
+/* Adds a button either to resend a document to the court or to decide against suing, as `remedy`
+ * specifies. For a suit that is already drafted, deciding against suing means abandoning the
+ * draft. */
 static void add_button_to_resend_or_not_sue(const struct draft_problem_context    *p,
                                             const struct resend_or_not_sue_option *remedy,
                                             json_t                                *actions)

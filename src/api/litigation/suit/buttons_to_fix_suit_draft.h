@@ -51,13 +51,12 @@ void draft_problem_add_explain_button(const char *problem_key, const char *audie
 /* Appends the action 放弃起诉 (abandon the suit). */
 void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actions);
 
-/* Returns the text stored when staff resolve a problem by resending a document (keyword "again"),
- * restamping and resending it ("reseal"), or deciding not to sue ("end:…"). NULL for other
- * keywords. */
+/* Returns the success message for a staff action: resending a document ("again"), restamping it
+ * ("reseal"), or deciding not to sue ("end:…"). Returns NULL for any other keyword. */
 const char *success_message_of_resend_or_not_sue(struct bytes keyword);
 
-/* Picks the edits to a suit that most likely answer a request for changes, as a new reference.
- * Edits not yet cited for another request are preferred. Among these, or else among all edits, it
- * picks those that share a keyword with `request_text`, if any do. */
+/* Guesses which of the staff's edits to a suit answer a reviewer's or court's request for changes.
+ * It prefers edits not yet linked to another request, then edits that share a keyword with
+ * `request_text`. Returns a new JSON array. */
 json_t *select_edits_answering_request(const char *request_text, json_t *uncited_edits,
                                        json_t *all_edits);

@@ -195,9 +195,8 @@ static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_
     return mark_reply_as_pdf(call->reply);
 }
 
-/* Adds an approved suit's unstamped documents to the print job. If the user prints just one suit
- * and it is fully stamped already, its documents are printed again so that they can be
- * restamped. */
+/* Adds an approved suit's unstamped documents to the print job. If only one suit is printed and it
+ * is fully stamped, its documents are printed anyway, for restamping. */
 static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_request *c,
                                                    int64_t suit_id, struct pdf_join_list *print_job)
 {
@@ -333,8 +332,8 @@ static enum gz_err post_stamping_action(void *ctx, struct page_call *call, json_
     if (c.suit_count == 1 && bytes_eq(act, BYTES_LIT("vouch"))) return confirm_scan_is_stamped(&c);
     if (c.suit_count == 0 || !bytes_eq(act, BYTES_LIT("seal")))
         return refuse(&c.call->why, GZ_MALFORMED, "请写明 act（seal、scan、vouch）和 references");
-    /* Empties the list of suits that this request's audit log entry will name. Otherwise stamping
-     * the first suit's documents would log all the suits as stamped. */
+    /* Clear the suits noted for the audit log so far, so that each suit is logged only when it is
+     * actually stamped. */
     audit_note_clear_accessed_objects();
     for (size_t i = 0; i < c.suit_count; i++)
         TRY(stamp_suit_documents_or_list_refusal(&c, c.suits[i], refused));

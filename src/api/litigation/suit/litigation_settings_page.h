@@ -1,7 +1,5 @@
-/* The API of the bank's page of suit settings (data/api/pages/bank/settings.json).
- *
- *   GET settings: each sub-branch and contract text with its forms, and the recent changes
- *   POST settings: saves one form */
+/* The API of the page on which staff edit the litigation settings for each sub-branch and contract
+ * template (data/api/pages/bank/settings.json). */
 #pragma once
 #include "api/litigation/suit_commands.h"
 #include "api/page_site.h"

@@ -225,8 +225,8 @@ static enum gz_err append_court_document_json(void *list, const struct court_doc
     return json_append(list, json_string(name));
 }
 
-/* Adds the motion's unpaid fee and any payment in transit. Staff enter the fee's notice and payment
- * in the suit's list of deadlines. */
+/* Adds the motion's unpaid fee to the JSON, with any payment that the bank has sent but the court
+ * has not yet confirmed. */
 static enum gz_err add_unpaid_motion_fee_to_json(const struct motion_view *v, struct money fee,
                                                  json_t *to)
 {

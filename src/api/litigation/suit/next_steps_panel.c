@@ -174,9 +174,8 @@ static void add_link_to_draft_or_view_motion(const struct next_steps_panel_state
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-/* Adds a button for a suit whose debt was sold. The buyer applies to replace the bank as plaintiff,
- * so the bank drafts no motion. The button links to the page where staff record how the court was
- * informed. */
+/* Adds the button "change of party" to a suit whose debt the bank has sold. It only links to the
+ * suit's filings, because the buyer, not the bank, must apply to become the plaintiff. */
 static void add_button_to_substitute_plaintiff(const struct next_steps_panel_state *n,
                                                json_t                              *actions)
 {

@@ -33,8 +33,8 @@ static void copy_check_overrides_to_new_draft(struct next_steps_panel_state *n)
     const struct screening_results *own = &n->view->problems.findings,
                                    *todays = &n->screening_today.findings;
     POOL_EACH(f, *own) {
-        /* Copy only the failed checks that staff overrode in the old draft. Skip a check for which
-         * they have since given a new reason, because the new draft uses that one. */
+        /* Copy only the checks that staff overrode in the old draft and for which they have not
+         * given a new reason since. */
         if (f->override_reason == NULL ||
             screening_find_override_reason(&n->open_items, todays, f->id).is_given)
             continue;

@@ -13,11 +13,11 @@ struct next_steps_panel_state {
     struct draft_change_requests     open_items;
     /* The result of checking today whether the bank can sue. Empty if no draft can be made. */
     struct screened_loan             screening_today;
-    /* The failed pre-suit checks that staff have overridden in the existing draft, with their
-     * reasons. Only checks that still fail in the same way today are included. */
+    /* The pre-suit checks that still fail but that staff have overridden in the current draft, each
+     * with the reason given. */
     json_t                          *screening_overrides;
-    /* How the loan has changed since the suit was drafted. Changes that staff have already given as
-     * their answer to a reviewer or court are left out. */
+    /* How the loan has changed since the suit was drafted, except for changes that staff made at
+     * the request of a reviewer or court. */
     json_t                          *loan_changes;
     /* True if the court has the suit and expects nothing from the bank. */
     bool                             is_at_court;
@@ -33,16 +33,15 @@ struct next_steps_panel_state {
     size_t blocking_count; /* The number of unresolved problems that block a new draft. */
 };
 
-void next_steps_panel_fini(
-    struct next_steps_panel_state *n); /* Frees the contents; for use with DEFER. */
+void next_steps_panel_fini(struct next_steps_panel_state *n);
 
 /* Loads the state of a suit's "next steps" panel into *n. The caller first sets n->l, n->call and
  * n->view. */
 enum gz_err next_steps_panel_load(struct next_steps_panel_state *n);
 /* Returns whether the bank still has work to do on the suit's documents. */
 bool        next_steps_panel_has_work_left(const struct next_steps_panel_state *n);
-/* Counts the failed pre-suit checks that prevent suing. It ignores the check that fails only
- * because evidence is still waiting to go on the chain. */
+/* Counts the failed pre-suit checks that prevent suing. Evidence that is merely waiting to go on
+ * the blockchain does not count as a failure. */
 size_t      count_blocking_screening_results(const struct screening_results *findings);
 
 /* Fills n->problems_json with the suit's problems and requested changes, and sets n->blocking_count

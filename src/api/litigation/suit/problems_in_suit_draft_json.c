@@ -161,8 +161,8 @@ static struct change_request_answer find_staff_override_of_failed_check(
     return (struct change_request_answer){.is_given = true, .why = decision};
 }
 
-/* Adds a row for one problem found by the pre-suit checks. The checks ran either today or when the
- * existing draft was made. Only the problems found today block a new draft. */
+/* Adds a row for one failed pre-suit check. A failure blocks a new draft only if it was found
+ * today, not when the existing draft was made. */
 static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, const json_t *suit,
                                               const struct screening_results *findings,
                                               const struct screening_result  *f)

@@ -34,9 +34,8 @@ static json_t *prefilled_form_field_json(const struct next_draft_preview *m, str
     return form_field_to_json(&f);
 }
 
-/* Derives the key that identifies an action on the page by hashing the action's fixed fields. The
- * key stays the same when the page refreshes, so an open form stays open. It changes if another
- * user changes the value that the form would replace. */
+/* Derives a button's key by hashing the hidden fields that it submits. The key survives a page
+ * refresh, so an open form stays open, unless the value being corrected has changed. */
 static void derive_button_key_from_fixed_fields(const json_t *fixed_fields,
                                                 char          out[2 * KEY_DIGEST_SIZE + 1])
 {
@@ -70,8 +69,8 @@ void correction_add_form_button(const struct next_draft_preview *m, struct corre
     json_array_append_new(actions, ui_action_button_json(&act));
 }
 
-/* Offers the form that corrects one fact of a defendant or suit (`o.fact`), prefilled with `value`,
- * which may be NULL. */
+/* Adds a button that opens a form for correcting one fact about a defendant or the suit. The form
+ * is prefilled with `value`, which may be NULL. */
 static void add_button_for_prefilled_fact_form(const struct next_draft_preview *m,
                                                const json_t                    *defendant,
                                                struct correction_form_button o, json_t *value,
@@ -100,8 +99,7 @@ void correction_add_button_for_suit_fact(const struct next_draft_preview        
 }
 
 /* Returns the initial values of the form that replaces a dead or dissolved defendant with a
- * successor. A closed sole trader's proprietor is proposed as its successor. When a successor is
- * replaced, the earlier cause and date of succession are kept. */
+ * successor. For a sole trader's business, the proprietor is suggested. */
 static json_t *defaults_for_defendant_successor_form(const json_t *defendant)
 {
     const json_t *proprietor = json_object_get(defendant, "operator"),
@@ -244,8 +242,8 @@ void correction_add_complaint_text_button(const struct next_draft_preview *m, co
                                actions);
 }
 
-/* Offers a link to the suit settings, at the JSON pointer `pointer`. An empty pointer means that
- * the loan's sub-branch has no settings yet. */
+/* Adds a link to the litigation settings page. `pointer` is the JSON pointer of the setting to fix,
+ * or "" for no particular setting. */
 static void add_link_to_suit_settings(const struct next_draft_preview *m, const char *pointer,
                                       json_t *actions)
 {
@@ -301,8 +299,8 @@ static void add_button_for_invalid_defendant_field(const struct next_draft_previ
     if (fact != NULL) add_button_to_correct_defendant_fact(m, defendant, fact, NULL, actions);
     else if (strncmp(field_name, "guarantee", strlen("guarantee")) == 0)
         add_button_labelled_with_defendant(m, defendant, "guarantee", actions);
-    /* This field was filled from the settings, and no form can correct it. The only remedy is to
-     * remove the defendant from the suit and add them again, so offer the removal. */
+    /* No form can correct this field. Staff must remove the defendant from the suit and add them
+     * again, so offer the removal. */
     else add_button_labelled_with_defendant(m, defendant, "unsued", actions);
 }
 
@@ -351,9 +349,8 @@ static bool screening_names_defendant(const struct screening_result *finding,
     return strcmp(finding->party, defendant_name(defendant)) == 0;
 }
 
-/* Offers each correction form in the NULL-terminated list `forms` for each defendant whom the
- * screening result names. If the result names nobody or masks the names, the forms are offered for
- * all defendants. */
+/* Adds a button for each correction form in the NULL-terminated list `forms`, once per defendant
+ * named by the failed pre-suit check. If the check names nobody, all defendants get the buttons. */
 static void add_form_buttons_for_named_defendants(const struct next_draft_preview *m,
                                                   const struct screening_result   *finding,
                                                   const char *const *forms, json_t *actions)
@@ -406,8 +403,8 @@ static void add_buttons_to_delete_claimed_costs(const struct next_draft_preview 
     }
 }
 
-/* Some claims, such as acceleration, need both a contract clause and a piece of evidence. This
- * offers to add the evidence and, if it is missing, the clause. */
+/* Adds the buttons for supporting a claim, such as loan acceleration: one to add evidence, and a
+ * link to the settings if the contract clause is missing. */
 static void add_buttons_to_supply_clause_and_evidence(const struct next_draft_preview *m,
                                                       const char *clause_pointer,
                                                       const char *evidence_kind, json_t *actions)

@@ -6,8 +6,8 @@
 #include "app/litigation/correction/next_draft_preview.h"
 #include "app/litigation/correction/suit_correction_forms.h"
 
-/* These functions append to `actions` the forms that can correct a problem of a suit, if there are
- * any. `suit` is the suit to which the screening result or JSON pointer refers. */
+/* Appends to `actions` the buttons with which staff can fix a failed pre-suit check, if there are
+ * any. `suit` is the suit that was checked. */
 void correction_add_buttons_for_failed_check(const struct next_draft_preview *m, const json_t *suit,
                                              const struct screening_result *finding,
                                              json_t                        *actions);

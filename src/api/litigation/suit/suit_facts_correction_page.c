@@ -108,9 +108,8 @@ static bool is_shown_value_from_correction(struct fact_row_on_correction_page en
     return bytes_starts(json_member_bytes(correction, "after"), json_string_bytes(entry.value));
 }
 
-/* Records where a value on the page comes from, for display beside it. The origin is the manual
- * `correction` if that produced the value. Otherwise it is the loan record `source`, or the suit
- * settings if `source` is NULL. */
+/* Notes the source to display beside a value on the page: the staff's `correction` if it produced
+ * the value, else the loan record `source`, else the litigation settings. */
 static void set_source_of_displayed_fact(struct fact_row_on_correction_page entry,
                                          json_t *correction, const json_t *source)
 {
@@ -150,8 +149,8 @@ static void add_party_fact_to_section(const struct fact_correction_page_state   
     const struct fact_row_on_correction_page entry =
         add_row_to_facts_section(p, sheet, fact->label, json_string(value == NULL ? "" : value));
     json_t    *correction = find_latest_correction_of_field(p, d, fact->suit_field);
-    /* A defendant whom staff added by hand has no loan record to cite as a source. So only this
-     * defendant's corrected values show where they came from. */
+    /* A defendant whom staff added by hand has no loan record. For such a defendant, the page shows
+     * a value's source only if the value comes from a staff correction. */
     const bool is_added = next_draft_party_record(&p->draft, d) == NULL &&
                           find_latest_correction_of_field(p, d, "joins") != NULL;
     if (!is_added || is_shown_value_from_correction(entry, correction))
@@ -312,9 +311,9 @@ static json_t *costs_section_json(const struct fact_correction_page_state *p)
     return sheet.json;
 }
 
-/* Returns whether `evidence_ref`, from the staff's list of added and excluded evidence, means this
- * `item` of the draft. In that list, a copy of a file carries its original's ID, and an exhibit
- * that the program generated has no ID. */
+/* Returns whether `evidence_ref`, an entry in the staff's list of added or excluded evidence,
+ * refers to this evidence `item` of the draft. Copied files are matched by the ID of their
+ * original. */
 static bool is_same_evidence_item(const struct fact_correction_page_state *p, const json_t *item,
                                   const json_t *evidence_ref)
 {
@@ -342,8 +341,8 @@ static bool is_evidence_excluded(const struct fact_correction_page_state *p, con
     return r != NULL && bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0"));
 }
 
-/* Returns {"is_left_out","acts"} for each item of the draft's evidence, in the same order. They say
- * whether the item is excluded, and which buttons it has. */
+/* Returns a JSON array with one object for each evidence item in the draft: whether staff have
+ * excluded the item, and which buttons it has. */
 static json_t *evidence_item_actions_json(const struct fact_correction_page_state *p)
 {
     json_t *list = json_array();

@@ -108,8 +108,8 @@ enum gz_err suit_view_open(const struct litigation_context *l,
     out->loaded = loaded_suit_init(l->bank, l->db, &out->row);
     enum gz_err e = find_suit_or_loan_by_id(l->db, id, &out->row, &m);
     audit_note_set_suit_for_next_loan(bytes_str(out->row.reference));
-    /* The access check is skipped for a loan whose data were destroyed, because the page can show
-     * only that fact. */
+    /* Skip the access check if the loan's data were destroyed, because the page then reveals
+     * nothing else. */
     if (e == GZ_OK && !matter_is_erased(&m))
         e = loan_check_user_access_and_audit(l->bank, l->db, permit, m.id);
     if (e == GZ_MISSING) (void)buf_add_str(why, "案件不存在，或属于其他支行");
@@ -126,8 +126,8 @@ bool suit_view_has_record(const struct suit_view *v, struct bytes id)
     return false;
 }
 
-/* Adds "sums", the totals of the calculation's steps by kind: {"interest":"2349.00", …}. The total
- * of payments has no minus sign. */
+/* Adds the field "sums" to the page: the amounts of the debt calculation totalled by kind, such as
+ * {"interest":"2349.00", …}. Payments count as positive. */
 static enum gz_err add_claim_totals_to_page(const struct suit_view *v, json_t *page)
 {
     const json_t *result = json_object_get(v->suit, "result");
@@ -188,15 +188,15 @@ static enum gz_err add_audited_action_to_history(void *ctx, int64_t id, const st
     return json_append(x->list, event);
 }
 
-/* Appends the suit's docket entries to the history on its page. Entries of follow-up filings are
- * left out, because they would mislead: for a supplement, "accepted" only means received. */
+/* Appends the suit's docket entries to the history shown on the suit's page. */
 static enum gz_err add_docket_to_history(const struct court_status *status, const json_t *labels,
                                          json_t *list)
 {
     const struct docket *d = &status->progress.docket;
     for (size_t i = 0; i < d->stored_entries_n; i++) {
         const struct docket_entry *e = &d->stored_entries[i];
-        /* The history shows when a hearing was scheduled, not when it takes place. */
+        /* A hearing's entry is dated by when the court scheduled the hearing, not by the day of the
+         * hearing. */
         const bool                 is_hearing = e->code == DOCKET_HEARING;
         const char *label = is_hearing ? "排定开庭" : docket_entry_label(labels, e);
         if (label[0] == 0) continue;
@@ -316,9 +316,8 @@ static json_t *refusal_reasons_json(const struct suit_view *v)
                           PUT("draft", v->may.draft.refusal), PUT("file", v->may.file.refusal));
 }
 
-/* If the loan's records changed after drafting, loads the staff's task to tell the court so, and
- * creates it if necessary. The suit's status is then reloaded, because a new task may hold back
- * documents that were about to be sent. */
+/* If the loan has changed since drafting, loads or creates the staff's task to inform the court.
+ * Also reloads the suit's status, because such a task can stop documents from being sent. */
 static enum gz_err load_task_to_report_loan_change(const struct litigation_context *l,
                                                    struct suit_view                *v)
 {
@@ -329,8 +328,8 @@ static enum gz_err load_task_to_report_loan_change(const struct litigation_conte
     return suit_get_loan_change_task(l->db, &v->row, &v->task);
 }
 
-/* Uses the case number that an officer entered from the notice of acceptance, because a court's
- * website may never report it. */
+/* Sets the suit's case number to the one that bank staff copied by hand from the court's notice of
+ * acceptance. A court's website may never report the number. */
 static enum gz_err use_case_number_typed_by_officer(struct db *db, const struct suit_view *v,
                                                     json_t *filed)
 {
@@ -357,8 +356,8 @@ static enum gz_err add_filing_status_to_page(struct suit_view *v, json_t *page)
     return GZ_OK;
 }
 
-/* Adds the suit's current stage and today's debt to the page, because the suit's own amounts date
- * from its draft. Both are omitted if the debt cannot be calculated. */
+/* Adds the suit's current stage and the amount owed today to the page. Both are omitted if the
+ * loan's history cannot be read. */
 static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_context *l,
                                                    struct suit_view *v, json_t *page)
 {
@@ -468,8 +467,8 @@ enum gz_err suit_view_write_documents(const struct litigation_context *l, struct
     const size_t begin = out->n;
     enum gz_err  e = parse_suit_json_text(v, &text, &opened);
     if (e == GZ_OK) e = suit_for_each_document_content(opened, append_document_json, &x);
-    /* If the suit lacks facts that its documents need, the list stays empty. The checks before
-     * filing tell the user what is missing. */
+    /* If the suit lacks facts that its documents need, return an empty list of documents. The
+     * pre-suit checks tell the user what is missing. */
     if (e == GZ_MALFORMED) out->n = begin;
     else TRY(e);
     TRY(buf_add_str(out, "],\"sources\":"));

@@ -22,9 +22,8 @@ struct suit_view {
     struct suit_status   status;
     struct loan_facts    facts;
     struct date          today;
-    /* The suit's content as JSON. For a loan without a suit, this is a preview of the suit that
-     * could be drafted today, or JSON null if none could. `problems` lists the faults of this
-     * content. */
+    /* The suit's content as JSON. For a loan without a suit, a preview of the suit that could be
+     * drafted today, or JSON null if drafting is impossible. */
     json_t              *suit;
     struct suit_problems problems;
 

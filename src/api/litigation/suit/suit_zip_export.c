@@ -152,7 +152,8 @@ static enum gz_err add_draft_to_archive(struct suit_archive *a)
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     struct paper                                               list;
     const enum gz_err e = suit_seal_checklist_read(a->l, &a->view->row, &seals);
-    if (e == GZ_MALFORMED) return GZ_OK; /* A suit imported from a court's list has no draft. */
+    /* A suit that was imported from the court has no draft to export. */
+    if (e == GZ_MALFORMED) return GZ_OK;
     TRY(e);
     TRY(add_bank_documents_to_archive(a, "起诉文书", &seals));
     TRY(suit_build_document_content(seals.parsed, PAPER_EVIDENCE, &list));

@@ -32,7 +32,8 @@ static enum gz_err append_chinese_date_time(struct time at, struct buf *out)
     return buf_addf(out, " %.5s", text + DATE_TEXT_SIZE);
 }
 
-/* Sets the template values that all forms share. defence-texts.txt describes them. */
+/* Sets the placeholder values, such as case number and signing time, that all of a defendant's PDF
+ * forms use (see defence-texts.txt). */
 static enum gz_err set_common_template_values(const struct filed_suit_defendant_view *s,
                                               const struct defence_submitter         *by,
                                               json_t *template_values)
@@ -150,8 +151,8 @@ enum gz_err defence_render_statement_pdf(const struct filed_suit_defendant_view 
 
 /* --- rendering a defendant's other documents as PDF ------------------------------------------- */
 
-/* The template names of a defendant's documents, indexed by enum defence_document_kind. The last
- * name, "evidence", has no constant in that enum. */
+/* The template names of a defendant's documents, in the order of enum defence_document_kind,
+ * followed by one extra template, "evidence". */
 static const char *const letter_names[] = {"dispute", "challenge", "request",          "offer",
                                            "address", "authority", "settlement_reply", "appeal",
                                            "evidence"};

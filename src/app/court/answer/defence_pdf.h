@@ -28,7 +28,8 @@ enum defence_document_kind {
     DEFENCE_JURISDICTION_CHALLENGE, /* challenge to jurisdiction (管辖权异议申请书); uses the member
                                        text */
     DEFENCE_REQUEST, /* application (申请书); uses the members request_type and text */
-    /* mediation offer (调解方案); uses the members months and monthly, or text, or all three */
+    /* A mediation offer (调解方案), given as a number of months and a monthly amount, as free text,
+     * or both. */
     DEFENCE_MEDIATION_OFFER,
     DEFENCE_ADDRESS, /* address for service (送达地址确认书); uses the member contact */
     DEFENCE_POWER_OF_ATTORNEY, /* power of attorney (授权委托书); uses the member agent */

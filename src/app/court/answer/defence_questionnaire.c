@@ -26,8 +26,8 @@ static enum defence_question_subject classify_question_subject(const struct defe
                                                                         : QUESTION_FACT;
 }
 
-/* Reads one question from the form's row *row_index and the complaint rows listed below it, and
- * moves *row_index past them. */
+/* Parses one question of the questionnaire template, starting at row *row_index, with the complaint
+ * rows that it covers. Advances *row_index to the next question. */
 static enum gz_err read_question_from_form(const struct paper *form, size_t *row_index,
                                            struct defence_questionnaire *all)
 {

@@ -6,13 +6,11 @@
 
 enum { DEFENCE_QUESTIONS_MAX = DEFENCE_ROWS + 3 };
 
-/* What a question to the defendant is about. No question is about both an alleged fact and a claim
- * for relief. */
+/* What a question in the defendant's questionnaire is about. */
 enum defence_question_subject {
     QUESTION_FACT,
     QUESTION_CLAIM,
-    /* the question asks whether the acceleration notice arrived; the complaint form has no row for
-     * this */
+    /* Whether the defendant received the notice that accelerated the loan. */
     QUESTION_NOTICE,
     QUESTION_OTHER, /* whether the defendant raises further defences */
     QUESTION_MEDIATION,
@@ -25,8 +23,7 @@ struct defence_question {
     /* the bank's general statement on this question, not tied to a row of the complaint; may be
      * "" */
     const char                   *bank_statement;
-    /* All that the bank states on this question, one statement per line: first the general one,
-     * then one for each row of the complaint. */
+    /* All of the bank's allegations that this question asks the defendant about, one per line. */
     const char                   *full_bank_statement;
     /* the complaint's rows that the question covers, as indices in defence_rows */
     int                           rows[DEFENCE_ROWS];
@@ -40,12 +37,11 @@ struct defence_questionnaire {
     const char             *bank_statements[DEFENCE_ROWS];
     struct memory_pool      pool;
 };
-void defence_questionnaire_fini(
-    struct defence_questionnaire *q); /* Frees its contents. Use with DEFER. */
+void defence_questionnaire_fini(struct defence_questionnaire *q);
 
-/* Builds the questions for a suit's defendant into *out, which starts as {0}. `addressee` is how
- * the questions address him: 您 ("you") or his name. A question about facts or claims is left out
- * if the complaint has none of the rows that it covers. */
+/* Builds a defendant's questionnaire into *out, which starts as {0}. `addressee` is 您 ("you") or
+ * the defendant's name. Questions about allegations that this complaint does not make are left
+ * out. */
 enum gz_err defence_questionnaire_build(const struct filed_suit_defendant_view *s,
                                         const char *addressee, struct defence_questionnaire *out);
 /* Returns a new response body for GET /party/api/suit/questions. NULL: out of memory. */

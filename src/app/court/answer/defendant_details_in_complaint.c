@@ -71,8 +71,8 @@ const char *filed_suit_defendant_role(const struct filed_suit_defendant_view *s)
         return "guarantor";
     const char *called = label == NULL ? name : json_string_value(label);
     if (count_name_in_complaint_field(s, "collateral_provider", called) > 0) return "owner";
-    /* If two borrowers share a name, the complaint lists it only once, so this may be the second of
-     * them. */
+    /* The complaint lists a name only once even if two borrowers share it, so any match among the
+     * borrowers makes this defendant a borrower. */
     return borrowers > 0 ? "borrower" : "other";
 }
 
@@ -144,8 +144,8 @@ static struct filed_collateral_item decode_collateral_item(
     return out;
 }
 
-/* Returns whether the complaint's field `key` stands for one item of collateral. That is a
- * filled-in field "collateral", or a field "collateral_provider" whose asset is not named. */
+/* Returns whether the complaint's field `key` introduces an item of collateral: it names either the
+ * asset or, if no asset is named, the person who provided it. */
 static bool complaint_field_introduces_collateral(const json_t *elements, const char *key)
 {
     const char *value = json_member_str(elements, key);
@@ -211,9 +211,8 @@ static bool clause_has_address_for_name(const char *text, const char *end, const
     return false;
 }
 
-/* Finds the defendant's agreed address for service in the complaint's field `other_facts`, which
- * has one line for each kind of defendant. If there are several lines, they are numbered, as in "1.
- * ". */
+/* Finds the defendant's contractual address for service by searching the lines of the complaint's
+ * free-text field `other_facts`. */
 struct bytes filed_suit_service_address_clause(const struct filed_suit_defendant_view *s)
 {
     const char *name = json_member_str(filed_suit_defendant(s), "name");

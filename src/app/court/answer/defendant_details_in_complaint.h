@@ -9,7 +9,7 @@
 /* A filed suit and one of its defendants. The struct owns none of its pointers. */
 struct filed_suit_defendant_view {
     const json_t *filing_json; /* the filing's JSON, with supplements and amendments */
-    const char   *court;       /* the court's name */
+    const char   *court;
     const char   *case_number; /* the suit's case number; NULL or "" if none has been assigned */
     int defendant_position; /* the defendant's 1-based position among the participants; 0: none */
 };

@@ -13,9 +13,7 @@
 
 enum { NUMBERED_MAX = 1000, MEMORY = 64 * 1024 * 1024 };
 
-/* The names and types of the fields that a template can print for a party, or for the complaint.
- * The values are stored separately in an array of strings: first the object's path in the filing's
- * JSON, then one value per field. */
+/* The names and types of the fields that a template can print for a party, or for the complaint. */
 struct template_field_set {
     struct suit_object_schema schema;
     struct suit_field_schema *fields;
@@ -75,7 +73,8 @@ static enum gz_err register_field_from_template_row(struct complaint_builder  *l
     const size_t next = bytes_find(name, '.');
     if (is_element)
         return add_template_field(l, &l->complaint_fields, bytes_slice(name, 0, next), type);
-    if (next == name.n) return GZ_OK; /* a name such as "subject.{#}" has no field part */
+    /* A placeholder such as "subject.{#}" names no field of a party, so skip it. */
+    if (next == name.n) return GZ_OK;
     return add_template_field(l, &l->party_fields, bytes_slice(name, next + 1, name.n), type);
 }
 
@@ -319,9 +318,8 @@ static enum gz_err append_merged_template_row(struct complaint_builder *l,
     return GZ_OK;
 }
 
-/* Builds the template with which the court displays a complaint. It takes the rows' order, labels
- * and evidence from the bank's complaint template, and the rows' text from the template
- * filed.txt. */
+/* Builds the template with which the court displays a complaint, by merging the layout of the
+ * bank's complaint template with the texts in filed.txt. */
 static enum gz_err merge_complaint_templates(struct complaint_builder *l)
 {
     const struct bytes none = {0};

@@ -29,9 +29,9 @@ static bool is_complaint_row_selected(const json_t *selected_keys, int row_index
     return false;
 }
 
-/* Converts a defendant's reply in the questionnaire into a reply to one row of the complaint. If he
- * answers "yes" but also gives a reason, the reason is kept, so that defence_parse_input rejects
- * the reply: an admission must be unconditional. */
+/* Converts a defendant's questionnaire reply into a reply to one row of the complaint. Any
+ * explanation is copied even with a "yes", so that later validation can reject the admission as
+ * conditional. */
 static json_t *questionnaire_reply_to_complaint_row_reply(const json_t *reply)
 {
     return json_pack("{s:b, s:O*, s:O*}", "agrees", json_member_is(reply, "choice", "yes"), "text",
@@ -75,9 +75,9 @@ static enum gz_err apply_reply_to_defence(const struct defence_question *q, cons
     return json_put(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row);
 }
 
-/* Removes a defendant's admission of a sum if he has not admitted the claim behind it, because the
- * admission would concede that claim too. For example, the total rests on the loan's acceleration
- * (complaint row B3) and on the costs (row B5). */
+/* Removes a defendant's admission of an amount if the defendant has not admitted the claim on which
+ * it rests. For example, admitting the total would otherwise concede the loan's acceleration (row
+ * B3) and the costs (row B5). */
 static void drop_sums_admitted_without_their_claims(const struct defence_questionnaire *q,
                                                     json_t                             *answer)
 {

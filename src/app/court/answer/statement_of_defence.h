@@ -18,8 +18,8 @@ enum { DEFENCE_ROWS = 23, DEFENCE_TEXT_MAX = 2000, DEFENCE_PAID_MAX = 20 };
 /* The key of the complaint form's row in which a defendant lists repayments that the bank
  * omitted. */
 #define DEFENCE_PAID_ROW "D8"
-/* The label for whether the acceleration notice was delivered, a fact that has no row in the
- * complaint form. */
+/* The label "delivery of the acceleration notice". A defendant can dispute this fact although the
+ * complaint form has no row for it. */
 #define DEFENCE_NOTICE "提前到期通知的送达"
 
 /* One row of the complaint form that a defendant can reply to. Rows are listed in the form's
@@ -37,7 +37,8 @@ int                                          defence_find_complaint_row_index(co
 /* Whether the row with this index is one of the plaintiff's claims (诉讼请求), and not a fact. */
 bool                                         defence_row_is_claim_for_relief(int row_index);
 
-/* DEFENCE_SILENT means that "agrees" is null or absent. It does not count as agreement. */
+/* A defendant's stance on one statement of the complaint. Giving no reply (DEFENCE_SILENT) does not
+ * count as agreement. */
 enum defence_stance { DEFENCE_SILENT, DEFENCE_AGREES, DEFENCE_OBJECTS };
 struct defence_reply_to_allegation {
     enum defence_stance stance;
@@ -63,7 +64,7 @@ struct statement_of_defence {
     struct defence_reply_to_allegation    row_replies[DEFENCE_ROWS];
     /* The defendant's reply on whether the acceleration notice reached him as the complaint says */
     struct defence_reply_to_allegation    acceleration_notice;
-    /* Any further defences. The stance DEFENCE_OBJECTS means that the defendant raises one. */
+    /* Whether the defendant raises any further defence (DEFENCE_OBJECTS if so). */
     struct defence_reply_to_allegation    further_defences;
     struct repayment_alleged_by_defendant alleged_repayments[DEFENCE_PAID_MAX];
     size_t                                alleged_repayments_n;

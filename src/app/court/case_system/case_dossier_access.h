@@ -11,10 +11,10 @@ struct case_dossier {
 };
 void case_dossier_fini(struct case_dossier *c); /* Frees its contents. Use with DEFER. */
 
-/* Finds the suit named "ORGANISATION/REFERENCE". This is the only check of who may read or download
- * a suit's files. GZ_MISSING: this court has no such suit. GZ_DENIED: the user, at the appellate
- * court, may only read. GZ_CONFLICT: the name is ambiguous, or names a follow-up filing such as a
- * motion. */
+/* Finds the suit named "ORGANISATION/REFERENCE", and checks that the user may access its files;
+ * callers do no other access check. GZ_MISSING: this court has no such suit. GZ_DENIED: an
+ * appellate court's user has asked for more than read access. GZ_CONFLICT: the name is ambiguous,
+ * or names a follow-up filing such as a motion. */
 enum gz_err case_dossier_find_suit(const struct court_staff_context *d, struct bytes reference,
                                    struct filing_row *out, struct buf *why);
 /* Finds a suit by its ID, and checks as case_dossier_find_suit does that the user may read its

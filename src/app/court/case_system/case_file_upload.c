@@ -16,9 +16,8 @@
 #include "store/db/db_server.h"
 #include "vault/blob_stream.h"
 
-/* An upload's timeout is UPLOAD_MS plus the time that its size needs at the slowest rate. It is
- * generous, because an upload that times out may be repeated while the case system is still storing
- * the first copy. */
+/* An upload's timeout is a fixed time plus the transfer time at the slowest expected speed. A
+ * shorter timeout could cause a retry while the case system is still storing the file. */
 enum { UPLOAD_MS = 120 * 1000, SLOWEST_BYTES_PER_MS = 50 };
 
 /* --- which files the case system accepts ------------------------------------------------------ */
@@ -187,9 +186,9 @@ static bool has_same_content_hash(struct remote_file remote, const struct case_f
     return strcasecmp(remote.sm3, local_hex) == 0;
 }
 
-/* Decides from one row of the case system's answer whether it already has the file to be sent. A
- * row with the file's number but no SM3 hash counts as a match. A row with neither number nor hash
- * is an error, because the file can then be neither sent nor skipped safely. */
+/* Checks whether one row of the case system's file listing is the file about to be uploaded. A row
+ * with the same number and no hash counts as a match. A row with neither number nor hash is an
+ * error. */
 static enum gz_err check_if_case_system_has_same_file(struct file_upload_attempt *a,
                                                       const json_t               *row)
 {
@@ -255,9 +254,8 @@ static struct remote_file remote_file_by_number(const struct remote_and_local_fi
     return remote_file_decode(h->system, NULL);
 }
 
-/* Returns the file number under which the case system already has this file's content, if it
- * differs from the platform's number; otherwise 0. If several of a suit's files have the same
- * content, each is matched to a separate copy. */
+/* Checks whether the case system already has this file under a different number, and returns that
+ * number or 0. If a suit has several identical files, the case system needs a copy of each. */
 static uint64_t find_other_file_number_in_case_system(const struct remote_and_local_file_lists *h,
                                                       const struct case_file_item_row *item)
 {
@@ -279,9 +277,9 @@ static uint64_t find_other_file_number_in_case_system(const struct remote_and_lo
     return 0;
 }
 
-/* Returns the file number under which the case system already has this filing receipt, or 0. The
- * hash cannot identify it, because a regenerated receipt has a different one. Instead, the receipt
- * is expected directly after the filing's last document. */
+/* Returns the number under which the case system already has this filing receipt, or 0. The receipt
+ * is found by its position, directly after the filing's last document, because its hash changes
+ * each time it is generated. */
 static uint64_t find_receipt_number_in_case_system(const struct remote_and_local_file_lists *h,
                                                    const struct case_file_item_row          *item)
 {
@@ -336,9 +334,9 @@ static enum gz_err check_file_still_next_to_send(const struct file_upload_attemp
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Sends one file, unless the case system already has it or cannot accept it, and sets a->state to
- * the file's new state. If staff have changed the file meanwhile, a->state stays 0, and the file is
- * examined again later. */
+/* Uploads one file, unless the case system already has it or cannot accept it. a->state receives
+ * the file's new transfer state, or stays 0 if staff changed the file meanwhile and it must be
+ * retried. */
 static enum gz_err try_uploading_file(struct file_upload_attempt *a)
 {
     struct file_exchange_job        *c = a->job;

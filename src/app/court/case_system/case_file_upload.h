@@ -8,10 +8,9 @@
  * hand. Returns NULL if the file can be sent. */
 const char *case_file_unsendable_reason(const struct case_system_config *s,
                                         const struct case_file_item_row *item);
-/* Call once at start-up, because the case system's configuration may have changed. Queues the files
- * that were left for manual import but can now be sent, and retries the refused ones. Unsent files
- * are held back for CASE_UNANSWERED_MS, because an upload by the previous process may still be
- * under way. */
+/* Queues the files that were left for manual import but can now be sent, and those that the case
+ * system had refused. Call once at start-up, since the configuration may have changed. Sending
+ * starts only after a delay, because an upload by the previous process may still be under way. */
 enum gz_err case_files_requeue_at_startup(const struct file_exchange_job *c);
 /* Sends the next file that is due to the case system. GZ_MISSING: no file is due. GZ_BUSY: the case
  * system did not answer. */

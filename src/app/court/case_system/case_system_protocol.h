@@ -16,8 +16,8 @@ const char   *case_system_translate_name(const struct case_system_config *s,
  * value is borrowed, or NULL. */
 const json_t *case_system_get_field_by_platform_name(const struct case_system_config *s,
                                                      const json_t *object, const char *name);
-/* Translates `name` into the case system's name for a detail of an event, and returns that detail
- * of `event`. The value is borrowed, or NULL. */
+/* Returns one value, such as the result, from a case system event's details, or NULL. `name` is
+ * this platform's name for the value. The result is borrowed. */
 const json_t *case_system_get_event_detail(const struct case_system_config *s, const json_t *event,
                                            const char *name);
 /* Converts a Beijing time such as "2026-12-24 09:30:00" or "2026-12-24 09:30" to RFC 3339. Returns
@@ -39,9 +39,9 @@ struct case_system_call_options {
 enum gz_err case_system_http_get(const struct case_system_config *s,
                                  struct case_system_call_options call, const char *target,
                                  json_t **data);
-/* Queries the case system for its entries on a filing's receipt ID. `path_key` names the mapping
- * file's setting with the URL path, such as "case_path", and `query_field` names the query
- * parameter. The caller releases the array *found. */
+/* Asks the case system for its records of the filing with this receipt ID. `path_key` names the
+ * setting that holds the URL path, and `query_field` the query parameter. The caller releases the
+ * array *found. */
 enum gz_err case_system_find_by_receipt_id(const struct case_system_config *s,
                                            struct http_client *http, const char *path_key,
                                            const char *query_field, const char *receipt_id,
@@ -51,9 +51,8 @@ enum gz_err case_system_find_by_receipt_id(const struct case_system_config *s,
 enum gz_err case_system_http_post(const struct case_system_config *s,
                                   struct case_system_call_options call, const char *path_key,
                                   const json_t *object);
-/* Posts a large body to the case system as a stream, at most once. The signature is sent before the
- * body, so the caller gives two sources of the same bytes: one to sign and one to send. An error of
- * the first source is returned unchanged. */
+/* Streams a large POST to the case system, at most once. The body must be read twice, first to sign
+ * it and then to send it, so `bodies` holds two sources of the same bytes. */
 enum gz_err case_system_http_post_stream(const struct case_system_config *s,
                                          struct case_system_call_options call, const char *path_key,
                                          const struct http_body_source bodies[2]);

@@ -138,9 +138,9 @@ static enum gz_err copy_event_fee_to_status(const struct case_system_config *s, 
     return json_put(status, "fee", fee);
 }
 
-/* Translates a case system event into a docket code or a suit state, using `rule`, the mapping
- * file's entry for this type of event. Returns rule[result_table][the event's result] if that
- * exists, and otherwise rule[default_key]. */
+/* Translates a case system event into a docket code or a suit state. `rule` is the configured
+ * translation for this type of event. The event's result is looked up in rule[result_table], with
+ * rule[default_key] as the fallback. */
 static const char *docket_code_or_suit_state_for_event(const struct case_system_config *s,
                                                        const json_t *rule, const json_t *event,
                                                        const char *result_table,
@@ -333,16 +333,17 @@ static enum gz_err add_event_to_docket(const struct incoming_case_event *n, stru
     TRY(filing_status_apply_change(f, status, &e));
     TRY(filing_row_update(n->db, f));
     TRY(recheck_appeals_after_docket_entry(&desk, docket_code_from_name(e.code), f));
-    /* Each webhook makes the filer recalculate the loan's deadlines, which is expensive. So the
-     * webhook is delayed while more events are waiting, and one call then covers them all. */
+    /* Delay the webhook that notifies the filer while more events are waiting, so that one call
+     * covers them all. Each call makes the filer recalculate the loan's deadlines, which is
+     * expensive. */
     return status_webhook_enqueue_for_filing(n->db, f,
                                              time_add_s(e.at, n->has_more_events ? GATHER_S : 0));
 }
 
-/* If the event names a follow-up filing, such as a motion, applies the ruling on that filing. The
- * mapping's key "ruling" names the event field with the outcome; without that key, the motion
- * counts as granted. This runs before the event gets its docket entry, because that entry may
- * concern a party whom the motion adds. */
+/* If the case system's event rules on a follow-up filing, such as a motion, applies that ruling.
+ * The motion counts as granted unless the mapping file names an event field for the outcome. Call
+ * this before adding the event to the docket, because the event may concern a party whom the motion
+ * adds. */
 static enum gz_err apply_ruling_on_motion(const struct incoming_case_event *n, struct filing_row *f)
 {
     const struct case_system_config *s = n->system;
@@ -454,8 +455,8 @@ static void incoming_case_event_fini(struct incoming_case_event *n)
     announced_document_fini(&n->document);
 }
 
-/* Signals that filings have changed, and that new records may be waiting to go on the chain,
- * because a case system event can bring a court decision. */
+/* Notifies the rest of the server that filings have changed, and that a new court decision may be
+ * waiting to be recorded on the chain. */
 static void signal_docket_changes(const struct court *c)
 {
     c->recorded(c->ctx);

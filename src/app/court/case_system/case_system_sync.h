@@ -18,15 +18,15 @@ struct case_system_config {
 };
 void case_system_config_fini(
     struct case_system_config *s); /* Frees its contents. Use with DEFER. */
-/* Loads the case system's configuration from the mapping file and the signing key's file. The
- * mapping may name the complaint fields and document types of `rules` (may be NULL) or of the
- * built-in filing rules. With GZ_MALFORMED, GZ_MISSING or GZ_IO, *why says what is wrong. */
+/* Loads the configuration for the court's case system: the file that maps field names and codes,
+ * and the signing key. The mapping is validated against the built-in filing rules and `rules`,
+ * which may be NULL. With GZ_MALFORMED, GZ_MISSING or GZ_IO, *why says what is wrong. */
 enum gz_err case_system_load_config(const char *url, const char *mapping_path, const char *key_path,
                                     const struct court_filing_rule_versions *rules,
                                     struct case_system_config *out, struct buf *why);
-/* Sends the next suit that is due to the case system. If that system has meanwhile reported a case
- * that may be this suit (cases_lost_in_restore.h), the suit goes back to its clerk instead.
- * *was_due is set if there was a suit. */
+/* Sends the next waiting suit to the court's case system, and sets *was_due if there was one. If
+ * the case system may already have this suit, as after a restore from backup, the suit is returned
+ * to the clerk instead. */
 enum gz_err case_system_send_next_suit(const struct court *c, const struct case_system_config *s,
                                        struct db *db, struct http_client *http, bool *was_due);
 enum { CASE_EVENTS_MAX = 50 };
@@ -40,8 +40,8 @@ enum gz_err case_system_fetch_and_apply_events(const struct court              *
 enum gz_err case_system_apply_queued_events(const struct court              *c,
                                             const struct case_system_config *s, struct db *db,
                                             struct http_client *http);
-/* Asks the case system for the number of a suit that it accepted at least ten seconds ago without
- * reporting one, because it may lose events when it crashes. *was_due is set if there was such a
- * suit. */
+/* Asks the case system for a suit's case number if none was reported within ten seconds of sending
+ * the suit. The report can be lost when the case system crashes. *was_due is set if a suit was
+ * waiting. */
 enum gz_err case_system_poll_case_number(const struct court *c, const struct case_system_config *s,
                                          struct db *db, struct http_client *http, bool *was_due);

@@ -160,7 +160,7 @@ struct zip_builder {
     struct {
         const char **all;
         size_t       n;
-        /* the ZIP's folder for each case packed so far; none if the download has only one case */
+        /* the name of each case's folder in the ZIP; a ZIP of a single case has no such folders */
     } folders;
 };
 

@@ -107,9 +107,8 @@ enum gz_err announced_document_fetch(struct announced_court_document *p, struct 
 
 /* --- choosing a court document's type and file name ------------------------------------------- */
 
-/* Returns the Chinese label (judgment, ruling or mediation statement) of the court document that an
- * event announces, or "" if it is not a decision. For an appellate decision the type comes from the
- * event's field `kind`, because the docket entry lacks it. */
+/* Returns the Chinese word for "judgment", "ruling" or "mediation statement" for the court document
+ * in a case system event, or "" if the document is none of these. */
 static const char *decision_type_label(const struct announced_court_document *p,
                                        const struct docket_entry             *e)
 {
@@ -129,9 +128,8 @@ static const char *decision_type_label(const struct announced_court_document *p,
     return result == RESULT_RULING ? "裁定书" : "";
 }
 
-/* Sets the file name of a court document from the case system. The mapping file may give the name
- * (`paper_name`); otherwise it is the name that a staff upload for the same docket entry would
- * get. */
+/* Sets the file name of a court document from the case system: the name configured in the mapping
+ * file, or else one derived from the kind of document. */
 static void set_document_file_name(const struct announced_court_document *p,
                                    const struct docket_entry *e, struct unfetched_document *out)
 {
@@ -149,9 +147,9 @@ static void set_document_file_name(const struct announced_court_document *p,
                    bytes_ends(bytes_str(name), BYTES_LIT(".pdf")) ? "" : ".pdf");
 }
 
-/* Describes the court document that a case system event announces. `e` is the event's docket entry,
- * or NULL. The type `judgment` is reserved for first-instance decisions, because banks' software
- * relies on that. */
+/* Describes the court document that a case system event refers to. `e` is the event's docket entry,
+ * or NULL. Only a first-instance decision gets the document type "judgment", because banks'
+ * software assumes this. */
 static struct unfetched_document describe_document_announced_by_event(
     const struct announced_court_document *p, const struct docket_entry *e, int64_t suit_id)
 {
@@ -243,9 +241,8 @@ static enum gz_err add_docket_entry_for_document(const struct court_staff_contex
     return status_webhook_enqueue_for_filing(d->db, suit, d->now);
 }
 
-/* Sets *out if a judge has already entered this decision in the docket with a PDF. His PDF then
- * remains the decision's document, even if the case system sends its own, because the record on the
- * chain refers to his. */
+/* Sets *out if a judge has already uploaded a PDF of this decision. A PDF from the case system must
+ * not replace the judge's PDF, which is the one recorded on the chain. */
 static enum gz_err has_judge_uploaded_decision(const struct filing_row   *suit,
                                                const struct docket_entry *e, bool *out)
 {

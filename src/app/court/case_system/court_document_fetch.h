@@ -1,7 +1,6 @@
-/* Fetches the court documents that events of the court's case system announce. A document that can
- * be fetched at once is attached to its event's docket entry. Any other is recorded as missing.
- * When it arrives later, it gets a docket entry of its own (code `notice`), whose field `paper_of`
- * points to the event's entry. */
+/* Downloads the court documents that the case system's events refer to. A document that arrives at
+ * once is attached to its event's docket entry. Otherwise it is noted as missing, and gets a
+ * separate docket entry when it does arrive. */
 #pragma once
 #include "app/court/case_system/file_exchange_job.h"
 #include "app/court/filing_status.h"
@@ -9,8 +8,7 @@
 struct announced_court_document {
     const struct case_system_config *system;
     const json_t                    *rule, *event;
-    /* True if the event announces a court document, and the mapping file (key `paper`) says which
-     * type of document such events carry */
+    /* True if the case system's event refers to a court document that can be downloaded */
     bool                             is_announced;
     /* true if the download timed out, or was skipped after an earlier timeout */
     bool                             is_deferred;
@@ -18,9 +16,9 @@ struct announced_court_document {
 };
 void announced_document_fini(
     struct announced_court_document *p); /* Frees its contents. Use with DEFER. */
-/* Tries to download the court document that the event announces. Call outside a transaction, after
- * setting p->system, p->rule and p->event. Waits at most two seconds, and sets *has_timed_out if no
- * answer comes. If that flag is already set, no download is tried. */
+/* Downloads the court document that a case system event refers to, waiting at most two seconds. A
+ * timeout sets *has_timed_out, and later calls with that flag set skip the download. Set p->system,
+ * p->rule and p->event first, and call outside a transaction. */
 enum gz_err announced_document_fetch(struct announced_court_document *p, struct http_client *http,
                                      bool *has_timed_out);
 /* Attaches the event's document to the new docket entry `draft`, or records the document as missing
@@ -29,9 +27,9 @@ enum gz_err announced_document_attach_to_docket_entry(const struct court_staff_c
                                                       const struct announced_court_document *p,
                                                       const struct filing_row               *suit,
                                                       struct docket_entry_draft             *draft);
-/* Stores the court document of a case system event that is not itself added to the docket. The
- * document gets its own docket entry, or is recorded as missing. `manual_entry` is the entry that
- * staff made for the same step, or NULL. Call inside a transaction. */
+/* Gives the court document that came with a case system event a docket entry of its own, or notes
+ * it as missing. Use this when the event itself gets no entry. `manual_entry` is the entry that
+ * staff already made for the same step, or NULL. Call inside a transaction. */
 enum gz_err announced_document_add_as_separate_entry(const struct court_staff_context      *d,
                                                      const struct announced_court_document *p,
                                                      const struct docket_entry *manual_entry,

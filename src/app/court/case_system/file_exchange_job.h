@@ -16,11 +16,10 @@ struct file_exchange_job {
     const struct case_system_config *system;
     struct db                       *db;
     struct case_system_call_options  call;
-    /* The suit of the last file sent, and when that file was added to the suit's file list. Files
-     * added at the same time are already safe on disk, so the database need not be flushed again to
-     * send them. */
+    /* Identifies the last addition to a file list that is known to be synced to disk: its suit and
+     * its time. Sending further files from that addition needs no new database sync. */
     int64_t                          synced_suit_id, synced_ms;
-    /* The ID of the last suit for which the case system was found to number the files as this
-     * platform does. */
+    /* The last suit whose file numbers were checked and found to be the same here and in the case
+     * system. */
     int64_t                          same_numbering_suit_id;
 };

@@ -5,10 +5,10 @@
 #include "app/court/case_system/case_system_sync.h"
 #include "app/court/filing_status.h"
 
-/* Adjusts the docket entry for a case system event in three cases:
- * - A ruling on jurisdiction gets its result and court in `fields`, the entry's extra fields.
- * - The service of such a ruling gets the code `jurisdiction_ruled`.
- * - An appellate decision that remands the case gets the result "remanded". */
+/* Completes the docket entry for three kinds of case system event:
+ * - A ruling on jurisdiction: its outcome and the court it names are added to `fields`.
+ * - The service of such a ruling: the entry gets its own docket code.
+ * - An appellate decision that remands the case: the result "remanded" is added. */
 enum gz_err adapt_jurisdiction_or_remand_event(const struct case_system_config *s,
                                                const json_t *event, const json_t *status,
                                                struct docket_entry_draft *entry, json_t *fields);

@@ -73,9 +73,9 @@ enum gz_err motion_apply_case_system_ruling(const struct court *c, struct db *db
     f.state = a->new_state;
     ruling.code = court_filing_state_name(f.state);
     TRY(add_docket_entry_to_filing(db, &f, &ruling));
-    /* If the case system reported only a step that implies the ruling, such as a freeze of assets,
-     * that step's docket entry updates the suit. An amendment must still be applied here, because
-     * no such step contains all its changes. */
+    /* If the case system reported only that a request was carried out, such as a freeze of assets,
+     * that report already updates the suit. An amendment is the exception, because the report does
+     * not contain its changes. */
     if (a->is_implied && strcmp(f.kind, "amendment") != 0) return GZ_OK;
     e = suit_request_apply_ruling(c, db, &f, &ruling);
     return e == GZ_CONFLICT ? note_ruling_conflict_in_docket(db, &f, a) : e;

@@ -1,8 +1,8 @@
-/* Sends follow-up filings (motions, appeals and so on) to the courts' case system. Each is sent
- * exactly once, after its suit has a case number. The ruling arrives as an event that names the
- * filing. Events can be lost, so the system is also polled at growing intervals. Court staff may
- * rule too, and the first ruling counts. If the mapping has no "request_path", or lacks the
- * filing's kind in "requests", staff alone handle the filing. */
+/* Sends follow-up filings (motions, appeals and so on) to the courts' case system, each exactly
+ * once, after the suit has a case number. The case system reports its ruling in an event, and is
+ * also polled because events can be lost. If court staff rule here as well, the first ruling
+ * counts. Only the kinds of filing configured in the mapping file ("requests", "request_path") are
+ * sent. */
 #pragma once
 #include "app/court/case_system/case_system_sync.h"
 #include "app/court/filing_status.h"

@@ -16,9 +16,9 @@ static bool case_system_accepts_updates(const struct case_system_config *s)
     return json_object_get(s->mapping, "update_path") != NULL;
 }
 
-/* Hashes the suit's data as sent to the case system, to detect later changes. If that system has no
- * update API, clerks copy the data by hand, so fields that the mapping file omits are hashed
- * too. */
+/* Hashes the suit's data, to detect changes that must reach the case system. If that system has an
+ * update API, only the fields sent to it are hashed. Otherwise clerks copy changes by hand, and all
+ * fields are hashed. */
 enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config *s,
                                                  const struct filing_row         *suit,
                                                  const struct filing_content     *content,
@@ -35,9 +35,9 @@ enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config
     return GZ_OK;
 }
 
-/* Stores whether a suit's changed values must still reach the case system. If this creates or ends
- * the clerk's task to correct them by hand, the suit's row is rewritten so that cached lists are
- * refreshed. Call inside a transaction. */
+/* Stores whether a suit's corrected data has yet to reach the case system. Also refreshes the
+ * staff's cached lists if the clerk's task to enter that data by hand appears or disappears. Call
+ * inside a transaction. */
 static enum gz_err store_correction_sync_state(struct db                           *db,
                                                const struct case_system_sync_state *u)
 {
@@ -98,8 +98,8 @@ enum gz_err suit_correction_confirm_done_by_hand(const struct court_staff_contex
     if (!u.needs_manual_update) return refuse(why, GZ_CONFLICT, "本案没有待在办案系统中更正的内容");
     if (u.change_count != seen_change_count)
         return refuse(why, GZ_CONFLICT, "本案信息在打开后又有变更：请按最新内容更正后再确认");
-    /* If another correction is still queued, forget the hash of the values last sent to the case
-     * system. Otherwise a change back to those values would look like no change. */
+    /* The queued update is about to be cancelled, so the hash of the data last sent no longer tells
+     * what the case system holds. Clear it, so that the next change is always noticed. */
     if (u.next_ms != 0) u.sent_values_hash = (struct hash){0};
     u.needs_manual_update = false;
     u.next_ms = 0;

@@ -11,8 +11,9 @@ enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config
                                                  const struct filing_row         *suit,
                                                  const struct filing_content     *content,
                                                  struct hash                     *out);
-/* Sends the next changed suit that is due to the case system, or leaves the correction to the
- * clerk. GZ_MISSING: none is due. GZ_BUSY: the case system did not answer. */
+/* Takes the next changed suit and sends its new data to the case system. If the case system does
+ * not accept updates, a clerk must enter the change by hand. GZ_MISSING: no suit is waiting.
+ * GZ_BUSY: the case system did not answer. */
 enum gz_err suit_correction_send_next_to_case_system(const struct file_exchange_job *c);
 /* Records that the clerk has corrected the suit in the case system by hand. `seen_change_count` is
  * the number of changes to the suit when the clerk opened the task. GZ_CONFLICT, with *why: there

@@ -84,8 +84,8 @@ static struct voucher select_suit_records_from_evidence(
 }
 
 /* Selects the records from which the claim is recalculated: all that the court holds for the loan
- * notes being sued on, whatever their contract number. The records of the filed exhibits are added,
- * because one of them holds the settings of the bank's own calculation. */
+ * notes being sued on. The exhibits' own records are added, because they contain the parameters
+ * that the bank used for its calculation. */
 static struct voucher select_suit_records_held_by_court(
     const struct complaint_comparison_context *c, const struct voucher *cited,
     struct voucher_record *storage, struct memory_pool *pool)
@@ -116,8 +116,8 @@ static enum gz_err select_loan_records_relevant_to_suit(
     return pool_check_for_failed_allocation(pool);
 }
 
-/* Returns the first bank record of this kind that an exhibit cites, or NULL. Only exhibits for
- * which all cited records were filed are considered. */
+/* Returns the first bank record of this kind in the evidence, or NULL. An exhibit's records are
+ * searched only if the plaintiff has filed every record that the exhibit cites. */
 static const struct voucher_record *find_record_in_fully_backed_exhibit(
     const struct complaint_comparison_context *c, const char *kind)
 {
@@ -177,8 +177,8 @@ static int64_t sum_itemised_costs(const struct complaint_comparison_context *c)
 }
 
 /* Recalculates a claim in which repayments have covered part of the plaintiff's costs. The
- * complaint does not say when the costs arose, so each repayment's date is tried as that date. *out
- * stays NULL if none reproduces the complaint's figures. */
+ * complaint does not say when the costs arose, so the function tries each repayment date until the
+ * result matches the complaint. *out stays NULL if no date does. */
 static enum gz_err recalculate_claim_with_costs_partly_paid(
     const struct complaint_comparison_context *c, const struct voucher *rows, json_t **out)
 {
@@ -201,9 +201,8 @@ static enum gz_err recalculate_claim_with_costs_partly_paid(
     return GZ_OK;
 }
 
-/* Recalculates the claim from the loan's records. Whether repayments went towards the plaintiff's
- * costs depends on when those arose, which the complaint does not say. So the calculation is tried
- * both with and without the costs. */
+/* Recalculates the claim from the loan's records. The complaint does not say whether repayments
+ * were applied to the plaintiff's costs, so the calculation is tried both ways. */
 static enum gz_err recalculate_claim(struct complaint_comparison_context *c,
                                      const struct voucher                *rows)
 {

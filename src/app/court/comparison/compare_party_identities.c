@@ -89,9 +89,9 @@ static struct identity_document_values find_party_identity_document(
     return best;
 }
 
-/* Compares a defendant's name and number with the identity document in the evidence. An identity
- * card that matches no party may belong to a sole trader's owner, so it is only doubtful. A
- * business licence that matches no party is a mismatch. */
+/* Compares a defendant's name and number with the identity document in the evidence. A business
+ * licence that matches no party is reported as a mismatch. An identity card that matches no party
+ * is only flagged for review, since it may belong to a sole trader's owner. */
 static enum gz_err compare_party_with_id_document(const struct complaint_comparison_context *c,
                                                   const json_t *party, size_t party_index,
                                                   const char *label)

@@ -48,8 +48,8 @@ static void add_uncounted_repayment_to_review(struct repayment_review *review,
         add_day_of_reversed_or_corrected_repayment(review, date_of_days(repayment->day));
 }
 
-/* Adds the days of the corrected repayments to the review. It covers all loan notes, because a
- * correction can move a repayment to a note that the suit does not cover. */
+/* Adds to the review the dates of repayments that the bank later corrected. Loan notes outside the
+ * suit are searched too, because a correction can move a repayment to such a note. */
 static void add_corrected_repayments_to_review(struct repayment_review *review,
                                                const struct voucher    *all)
 {
@@ -61,9 +61,8 @@ static void add_corrected_repayments_to_review(struct repayment_review *review,
     }
 }
 
-/* Lists the repayments that count towards the debt, sorted by day, by the same rules as the command
- * `calc loan`. If `review` is not NULL, it receives the repayments that do not count and that a
- * judge should know of. */
+/* Lists the repayments that reduce the debt, sorted by day. Other repayments that a judge should
+ * know of are added to `review`, unless it is NULL. */
 static enum gz_err list_repayments_that_reduce_debt(const struct voucher       *rows,
                                                     struct memory_pool         *pool,
                                                     struct credited_repayments *out,
@@ -74,8 +73,8 @@ static enum gz_err list_repayments_that_reduce_debt(const struct voucher       *
     const enum gz_err e =
         loan_claim_classify_records_by_loan_note(&(struct loan_facts){.rows = *rows}, &sorted);
     if (e == GZ_MEMORY) return e;
-    /* The claim calculator rejects a loan that is too large. The repayment review then reports that
-     * some repayments could not be read. */
+    /* If the claim calculator rejects the loan, for example as too large, tell the judge that some
+     * repayments could not be read. */
     if (review != NULL) review->has_unreadable = e != GZ_OK;
     for (size_t i = 0; i < sorted.calculation.entries_n; i++) {
         const struct loan_entry *entry = &sorted.calculation.entries[i];
@@ -147,8 +146,9 @@ static void set_claimed_and_recalculated_sums(const struct complaint_comparison_
                                      money_fen(json_member_money(c->recalculated_claim, "costs")));
 }
 
-/* Extends the periods in which repayments may have gone unrecorded back to the day after principal
- * first fell due. Otherwise a plaintiff could shorten them by pleading a later date of default. */
+/* Checks for gaps in the repayment records from the day after principal first fell due, whatever
+ * date of default the complaint states. Otherwise a plaintiff could hide a gap by pleading a later
+ * date. */
 static void extend_unrecorded_periods_to_first_due_date(
     const json_t *claim, struct loan_records_completeness *completeness)
 {
@@ -167,11 +167,10 @@ static void extend_unrecorded_periods_to_first_due_date(
                                                  date_of_days(date_to_days(first) + 1));
 }
 
-/* Classifies a repayment as counted in the complaint, omitted from it, or made after the date up to
- * which interest is claimed. A repayment is called omitted only if both hold:
- * - The claimed sum is not confirmed by the court's recalculation from all records. (An amendment
- * may have corrected the sum without a new calculation.)
- * - All records that the plaintiff's calculation cites were filed as evidence. */
+/* Classifies a repayment as deducted in the complaint, omitted from it, or made after the
+ * complaint's cutoff date. To avoid a false accusation, it counts as omitted only if:
+ * - the court's own recalculation does not confirm the claimed sum, and
+ * - every record behind the plaintiff's calculation was filed as evidence. */
 static enum repayment_relation_to_claim classify_repayment_against_claim(
     const struct complaint_comparison_context *c, const struct credited_repayment *payment,
     int64_t cutoff_day, struct repayment_review *review)
@@ -203,10 +202,10 @@ static void add_repayment_to_review(const struct complaint_comparison_context *c
     POOL_APPEND(&out->pool, out->repayments, &one);
 }
 
-/* Compares the repayments in the court's copy of the loan records with those that the complaint has
- * counted. This is done even if some loan records are missing, so that withholding records gains a
- * plaintiff nothing. In that case the uncounted repayments are not deducted automatically; the
- * judge decides on each. */
+/* Compares the repayments in the loan's records with those that the complaint has deducted. The
+ * comparison runs even if the records are incomplete, so that a plaintiff gains nothing by
+ * withholding some. With incomplete records, the judge decides whether to deduct each omitted
+ * repayment. */
 static enum gz_err review_repayment_records(const struct complaint_comparison_context *c,
                                             const struct suit_loan_records            *rows,
                                             struct repayment_review                   *out)

@@ -80,9 +80,8 @@ static const struct voucher_record *find_record_of_sued_contract(
     return voucher_find(&p->rows, "loan.contract", 0);
 }
 
-/* Whether the filed evidence includes every bank record that the plaintiff's calculation of the
- * claim cites. That calculation is found as the only exhibit that cites the loan contract's
- * record. */
+/* Whether the plaintiff has filed every bank record that its calculation of the claim cites. The
+ * calculation is recognised as the exhibit that cites the loan contract. */
 bool exhibits_include_all_records_cited_in_claim(const struct complaint_comparison_context *c)
 {
     return c->contract != NULL &&

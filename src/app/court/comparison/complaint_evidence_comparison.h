@@ -20,8 +20,8 @@ struct complaint_comparison_context {
 /* The evidence records that concern the contract and the loan notes being sued on. */
 struct suit_loan_records {
     struct voucher in_evidence; /* the loan's records that were filed as evidence */
-    /* The records of the sued contract and loan notes, taken from all the loan records that the
-     * bank has sent to the court. May be empty. */
+    /* Those records from the loan's full history, as sent by the bank, that concern the contract
+     * and loan notes in this suit. May be empty. */
     struct voucher delivered_by_bank;
 };
 enum comparison_verdict {

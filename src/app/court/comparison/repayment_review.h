@@ -1,6 +1,5 @@
-/* The review of repayment completeness (还款记录完整性): whether a loan's full records agree with
- * the complaint. The bank, court staff and defendants all read the same texts, which name no
- * person. */
+/* Checks whether the complaint accounts for all repayments in the loan's full records. The
+ * resulting texts name no person, because the bank, court staff and defendants all read them. */
 #pragma once
 #include <jansson.h>
 
@@ -29,8 +28,8 @@ struct repayment_review {
         struct date *all;
         size_t       n;
     } altered_days;
-    /* Whether `claimed` and `recalculated` are set. Both are principal plus interest up to the
-     * complaint's cutoff date. The first is from the complaint, the second from all the loan's
+    /* Whether the two sums below are set. Each is principal plus interest up to the complaint's
+     * cutoff date: `claimed` as the complaint states it, `recalculated` from all the loan's
      * records. */
     bool               is_recalculated;
     struct money       claimed, recalculated;
@@ -39,9 +38,10 @@ struct repayment_review {
 void repayment_review_fini(struct repayment_review *r); /* Frees its contents. Use with DEFER. */
 
 /* Whether the loan's records contradict the complaint. They do if:
- * - the plaintiff's records fail the check for gaps,
+ * - the records that the plaintiff submitted fail the completeness check,
  * - a repayment is unreadable, or is omitted from the complaint, or
- * - the claim exceeds the court's recalculation, and it is unclear which repayments it counts. */
+ * - the claim exceeds the court's recalculation, and it is unclear which repayments were
+ * deducted. */
 bool repayment_review_contradicts_complaint(const struct repayment_review *r);
 
 /* Appends a sentence with the review's result, the total of the repayments that the complaint

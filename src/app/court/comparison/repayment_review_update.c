@@ -60,9 +60,8 @@ static bool have_same_json_field(const json_t *a, const json_t *b, const char *m
     return json_equal(json_object_get(a, member), json_object_get(b, member));
 }
 
-/* Whether the new repayment review lists different repayments from the stored review. A list is cut
- * off at RECORDS_LISTED_MAX entries; for such a list the totals in the summaries are compared
- * too. */
+/* Whether the new check of the loan's repayments lists different repayments from the stored check.
+ * If the list is too long and was truncated, the totals are compared as well. */
 static bool repayment_list_differs_from_stored(const struct repayment_review_update_context *n)
 {
     const json_t *old = stored_repayment_review_json(n->decoded.status.stored);
@@ -105,9 +104,9 @@ static enum gz_err prepare_repayment_review_docket_entry(struct repayment_review
 
 /* --- storing the repayment review ------------------------------------------------------------- */
 
-/* Puts the new review of the loan's repayments into the suit's status. Staff who have the suit open
- * are made to reload it only if the overclaimed amount has changed, or the records newly contradict
- * the complaint. */
+/* Stores the new check of the loan's repayments in the suit's status. Staff who have the suit open
+ * must reload it only if the amount claimed in excess has changed, or a contradiction with the
+ * complaint has appeared. */
 static enum gz_err put_review_in_suit_status(const struct repayment_review_update_context *n,
                                              struct filing_row *suit, json_t *status)
 {
@@ -215,9 +214,9 @@ static bool is_amended_since_last_review(const json_t *status)
     return is_amended;
 }
 
-/* A cheap test of whether the repayment review may be outdated. It compares only the coverage and
- * count of the loan's records, so that most suits skip the full review, which verifies all evidence
- * again. */
+/* Quickly tests whether the check of the suit's repayments must be repeated, by seeing whether the
+ * number or completeness of the loan's records has changed. The full check is slow, because it
+ * verifies all evidence again. */
 static enum gz_err is_repayment_review_possibly_stale(const struct decoded_suit *c, bool *out)
 {
     DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {0};
@@ -254,9 +253,9 @@ static enum gz_err recheck_suit_repayment_review(const struct court *c, struct d
     return is_due ? repayment_review_update_suit(c, db, suit_id) : GZ_OK;
 }
 
-/* Picks the next suit for the background job that repeats the repayment reviews of all suits. A new
- * run starts each day, and whenever a correction record appears on the chain. The current run
- * finishes first, so that frequent corrections cannot starve the last suits. */
+/* Picks the next suit for the background job that rechecks all suits' repayments. The job starts a
+ * pass each day, and whenever a record on the chain is corrected. A running pass is never
+ * restarted, so every suit is reached. */
 static enum gz_err next_suit_in_daily_repayment_recheck(const struct court *c, struct db *db,
                                                         struct repayment_recheck_job_progress *f)
 {

@@ -68,8 +68,8 @@ static enum gz_err hash_loan_numbers(const struct court                         
     return GZ_OK;
 }
 
-/* Writes, as JSON, the checks that need a clerk's attention. The database is not encrypted, so
- * names and numbers are left out. */
+/* Writes, as JSON, the comparisons with the evidence that need a clerk's attention. The compared
+ * names and numbers are left out, because the result is stored unencrypted. */
 static enum gz_err write_flagged_checks(const json_t *checks, struct buf *out)
 {
     DEFER(json_unref) json_t *open = json_array();
@@ -162,8 +162,8 @@ static enum gz_err check_duplicate_suits(const struct court_staff_context *d,
     if (e == GZ_MISSING) e = check_earlier_or_later_duplicate_suit(d, s, DUPLICATE_LATER, checks);
     if (e != GZ_MISSING) return e;
     if (json_member_str(s->filing_json, "earlier_suit")[0] != 0)
-        return GZ_OK; /* the filer has declared an earlier suit, so do not report that there is no
-                         duplicate */
+        return GZ_OK; /* the filer himself names an earlier suit, so reporting "no duplicate found"
+                         would mislead */
     TRY(explain_inconclusive_duplicate_suit_check(d->db, s->row->id, &doubt));
     if (doubt == DUPLICATE_DOUBT_NONE)
         return add_result_of_duplicate_suit_search(checks, "matches", "ok", "全省平台未发现");

@@ -1,6 +1,6 @@
-/* Compares a suit with its evidence and with other suits. Verifying all certificates is too slow
- * for a list, so the checks that need attention are stored for each suit, and computed again when
- * the suit changes. */
+/* Compares a suit with its evidence and with other suits. The comparison is too slow to run
+ * whenever suits are listed, so its warnings are stored and only recomputed when the suit
+ * changes. */
 #pragma once
 #include "app/court/comparison/complaint_evidence_comparison.h"
 #include "app/court/filing/decoded_suit.h"
@@ -24,9 +24,9 @@ enum gz_err suit_comparison_compute(const struct decoded_suit              *c,
  * for duplicate suits. */
 enum gz_err suit_comparison_compute_and_store(const struct decoded_suit              *c,
                                               struct suit_evidence_comparison_result *out);
-/* Stores those results of comparing the complaint with its evidence that need a clerk's attention.
- * A counter derived from `status` is stored too, to tell later whether they are outdated. Call
- * inside a transaction. */
+/* Stores the comparisons between the complaint and its evidence that need a clerk's attention. The
+ * number of relevant docket entries in `status` is stored too, to detect later that the results are
+ * outdated. Call inside a transaction. */
 enum gz_err suit_comparison_store(struct db *db, int64_t suit_id, const json_t *status,
                                   const struct suit_evidence_comparison_result *s);
 /* Checks whether the complaint has counted all repayments in the loan's full records. Returns

@@ -49,8 +49,8 @@ static enum gz_err prefix_entry_text(const char *prefix, struct docket_entry_dra
     return GZ_OK;
 }
 
-/* The appellate court's name, or the fact of a remand, is repeated in the entry's text. A bank then
- * sees it even if its software does not know that field or result. */
+/* The appellate court's name, or the word "remanded", is also written into the docket entry's free
+ * text, for bank software that does not read the structured fields. */
 enum gz_err appeal_docket_entry_add_details(const struct decoded_suit *c,
                                             struct docket_entry_draft *entry, json_t *fields)
 {

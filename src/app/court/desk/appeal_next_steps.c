@@ -14,9 +14,8 @@ static bool awaits_appeal_service(const struct appeal_status       *s,
            (s->sent_up != NULL && docket_entry_precedes(s->sent_up, p->responds_to));
 }
 
-/* Whether the court's case system has reported, after the docket entry `since`, that the decision
- * is final. Reports that the platform has struck out count too, because they may mean that the
- * appeal was withdrawn. */
+/* Whether the case system has reported the decision as final at some point after the docket entry
+ * `since`. Struck-out reports count too, because they may mean that the appeal was withdrawn. */
 static bool was_decision_reported_final_after(const struct docket       *d,
                                               const struct docket_entry *since)
 {
@@ -27,7 +26,8 @@ static bool was_decision_reported_final_after(const struct docket       *d,
 }
 
 /* Adds a task for the judge if the decision is treated as final or is being enforced despite an
- * appeal. The case system does not know of appeals that the platform has received. */
+ * appeal. This can happen because the court's case system does not know of appeals submitted
+ * through this platform. */
 static void add_task_if_final_despite_appeal(const struct decoded_suit  *c,
                                              const struct appeal_status *s,
                                              struct next_steps          *steps)

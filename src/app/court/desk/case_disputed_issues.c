@@ -115,8 +115,8 @@ static enum gz_err build_issue_list(struct case_dispute *c)
     return GZ_OK;
 }
 
-/* Updates c->amended_ms, the time at which the latest amendment of the complaint was granted. It
- * uses the amendment's `change_number`, which is the time of its last change in milliseconds. */
+/* Updates c->amended_ms, the time at which the complaint was last amended. A filing's
+ * `change_number` is a timestamp in milliseconds. */
 static enum gz_err track_latest_amendment_time(void *ctx, const struct filing_row *follow_up)
 {
     struct case_dispute *c = ctx;
@@ -179,8 +179,9 @@ static enum defence_stance combine_defendant_stances(enum defence_stance a, enum
     return a == b ? a : DEFENCE_SILENT;
 }
 
-/* Returns the defendant's stance on a topic such as the interest rate. An objection counts even if
- * the complaint lacks that allegation, which can happen when he answers on a preprinted form. */
+/* Returns the defendant's stance on a topic such as the interest rate. A defendant who uses a
+ * preprinted form may object to something that the complaint does not allege; that objection still
+ * counts. */
 static enum defence_stance defence_stance_on_dispute_topic(
     const struct statement_of_defence *answer, const struct disputed_issue *topic)
 {

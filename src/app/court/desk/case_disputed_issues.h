@@ -33,8 +33,8 @@ struct disputed_issue {
     char         title[ISSUE_TITLE_SIZE]; /* the issue's title; contains no person's name */
     const char  *name;                    /* the name of the item of evidence or of the defendant */
     const char  *purpose;                 /* what the evidence item is meant to prove */
-    /* For a topic such as the interest rate: the rows of the standard complaint form that concern
-     * it, as indices into the table defence_rows. */
+    /* The rows of the standard complaint form that concern this issue, such as the row on the
+     * interest rate. Each is an index into `defence_rows`. */
     int          rows[DEFENCE_ROWS];
     size_t       rows_n;
     /* For a dispute topic: the numbers of the evidence items that the complaint cites for it, each
@@ -50,7 +50,8 @@ struct case_dispute {
     struct case_with_defendants  court_case;
     /* Each defendant's answer, in the order of the case's defendants; {0}: none yet. */
     struct statement_of_defence *answers;
-    /* All issues: first the topics, then the items of evidence, then each defendant's liability. */
+    /* The disputed issues: first the standard topics such as the interest rate, then the items of
+     * evidence, then each defendant's liability. */
     struct disputed_issue       *issues;
     size_t                       issues_n;
     /* The plaintiff's statement in each row of the complaint; may be NULL. */

@@ -22,9 +22,8 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
     if (n == 0 || n > FOUND_REPAYMENTS_MAX || a->calculation_input.n == 0) return GZ_OK;
     TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &a->claim.claimed, &facts,
                                         &rest));
-    /* The repayments are not deducted if part of the principal is not due yet. The recalculated
-     * claim would omit that part, although it is still owed and the parties may include it in a
-     * settlement. */
+    /* Keep the original claim if part of the principal is not due yet. A recalculation would drop
+     * that part, although a settlement may include it. */
     out->is_deducted = rest.obstacle == OBSTACLE_NONE && rest.not_due.principal == 0;
     out->remaining_amounts = rest.awarded;
     out->counted_until = rest.counted_until;

@@ -1,6 +1,6 @@
-/* Calculates what remains of a claim after the repayments that the loan's records show but the
- * complaint does not count. A mediation starts from this amount. The judge's findings are ignored,
- * except that a repayment which he has declined is not deducted. */
+/* Calculates what remains of a claim after deducting the recorded repayments that the complaint has
+ * left out. A mediation starts from this amount. A repayment that the judge has rejected is not
+ * deducted; his other findings are ignored. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 #include "litigation/recorded_repayment_merge.h"

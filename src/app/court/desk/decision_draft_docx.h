@@ -20,8 +20,8 @@ struct decision_draft {
 enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
                                       const struct decision_draft *draft, struct buf *out);
 
-/* Makes a struct member available to a draft decision's template, as a variable of the same name.
- * `from` stays empty: only complaints use it, to name the evidence behind a value. */
+/* Makes a struct member available to a draft decision's template, as a variable of the same
+ * name. */
 #define DRAFT_FACT(struct_, type_, name_, ...)                                                     \
     {                                                                                              \
         .name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_),           \
@@ -31,7 +31,7 @@ enum gz_err decision_draft_write_docx(const struct case_with_defendants *c,
     {                                                                                              \
         .size = sizeof(struct struct_), .facts = (facts_), .facts_n = COUNT_OF(facts_)             \
     }
-/* Appends a copy of *item to a list that a template iterates over (FACT_LIST). */
+/* Appends a copy of *item to a list that a document template iterates over. */
 #define DRAFT_APPEND(pool, list, item)                                                             \
     ((list).first = pool_list_append((pool), (void *)(uintptr_t)(list).first, &(list).n, (item),   \
                                      sizeof *(item)))

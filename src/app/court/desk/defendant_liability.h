@@ -11,8 +11,8 @@ bool defendant_has_role(const struct case_dispute *c, const struct case_defendan
  * `found_liability`, the judge's finding, is left unset. */
 struct award_defendant defendant_claimed_liability(const struct case_dispute   *c,
                                                    const struct case_defendant *d);
-/* Returns the defendant's liability as claimed, with the judge's finding `found` added. If he is
- * found liable only with his collateral, the limit becomes the amount that the collateral
+/* Returns the liability claimed against the defendant together with `found`, the judge's finding on
+ * it. If he is liable only as a provider of collateral, his limit is the amount that the collateral
  * secures. */
 struct award_defendant defendant_liability_as_found_by_judge(const struct case_dispute   *c,
                                                              const struct case_defendant *d,

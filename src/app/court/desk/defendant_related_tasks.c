@@ -124,8 +124,8 @@ static enum gz_err write_defendant_task_row(void *out, const struct party_staff_
     return buf_add(out, buf_bytes(&text));
 }
 
-/* Replaces *out with the suit's cached rows. The cache key includes the date, because an agent's
- * appointment expires. */
+/* Sets *out to the suit's staff tasks that concern defendants, from the cache if possible. The
+ * cache is valid for one day only, because an agent's appointment may expire overnight. */
 static enum gz_err read_cached_suit_tasks(const struct court_staff_context  *d,
                                           const struct suit_change_counters *r, struct buf *out)
 {
@@ -164,7 +164,8 @@ enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
 
 typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct suit_change_counters *row);
 
-/* A merge join of the suits with their defendants' change counts. Both are sorted by suit ID. */
+/* Walks the suits together with a list that counts the changes to each suit's defendants. Both are
+ * sorted by suit ID. */
 struct suit_change_counter_iterator {
     const struct defendant_change_count *changes;
     size_t                               next_index, n;

@@ -26,9 +26,9 @@ static const char *const unprovable[] = {
 
 /* --- verifying both sides' exhibits ----------------------------------------------------------- */
 
-/* If this item of evidence is an annex to another, such as a notice's delivery receipt, returns the
- * other item's number; else 0. The two are matched by their record ID. A receipt that failed
- * verification has no ID, and is matched by its name. */
+/* If this item of evidence is an annex to another item, such as the delivery receipt of a notice,
+ * returns that other item's number; else 0. Items are matched by their record ID, or by name if the
+ * annex failed verification and so has no ID. */
 static int64_t find_parent_item_of_annex(const struct dispute_evidence    *e,
                                          const struct filed_evidence_item *item,
                                          const json_t                     *checked)
@@ -187,9 +187,8 @@ static void describe_signer_identity_check(const struct dispute_evidence *e,
                                       : "未读取到其签约时的身份核验记录");
 }
 
-/* If the loan's records have no gaps, adds phrases on what they still cannot rule out: repayments
- * that the bank never recorded or received later, and omissions in periods that the records do not
- * cover. */
+/* Describes what a loan's gap-free records prove, and what they cannot rule out: repayments that
+ * were never recorded, that came later, or that fell in a period which the records do not cover. */
 static void describe_what_loan_records_prove(const struct repayment_review *records,
                                              struct proof_summary_lists     out)
 {

@@ -172,10 +172,11 @@ static bool party_differs_from_evidence(const json_t *checks, const struct case_
     return worst_comparison_at_json_pointer(checks, place) == COMPARED_DIFFERS;
 }
 
-/* For each disputed topic, the complaint's fields that must agree with the evidence before the
- * program proposes a finding.
- * - `matched`: every comparison must pass, and at least the first field must have been compared.
- * - `tolerated`: must not differ, but may be unverifiable, like the date of a paper contract. */
+/* For each topic of a dispute, the complaint's fields that are compared with the evidence before
+ * the program proposes a finding.
+ * - `matched`: fields that the evidence must confirm. The first is required; the others count if
+ * they were compared.
+ * - `tolerated`: fields that need only not be contradicted, like the date of a paper contract. */
 static const struct {
     const char *matched[ELEMENTS_MAX], *tolerated[ELEMENTS_MAX];
 } compared[] = {

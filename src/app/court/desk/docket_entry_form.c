@@ -189,8 +189,7 @@ static enum gz_err check_asset_number(struct form_value *v)
                              was_asset_preserved(r->court_case->progress, v->json)));
 }
 
-/* Rejects a form field that has invisible characters or is too long. The limit is in bytes, as for
- * the same fields (courtroom, judge) when the case system reports them. */
+/* Rejects a form field that has invisible characters or exceeds its maximum length in bytes. */
 static enum gz_err check_plain_text(struct form_value *v)
 {
     for (size_t at = 0; at < v->text.n;)
@@ -233,7 +232,7 @@ static enum gz_err refuse_unexpected_field(struct form_value *v)
 }
 
 /* Every field that a docket entry form can have. `kind` is the type of input control on the web
- * page. The caller checks the length of the free-text field `text`, and stores it. */
+ * page. */
 // clang-format off
 static const struct docket_field_spec {
     const char       *kind;

@@ -41,15 +41,14 @@ struct docket_form_case_context {
 /* Returns a message that says why the case does not allow this entry now, or NULL if it does. */
 const char *docket_form_blocking_reason(const struct docket_entry_form   *f,
                                         const struct court_case_progress *c);
-/* Validates the form `input` for a manual docket entry; docket_entry_form.c lists the possible
- * fields. Numbers may be strings, and an empty string counts as absent. Sets *fields to the entry's
- * fields, including its time "when", as a new reference. GZ_MALFORMED comes with a message in
- * *why. */
+/* Validates the form input for a docket entry that staff make by hand, and sets *fields to a new
+ * JSON object with the entry's fields. Numbers may be given as strings, and an empty string counts
+ * as absent. GZ_MALFORMED comes with a message in *why. */
 enum gz_err docket_form_parse_input(const struct docket_entry_form        *f,
                                     const struct docket_form_case_context *c, const json_t *input,
                                     json_t **fields, struct buf *why);
-/* Returns a new JSON array of the forms for the docket entries that the case allows now (DocketForm
- * in data/api/pages/court/). Omits forms that have a flag in `excluded_flags`, or whose code is not
- * in the bit set `allowed_codes`. */
+/* Returns, as a new JSON array, the input forms for the docket entries that staff may make in the
+ * case now. Forms with a flag in `excluded_flags`, or with a code outside the bit set
+ * `allowed_codes`, are omitted. */
 json_t     *docket_available_forms_json(const struct docket_form_case_context *c,
                                         unsigned excluded_flags, uint64_t allowed_codes);

@@ -129,9 +129,9 @@ struct outgoing_transfer_search {
     json_t                           *list;
 };
 
-/* Reads the defendants of a transferred filing as originally filed, and checks whether the filing
- * matches the search. This court may not see what the other court has received or corrected
- * since. */
+/* Checks whether a filing that was transferred to another court matches the search, and returns its
+ * defendants' names. Only the original filing is read, because this court may not see later
+ * changes. */
 static enum gz_err match_transferred_filing_to_search(const struct outgoing_transfer_search *s,
                                                       const struct filing_row               *f,
                                                       json_t **defendant_names, bool *matches)

@@ -150,9 +150,9 @@ static enum gz_err add_amendment_changes(const struct follow_up_list_builder *s,
 
 /* --- encoding one follow-up filing as JSON ---------------------------------------------------- */
 
-/* Returns the assets of a request to freeze assets, as JSON. An asset counts as handled only if it
- * was frozen or released after the request arrived. An older docket entry is an earlier freeze that
- * the request asks to renew. */
+/* Returns, as JSON, the assets named in a request to freeze assets. An asset counts as handled only
+ * if it was frozen or released after the request arrived, since the request may be for renewing an
+ * earlier freeze. */
 static json_t *freeze_request_assets_json(const struct decoded_suit   *c,
                                           const struct court_status   *status,
                                           const struct filing_content *content)

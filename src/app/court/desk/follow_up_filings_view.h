@@ -3,8 +3,8 @@
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 
-/* Sets *out to a new array of CaseRequest (data/api/pages/court/), the newest first. `policy` is
- * today's acceptance rules. */
+/* Sets *out to a new JSON array of the suit's follow-up filings, such as motions, newest first.
+ * `policy` is the court's current rules for accepting filings. */
 enum gz_err follow_up_filings_json(const struct decoded_suit *c, const json_t *policy,
                                    json_t **out);
 /* Sets *out to a message that says why the user cannot grant or register this pending request, or

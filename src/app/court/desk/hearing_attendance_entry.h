@@ -5,15 +5,14 @@
 
 enum { ATTENDANCE_CASES_MAX = 50 };
 
-/* Enters who attended the hearings of several cases, all or nothing. `cases` is the field of that
- * name in AttendanceOrder (data/api/pages/court/trial.json). Attendance that is already in the
- * docket is skipped. Invalid input gives GZ_MISSING, GZ_CONFLICT or GZ_MALFORMED, and *why names
- * every wrong case and party. */
+/* Enters who attended the hearings of several cases, in one transaction. `cases` is a JSON array
+ * with one element per case. Attendance that is already in the docket is skipped. Invalid input
+ * gives GZ_MISSING, GZ_CONFLICT or GZ_MALFORMED, and *why names every wrong case and party. */
 enum gz_err hearing_attendance_enter_for_cases(const struct court_staff_context *d,
                                                const json_t *cases, struct buf *why);
 
-/* Validates a manual docket entry `heard` (attendance at a hearing), and completes its text and its
- * extra `fields`. Does nothing for other codes. GZ_CONFLICT: this attendance is already entered.
+/* Validates a manual docket entry about attendance at a hearing, and completes its text and
+ * `fields`. Does nothing for other kinds of entry. GZ_CONFLICT: this attendance is already entered.
  * GZ_MALFORMED: invalid input. Both come with a message in *why. */
 enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progress *c,
                                                  struct docket_entry_draft *entry, json_t *fields,

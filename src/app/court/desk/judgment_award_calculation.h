@@ -6,8 +6,8 @@
 #include "litigation/judged/judgment_award.h"
 #include "litigation/court_document_rows.h"
 
-/* A calculated award with its inputs. The struct borrows the case's list of issues and points into
- * itself, so it must not be copied. */
+/* The amounts that a judgment would award, with the inputs of their calculation. The struct borrows
+ * from `dispute` and holds pointers to its own members, so it must not be copied. */
 struct case_award_calculation {
     const struct case_dispute *dispute;
     struct dispute_evidence    evidence;

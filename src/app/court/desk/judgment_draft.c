@@ -48,7 +48,8 @@ struct drafted_findings {
     /* The result code of the judge's finding on each subject: the loan's term, the interest rate,
      * repayments, costs and security. */
     struct bytes             term, rate, repayment, costs, security;
-    /* Lists of struct draft_list_item: the repayments, grouped by how the judgment treats them. */
+    /* Three lists of repayments for the judgment: those that the complaint omitted, those made
+     * after its cutoff date, and those that the judge has rejected. */
     struct suit_struct_array repayments, later, declined;
     struct bytes             annual_rate, penalty_rate;
     bool                     refuses_compound, is_moved, is_rejected;
@@ -428,8 +429,8 @@ static void add_appeal_periods_to_draft(const struct case_with_defendants *c,
 
 /* --- assembling the draft judgment ------------------------------------------------------------ */
 
-/* Adds the reasoning on each disputed issue to the draft judgment. The list of liable defendants
- * has the same order as the issues about liability, so the loop advances through both together. */
+/* Adds to the draft judgment the reasoning on each disputed issue, and each defendant's liability.
+ * The defendants in j->award are in the same order as the issues about their liability. */
 static void add_issues_to_draft(const struct proposed_judgment *j, struct memory_pool *pool,
                                 struct judgment_facts *f)
 {

@@ -6,10 +6,10 @@
  * open for judgment or is another judge's. Returns NULL otherwise. */
 const char *judgment_draft_refusal_reason(const struct proposed_judgment *j);
 
-/* Appends the draft judgment as DOCX. GZ_DENIED: the case is another judge's. GZ_CONFLICT: the case
- * has ended without a judgment, or is not ready for one. GZ_LIMIT: the calculation sheet is too
- * long. Each error comes with a message in *why. The caller audits the request with the reason
- * JUDGMENT_DRAFT_AUDITED. */
+/* Appends the draft judgment as DOCX. The caller must write the request to the audit log.
+ * GZ_DENIED: the case is another judge's. GZ_CONFLICT: the case has ended without a judgment, or is
+ * not ready for one. GZ_LIMIT: the calculation sheet is too long. Each error comes with a message
+ * in *why. */
 enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
                                  struct buf *why);
 #define JUDGMENT_DRAFT_AUDITED "下载判决书草稿"

@@ -25,8 +25,8 @@ struct judgment_pleadings {
     struct bytes             claims, story;
     struct suit_struct_array answers;
     uint64_t                 verified_n;
-    /* Lists of struct draft_list_item: the plaintiff's evidence, the items recorded late, and those
-     * not verified. */
+    /* Three lists for the judgment: the plaintiff's exhibits, those recorded on the chain late, and
+     * those that could not be verified. */
     struct suit_struct_array exhibits, late, unverified;
     /* Two sentences for the judgment: whether the bank's loan records are complete, and which
      * periods they do not cover. Both are empty unless the plaintiff has submitted the loan's full

@@ -9,5 +9,5 @@
 enum gz_err judgment_obstacles_find(const struct case_with_defendants     *c,
                                     struct inputs_missing_for_award_amount gaps,
                                     struct judgment_obstacles             *out);
-/* Returns the obstacles as a new JSON array of TrialObstacle (data/api/pages/court/trial.json). */
+/* Returns what prevents a judgment as a new JSON array, with a code and text for each obstacle. */
 json_t     *judgment_obstacles_json(const struct judgment_obstacles *obstacles);

@@ -238,9 +238,8 @@ static bool add_finding_figures_to_facts(struct finding_form_input      finding,
            facts->acceleration != ACCELERATION_AS_CLAIMED;
 }
 
-/* Marks each undecided repayment as adopted or declined, as the judge has ruled. A stored ruling
- * has no effect if the repayment has since been reversed, corrected, or counted in the
- * recalculation. */
+/* Marks each undecided repayment as accepted or rejected, according to the judge's stored rulings.
+ * A ruling is ignored if its repayment has since been reversed, corrected or already deducted. */
 static void apply_repayment_rulings(const struct findings *f, struct recorded_repayments *recorded)
 {
     POOL_EACH(r, *recorded) {
@@ -486,9 +485,9 @@ static enum gz_err add_finding_to_docket(struct case_with_defendants *c,
     return add_finding_docket_entry(c, members, &text);
 }
 
-/* Adds one docket entry that lists the repayments which the judge has adopted, or those which he
- * has declined, depending on `ruling`. Skips repayments that he also typed in by hand, because his
- * own finding already lists them. */
+/* Adds one docket entry that lists the recorded repayments which the judge has accepted, or
+ * rejected, according to `ruling`. Repayments that his written findings already list are
+ * skipped. */
 static enum gz_err add_repayments_with_ruling_to_docket(struct case_with_defendants      *c,
                                                         const struct recorded_repayments *recorded,
                                                         enum judge_ruling_on_repayment    ruling)
@@ -586,9 +585,8 @@ enum gz_err findings_store_judgment_choices(const struct court_staff_context *d,
     return db_commit(d->db);
 }
 
-/* Stores a judge's rulings on recorded repayments. The loan's records are verified before the
- * transaction begins. If a repayment changes in between, the ruling on it is stored but has no
- * effect. */
+/* Stores a judge's rulings on recorded repayments. The repayments are read before the transaction
+ * begins, so a ruling on a repayment that changes meanwhile has no effect. */
 static enum gz_err store_judges_rulings_on_repayments(const struct court_staff_context *d,
                                                       int64_t suit_id, const json_t *request,
                                                       struct buf *why)

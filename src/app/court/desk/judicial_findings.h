@@ -6,9 +6,9 @@
 #include "litigation/recorded_repayment_merge.h"
 
 struct findings {
-    json_t *by_issue; /* maps each issue's key to a Finding (data/api/pages/court/contest.json) */
-    /* The docket index of the judgment with which these findings were entered in the docket; 0 if
-     * they are still a draft. */
+    json_t *by_issue; /* maps each disputed issue's key to the judge's finding on it */
+    /* The position in the docket of the judgment that these findings belong to; 0 while they are a
+     * draft. */
     size_t  entered_with;
     struct judge_payment_and_fee_choices choices;
     json_t *by_repayment; /* maps each recorded repayment to {"ruling", "text"}; may be NULL */
@@ -44,7 +44,7 @@ enum findings_stage {
 };
 enum findings_stage findings_current_stage(const struct case_dispute *c, const struct findings *f);
 /* Returns the repayments, rates and costs that the judge has found, as input for recalculating the
- * claim. Also marks each repayment in `recorded` with his ruling; its reason points into `f`. */
+ * claim. Also copies his rulings into `recorded`, which then borrows strings from `f`. */
 struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_dispute  *c,
                                                              const struct findings      *f,
                                                              struct recorded_repayments *recorded);

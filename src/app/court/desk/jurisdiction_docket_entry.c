@@ -89,9 +89,9 @@ const char *jurisdiction_entry_blocking_reason(enum docket_entry_code           
                : NULL;
 }
 
-/* The new docket entry `e` adds details to a ruling on jurisdiction that the docket already
- * mentions in `known`. Checks that `e` has the ruling's date, or at least is not dated after the
- * ruling was served. */
+/* Checks the date of a new docket entry `e` about a ruling on jurisdiction against `known`, an
+ * earlier entry about the same ruling. The dates must be equal, unless `known` records the ruling's
+ * service, in which case `e` must not be later. */
 static enum gz_err check_date_agrees_with_known_ruling(const struct docket_entry *known,
                                                        const struct docket_entry *e,
                                                        struct buf                *why)

@@ -77,9 +77,9 @@ static enum gz_err set_fee_paid(json_t *status, const char *amount)
 
 /* --- striking a wrong entry from the docket --------------------------------------------------- */
 
-/* Whether the user may strike out this docket entry. Nobody may strike a change of the suit's
- * state, a document that was sent, or an entry by the filer. A second `accepted` entry may be
- * struck, because it only changes the type of procedure. */
+/* Whether the user may strike out this docket entry. Changes of the suit's state, sent documents
+ * and the filer's entries cannot be struck out. A repeated acceptance entry can, because it only
+ * records a change of procedure. */
 bool docket_user_may_strike_entry(const struct court_staff_context *d, const struct docket *docket,
                                   size_t entry_index)
 {
@@ -202,9 +202,9 @@ static enum gz_err attach_pdf_to_entry(struct manual_entry_context *e)
                                          &e->entry.files);
 }
 
-/* Handles a manual entry for a step that the docket already has. If it brings a new PDF, that is
- * entered as a `notice`, because a case system may report a judgment without its PDF. Anything else
- * is refused as a duplicate. */
+/* Handles a manual docket entry that repeats an existing one. It is refused as a duplicate unless
+ * it supplies a missing PDF, such as that of a judgment which the case system reported without its
+ * document. The PDF is then added in a separate entry. */
 static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_context *e,
                                                           const json_t                *known)
 {
@@ -231,9 +231,9 @@ static enum gz_err check_no_second_decision(const struct manual_entry_context *e
     return refuse(e->why, GZ_CONFLICT, "本案已有裁判：如登记有误，请先撤销原记录");
 }
 
-/* Asks for a reason if the judge is not the assigned one, or gives judgment before the hearing.
- * Both can be legitimate, but more often the wrong case is open. Older API clients do not know the
- * `reason` field, so their decision is entered and the audit log notes the irregularity. */
+/* Asks for a reason if a judge decides another judge's case, or gives judgment before the hearing,
+ * because he has probably opened the wrong case. Older API clients cannot send a reason, so for
+ * them the irregularity is only noted in the audit log. */
 static enum gz_err require_reason_for_irregular_decision(const struct manual_entry_context *e)
 {
     DEFER(buf_fini) struct buf unusual = {0};
@@ -281,7 +281,8 @@ static enum gz_err update_suit_state_and_fee_from_entry(struct manual_entry_cont
     if (manual_entry_has_code(e, "dismissed")) TRY(acceptance_notice_clear_due(db, e->suit->id));
     if (manual_entry_has_code(e, "fee_paid"))
         TRY(set_fee_paid(e->status, json_member_str(json_object_get(e->status, "fee"), "amount")));
-    /* Only an entry made by a judge can grant the pending requests that it fulfils. */
+    /* If a judge makes the entry, pending requests for that step, such as a withdrawal, are marked
+     * as granted. A clerk's entry grants nothing. */
     if (is_user_a_judge(e->desk))
         TRY(suit_accept_requests_fulfilled_by_entry(e->desk->court, db, e->suit, &e->entry));
     TRY(attach_pdf_to_entry(e));
@@ -305,8 +306,8 @@ static enum gz_err check_entry_form_is_allowed(const struct manual_entry_context
     return GZ_OK;
 }
 
-/* Sets *out to the existing docket entry that the new step would duplicate, or NULL. Entering a
- * party's domicile again is no duplicate if he has since given an address outside the mainland. */
+/* Sets *out to the existing docket entry that the new entry would duplicate, or NULL. A party's
+ * domicile may be entered again if he has since given an address outside mainland China. */
 static enum gz_err find_duplicate_of_manual_entry(const struct manual_entry_context *e,
                                                   const struct docket_entry        **out)
 {
@@ -333,8 +334,8 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
     e->entry.extra_fields = e->entry_fields;
     e->result = docket_outcome_from_name(json_member_str(e->entry_fields, "result"));
     e->entry.when = json_member_str(e->entry_fields, "when");
-    /* Give the entry a text, so that a bank can show it even if its software does not know the code
-     * `domicile`. */
+    /* Give a docket entry on a party's domicile a readable text, for bank software that does not
+     * know this kind of entry. */
     if (manual_entry_has_code(e, "domicile") && e->entry.text == NULL)
         e->entry.text = docket_outcome_label(e->result);
     TRY(jurisdiction_entry_validate_and_fill(&e->decoded, &e->entry, e->entry_fields, e->why));
@@ -366,7 +367,8 @@ static enum gz_err read_and_mask_remark(struct manual_entry_context *e)
     return json_put(e->typed_fields, "text", json_string(e->entry.text));
 }
 
-/* Masks the parties' names in a typed field. A hearing's location or a reason may contain one. */
+/* Masks the parties' names in a free-text field that staff have typed, such as a hearing's location
+ * or a reason. */
 static enum gz_err mask_party_names_in_field(const struct manual_entry_context *e, const char *name)
 {
     DEFER(buf_fini) struct buf text = {0};

@@ -4,11 +4,11 @@
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/docket_decoding.h"
 
-/* Adds or strikes out a docket entry by hand. Uses these members of `o`: reference, version, text,
- * pdf, docket_fields (including "code") and entry_id (for a strike: the 1-based position in the
- * docket). *out is the updated suit. Each error comes with a message in *why. GZ_MISSING: no such
- * case at this court. GZ_DENIED: only a judge may enter this. GZ_CONFLICT: the case does not allow
- * the step, or already has it. GZ_MALFORMED: invalid input. */
+/* Adds a docket entry by hand, or strikes one out. To strike out an entry, o->entry_id gives its
+ * position in the docket, from 1. *out is the updated suit.
+ * Each error comes with a message in *why. GZ_MISSING: no such case at this court. GZ_DENIED: only
+ * a judge may enter this. GZ_CONFLICT: the case does not allow the step, or already has it.
+ * GZ_MALFORMED: invalid input. */
 enum gz_err manual_docket_entry_add(struct court_staff_context        *d,
                                     const struct staff_action_request *o, struct filing_row *out,
                                     struct buf *why);

@@ -8,8 +8,8 @@
 /* Returns a sentence on why the user cannot issue a mediation statement (调解书) in this case, or
  * NULL if he can. */
 const char *mediation_statement_blocking_reason(const struct decoded_suit *c);
-/* Sets *out to the prefilled form for issuing a mediation statement: {"fields", "warnings"}
- * (MediationForm in data/api/pages/court/mediation.json). */
+/* Sets *out to the prefilled form for issuing a mediation statement, as a JSON object with the
+ * form's "fields" and the "warnings" for the judge. */
 enum gz_err mediation_statement_prefilled_form(const struct decoded_suit *c, json_t **out);
 
 /* The validated terms of a mediation statement (调解书), ready to be drafted or issued. */

@@ -127,8 +127,9 @@ static void fill_late_payment_terms(struct memory_pool *pool, const struct judgm
     if (p->late_from != 0) t->late_from = date_of_days(p->late_from);
 }
 
-/* Lists the liable parties for the draft mediation statement. The instalments are assigned to those
- * who are most directly liable, such as the guarantors if the borrower is not sued. */
+/* Lists the liable parties for the draft mediation statement. The parties with the most direct
+ * liability are named as paying the instalments: for example, the guarantors if the borrower is not
+ * sued. */
 static enum gz_err fill_liable_parties(struct memory_pool                *pool,
                                        const struct case_with_defendants *c,
                                        const struct mediation_statement *m, struct agreed_terms *t)
@@ -156,9 +157,9 @@ static enum gz_err fill_liable_parties(struct memory_pool                *pool,
     return GZ_OK;
 }
 
-/* Fills in the court fee. It is halved in a mediated case, and the parties agree who bears it
- * (LAW 诉讼费用交纳办法#15, #31). If the fee entered is less than half the normal fee, the draft
- * does not say how it was calculated. */
+/* Fills in the court fee and how the parties have agreed to share it. The fee is halved in a
+ * mediated case (LAW 诉讼费用交纳办法#15, #31). If the judge has entered less than that half, the
+ * draft omits the fee's calculation. */
 static void fill_agreed_fee(const struct case_with_defendants *c, const struct judgment_orders *p,
                             struct agreed_terms *t)
 {

@@ -147,9 +147,8 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
     pool_fini(&o->pool);
 }
 
-/* Builds the form with the proposed orders, and checks their figures against the decision's text.
- * The check runs even if the judge has yet to choose a defendant's liability, which it does not
- * cover. */
+/* Builds the form in which the judge confirms what a decision orders. The form is prefilled, and
+ * the prefilled amounts are compared with the decision's text. */
 enum gz_err prefilled_operative_form_build(const struct decoded_suit            *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out)

@@ -22,9 +22,10 @@ struct decision_document {
 };
 /* Frees its contents. Use with DEFER. */
 void        decision_document_fini(struct decision_document *p);
-/* Loads the case's current decision and the text of its PDF. *out starts as {0}. For an appeal,
- * `wanted` says whether it ended by judgment or by mediation; DECIDED_BY_UNKNOWN: as last
- * confirmed. GZ_CONFLICT, with a message in *why: the case has no decision to confirm. */
+/* Loads the case's current decision and the text of its PDF. *out starts as {0}. For an appellate
+ * decision, `wanted` says whether it is a judgment or a mediation statement; DECIDED_BY_UNKNOWN
+ * keeps the kind that was last confirmed. GZ_CONFLICT, with a message in *why: the case has no
+ * decision to confirm. */
 enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                              enum decision_document_kind wanted,
                                              struct decision_document *out, struct buf *why);
@@ -38,8 +39,8 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
  */
 struct prefilled_operative_part_form {
     json_t *fields; /* the form's fields as a JSON array (schema ActField) */
-    /* Whether the proposed figures were compared with the decision's PDF (result in `check`). False
-     * if the proposal is incomplete. */
+    /* Whether the form's prefilled amounts were compared with the decision's PDF; `check` then
+     * holds the result. An incomplete form is not compared. */
     bool    is_checked;
     struct judgment_orders_pdf_check check;
     struct memory_pool               pool;
@@ -86,10 +87,9 @@ enum gz_err operative_part_store_and_commit(const struct court_staff_context    
                                             const struct validated_operative_part *p,
                                             struct filing_row *out, struct buf *why);
 
-/* If the entry `struck` is a decision, strikes out its operative parts too. For a mediation
- * statement (调解书) that a defendant has backed out of, also strikes out the parties' signatures,
- * so that they do not count for the next statement. Call in the transaction that strikes the
- * entry. */
+/* If the docket entry `struck` is a decision, also strikes out the entries that hold its orders. If
+ * a defendant has backed out of a mediation statement (调解书), the parties' signatures on it are
+ * struck out too, so that they are not reused. Call in the transaction that strikes the entry. */
 enum gz_err operative_part_strike_if_decision_struck(const struct decoded_suit *c,
                                                      const struct docket_entry *struck,
                                                      struct filing_row         *suit);

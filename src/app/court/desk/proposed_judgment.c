@@ -31,8 +31,8 @@ static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
     return GZ_OK;
 }
 
-/* Returns the obstacles to the judgment as JSON, and adds the issue's key to each obstacle that is
- * a missing finding. Those obstacles come in the same order as the undecided issues. */
+/* Returns what prevents a judgment, as JSON. Where the obstacle is an issue that the judge has not
+ * decided, the issue's key is added. */
 json_t *proposed_judgment_obstacles_json(const struct proposed_judgment *j)
 {
     json_t                      *list = judgment_obstacles_json(&j->obstacles);
@@ -58,9 +58,9 @@ static const struct award_defendant *find_award_defendant(const struct judgment_
     return NULL;
 }
 
-/* Decides whether the plaintiff has priority over an item of collateral. Normally this follows the
- * judge's finding on the loan's security. But if the item's provider is found liable only with that
- * item, priority is granted unless the judge has found the security unproved. */
+/* Decides whether the plaintiff has priority over an item of collateral. The judge's findings on
+ * the loan's security and on the liability of the item's provider both count. If they are missing
+ * or contradict each other, the result is "doubtful". */
 static enum collateral_priority_verdict decide_collateral_priority(
     const struct award_defendant *provider, enum docket_entry_outcome security)
 {
@@ -105,8 +105,8 @@ static enum gz_err append_judgment_order_text(struct buf *out, const char *prefi
     return buf_add_all(out, out->n == 0 ? "" : "；", prefix, party_name, suffix);
 }
 
-/* Describes in words the orders for which the structured operative part has no field: limits of
- * liability, and priority over collateral. Only the judgment itself lists the collateral. */
+/* Writes as free text the judgment's orders on limits of liability and on priority over collateral,
+ * since these have no structured fields. The items of collateral are not listed. */
 static enum gz_err describe_liability_limits_and_collateral(const struct proposed_judgment *j,
                                                             struct buf                     *out)
 {

@@ -21,8 +21,8 @@ struct judged_collateral {
     } verdict;
 };
 
-/* A proposed judgment. The struct borrows the case's list of issues and points into itself, so it
- * must not be copied. */
+/* The judgment that the program proposes to the judge. The struct holds pointers to its own members
+ * and to the case's issues, so it must not be copied. */
 struct proposed_judgment {
     struct case_award_calculation        award;
     struct judgment_obstacles            obstacles;
@@ -48,8 +48,8 @@ struct proposed_judgment {
 enum gz_err proposed_judgment_calculate(const struct case_dispute *c,
                                         struct proposed_judgment  *out);
 void proposed_judgment_fini(struct proposed_judgment *j); /* Frees its contents. Use with DEFER. */
-/* Derives the operative part and the verdicts on collateral from the calculated award. This step of
- * proposed_judgment_calculate reads no database or file. */
+/* Derives the judgment's orders, including those on collateral, from the calculated award. Does no
+ * I/O. */
 enum gz_err proposed_judgment_derive_operative_part(struct proposed_judgment *j);
 
 /* Returns the obstacles to the judgment as a new JSON array of TrialObstacle. An obstacle that is a

@@ -151,9 +151,9 @@ static enum gz_err deduct_repayments(const struct decoded_suit *c, int32_t last_
     return GZ_OK;
 }
 
-/* Proposes the orders of a mediation statement from the plaintiff's settlement plan, unless an
- * appeal has been decided. The plan's total is split into principal and interest according to what
- * was owed on its cutoff date. */
+/* Prefills the terms of a mediation statement from the plaintiff's settlement plan. The plan's
+ * total is split into principal and interest according to the debt at the time. The plan is ignored
+ * once an appeal has been decided. */
 static enum gz_err propose_from_settlement_plan(const struct decoded_suit  *c,
                                                 struct case_operative_part *out)
 {

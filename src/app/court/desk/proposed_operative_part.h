@@ -6,9 +6,9 @@
 /* Proposes what a judgment or mediation statement should order, from the first source that exists:
  * 1. The newest orders that a judge has confirmed, unless the case was remanded since.
  * 2. The draft judgment, or for a mediation the plaintiff's settlement plan.
- * 3. The complaint's claim: against the borrower alone for a judgment, and less the recorded
- * repayments for a mediation.
- * *out starts as {0}; ignore out->stored. GZ_MISSING: there is nothing to propose. */
+ * 3. The complaint's claim. A judgment is then proposed against the borrower only, and a mediation
+ * deducts the recorded repayments.
+ * *out starts as {0}. GZ_MISSING: there is nothing to propose. */
 enum gz_err operative_part_propose(const struct decoded_suit  *c,
                                    enum decision_document_kind decision_kind,
                                    struct case_operative_part *out);

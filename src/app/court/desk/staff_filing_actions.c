@@ -80,8 +80,8 @@ static enum gz_err check_filing_unchanged(const struct court_staff_context  *d,
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && (f->state == COURT_RECEIVED || f->state == COURT_SUPPLEMENT_DUE))
         return refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
-    /* A clerk may send an outstanding acceptance notice even if the court's case management system
-     * has changed the filing since he opened the page. */
+    /* A stale page is tolerated for one action: sending the notice of acceptance, as long as that
+     * notice is still due. */
     bool is_owed = false;
     if (strcmp(o->action, "notice") == 0) TRY(acceptance_notice_is_due(d->db, f->id, &is_owed));
     if (o->version == 0 || filing_has_no_major_change_since(f, o->version) || is_owed) return GZ_OK;
@@ -279,9 +279,9 @@ static enum gz_err attach_uploaded_pdf(struct staff_action_context *d, const cha
                                          document_type, name, &d->entry.files);
 }
 
-/* Declines the plaintiff's request for mediation. A failed mediation ends without a ruling (LAW
- * 民事诉讼法#102). The request can be declined even if it was granted before, by the API action
- * `grant` or by a mediation statement (调解书) that has since been struck out. */
+/* Declines the plaintiff's request for mediation, which needs no formal ruling (LAW
+ * 民事诉讼法#102). A request that was once granted can still be declined, provided that no
+ * mediation statement is in the docket. */
 static enum gz_err decline_mediation(struct staff_action_context *d)
 {
     DEFER(filing_row_fini) struct filing_row               suit = {0};
@@ -339,9 +339,9 @@ static enum gz_err action_send_acceptance_notice(struct staff_action_context *d,
 
 /* --- correcting a suit that was registered with wrong data or at the wrong court -------------- */
 
-/* Strikes the docket entries about a defendant whose identity was corrected to another person:
- * service, domicile, attendance and replies to a settlement request. Service on the former person
- * must neither start a deadline for the new one nor give him access to the case. */
+/* Strikes out the docket entries about a defendant, such as service and attendance, after a
+ * correction shows that the defendant is a different person. Service on the wrong person must not
+ * start deadlines for the right one, or give him access to the case. */
 static enum gz_err strike_entries_of_replaced_defendant(struct staff_action_context *d,
                                                         int                          position)
 {
@@ -525,8 +525,8 @@ static enum gz_err mask_party_names_in_remark(struct staff_action_context *d)
     return GZ_OK;
 }
 
-/* Checks that the user's role allows the action, and runs it. The HTTP router's permission check is
- * not enough, because a request that uploads a ruling chooses its action in the query string. */
+/* Checks that the user's role allows the action, and runs it. The HTTP router cannot do this check
+ * alone, because one upload route serves several actions. */
 static enum gz_err authorise_and_dispatch_action(struct staff_action_context *d)
 {
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
@@ -701,9 +701,8 @@ static enum gz_err register_overdue_suit(struct db *db, struct filing_row *f, st
     return db_commit(db);
 }
 
-/* Sets *out to whether three days have passed since data was last imported after a restore from
- * backup. Filers need that time to notice lost court decisions, such as refusals, and to send back
- * their copies of them. */
+/* Sets *out to whether the three-day waiting period after a restore from backup is over. Filers
+ * need that time to send back their copies of court decisions that the restore has lost. */
 static enum gz_err is_grace_period_after_restore_over(const struct court *c, struct db *db,
                                                       struct time now, bool *out)
 {

@@ -9,10 +9,8 @@
 enum gz_err staff_action_run_and_commit(struct court_staff_context        *d,
                                         const struct staff_action_request *o,
                                         struct filing_row *out, struct buf *why);
-/* Like staff_action_run_and_commit, but in the caller's transaction, which the caller must roll
- * back after an error. The only exception is an `accept` that fails with GZ_CONFLICT, which has
- * written nothing.
- */
+/* Performs a clerk's or judge's action in the caller's transaction. After an error the caller must
+ * roll back, except when accepting a suit fails with GZ_CONFLICT: nothing is written then. */
 enum gz_err staff_action_run_in_transaction(struct court_staff_context        *d,
                                             const struct staff_action_request *o,
                                             struct filing_row *out, struct buf *why);
@@ -25,9 +23,9 @@ bool        staff_upload_is_acceptable_pdf(struct bytes content);
 enum gz_err staff_action_write_to_audit_log(const struct court_staff_context *d,
                                             const struct filing_row *f, const char *code,
                                             struct bytes case_number);
-/* Sets *out to a filing's details: "status", "line" (the submitted JSON), "supplements" (follow-up
- * filings), "told" (docket entries lost in a restore, see docket_recovery_after_restore.h), and
- * "trail" (the docket with staff details, see filing_history.h). */
+/* Sets *out to a filing's details for court staff, as JSON: its status, its submitted content, its
+ * follow-up filings, its docket with the names of the staff involved, and any docket entries lost
+ * in a restore from backup. */
 enum gz_err staff_filing_details_json(struct court_staff_context *d, struct bytes reference,
                                       json_t **out, struct buf *why);
 /* Lists the statuses of this court's filings that are in the given state, the oldest first. */

@@ -69,8 +69,8 @@ static enum gz_err add_batch_candidate(void *ctx, const struct filing_list_row *
     if (e == GZ_MISSING)
         return buf_add(&w->unbatched, (struct bytes){(const uint8_t *)r, sizeof *r});
     TRY(e);
-    /* Ignore a suit that has changed since it was put in a batch for bulk acceptance. For example,
-     * a suit that was transferred must not make its old court's batch appear at the new court. */
+    /* Ignore a suit that has changed since it joined a batch for bulk acceptance. It may, for
+     * example, have been transferred here, while its batch belongs to the old court. */
     return m.change_number == r->change_number ? id_set_add(&w->batch_ids, m.batch_id) : GZ_OK;
 }
 
@@ -166,9 +166,9 @@ static void pick_random_suits_for_manual_review(struct suits_chosen_for_acceptan
     }
 }
 
-/* A batch remembers each suit's change counter, to skip suits that change later. This updates the
- * counter of a suit that changed while the batch was being created, if the suit still passes all
- * automatic checks. */
+/* Bulk acceptance skips any suit that changes after it joins a batch. If a suit changed while its
+ * batch was being created but still passes all automatic checks, this stores its new change counter
+ * so that it is not skipped. */
 static enum gz_err update_suit_change_number_in_batch(struct suits_awaiting_acceptance *w,
                                                       struct acceptance_batch_suit     *m)
 {
@@ -255,8 +255,9 @@ static enum gz_err add_suit_to_batch_status(struct suits_awaiting_acceptance   *
         if (result != SAMPLE_WAITING) return GZ_OK;
     } else {
         struct suit_summary_for_batch_acceptance s = {0};
-        /* Read again the suit's change counter that the batch has stored. It may have been updated
-         * meanwhile, because the plaintiff submitted loan records. */
+        /* A suit stays in its batch only while its change counter matches the one stored with the
+         * batch. Reload the stored counter, which is advanced when the plaintiff merely submits
+         * loan records. */
         struct acceptance_batch_suit             now;
         TRY(acceptance_batch_get_suit(w->lister.desk.db, m->filed_id, &now));
         if (r.change_number == m->change_number || r.change_number == now.change_number)

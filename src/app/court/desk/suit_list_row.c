@@ -63,8 +63,7 @@ static void decrypted_suit_fini(struct decrypted_suit *s)
 }
 
 /* Loads the suit's database row and the filer's encryption key. The row may be newer than the
- * in-memory index of suits. That is harmless: whatever is cached from it is rebuilt once the index
- * catches up. */
+ * in-memory index of suits; data cached from the row is then rebuilt when the index catches up. */
 static enum gz_err load_suit_row_and_filer_key(struct suit_list_context *l, int64_t id,
                                                struct decrypted_suit *s)
 {
@@ -234,10 +233,9 @@ static enum gz_err build_suit_list_cache_entry(struct suit_list_context    *l,
     return json_add_text(entry, out);
 }
 
-/* Reads the suit's entry for the list into l->text, from the cache if possible. Its warnings can
- * change while the suit does not, so the cache key also covers:
- * - today's date, and the comparison of the complaint with its evidence;
- * - other suits about the same loan, and cases lost in a restore from backup. */
+/* Reads the suit's list row into l->text, from the cache if possible. The row's warnings also
+ * depend on things outside the suit, such as today's date and other suits about the same loan, so
+ * the cache key includes those too. */
 static enum gz_err read_cached_list_row(struct suit_list_context     *l,
                                         const struct filing_list_row *r, struct decrypted_suit *s)
 {
@@ -346,8 +344,8 @@ static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struc
     return write_task_row_for_joint_hearing(c, head, out);
 }
 
-/* Writes the case's next steps. The defendants' data is loaded only if one of them has acted,
- * because he may then have confirmed an address that affects the steps. */
+/* Writes the case's next steps. An address that a defendant has confirmed can affect them, so the
+ * defendants' data is loaded too if any defendant has acted. */
 static enum gz_err load_case_and_write_next_steps(struct suit_list_context *l,
                                                   const struct filing_row *suit, struct buf *out)
 {

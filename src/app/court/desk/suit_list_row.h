@@ -29,8 +29,8 @@ enum gz_err suit_list_context_begin(struct suit_list_context *l, struct bytes co
 /* Sets *matches to whether the suit matches the normalised search text (suit_search_terms.h). */
 enum gz_err listed_suit_matches_search(struct suit_list_context *l, const struct filing_list_row *r,
                                        struct bytes text, bool *matches);
-/* Appends the suit's list row as a JSON object (FiledSuit in data/api/pages/court/), with `view` as
- * the value of its field "view". */
+/* Appends the suit's row for the staff's list of suits, as a JSON object. `view` is copied into its
+ * field "view". */
 enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct filing_list_row *r,
                                   const char *view, struct buf *out);
 /* What is needed to select a suit for batch acceptance. These values are cached beside the suit's
@@ -48,9 +48,8 @@ enum gz_err listed_suit_read_batch_eligibility(struct suit_list_context         
 /* Whether the suit belongs in the list of cases: it is registered, was appealed, has a pending
  * request, or awaits a document from the case system. */
 bool        suit_belongs_in_active_case_list(const struct filing_list_row *r);
-/* One pending task of a case, as the cache stores it. The JSON stays unparsed, so that a list
- * parses only the rows that it shows.
- * A case that can be heard with others has an extra entry, with its hearing stage in `group`. */
+/* One cached task of a case. Its JSON is parsed only if the task is displayed. For a case that can
+ * be heard jointly with others, an extra entry holds the hearing's stage in `group`. */
 struct cached_case_task {
     const char *group, *assignee_role, *judge;
     const char *sort_key; /* sort key for strcmp: starts with the date; undated steps sort last */

@@ -6,8 +6,8 @@
 enum { WATCH_DAYS = 30 };
 
 enum reason_to_flag_suit_for_supervisor {
-    /* The values up to WATCH_UNIMPORTED flag a suit in which the court has a task with a
-     * deadline. */
+    /* The first group of reasons, down to WATCH_UNIMPORTED, concerns tasks that the court must
+     * finish by a deadline. */
     WATCH_UNDER_REVIEW, /* the court is still reviewing whether to accept the suit */
     /* The deadline for reviewing the suit has passed, and it has no case number */
     WATCH_REVIEW_OVERDUE,
@@ -16,10 +16,11 @@ enum reason_to_flag_suit_for_supervisor {
     /* Past the deadline for serving an appeal, or for sending the case to the appellate court */
     WATCH_APPEAL_OVERDUE,
     WATCH_UNIMPORTED, /* past the deadline for importing files into the case system */
-    /* Each of the following kinds reports an event of the last WATCH_DAYS days, and has no
+    /* The remaining reasons flag a suit for a recent event (within WATCH_DAYS days), not for a
      * deadline. */
     WATCH_REGISTERED, /* the suit was registered automatically when its review deadline passed */
-    WATCH_REPEAT_SUPPLEMENT, /* more than one supplement was requested */
+    /* The court has asked the plaintiff more than once to supplement the filing */
+    WATCH_REPEAT_SUPPLEMENT,
     WATCH_RETURNED, /* the suit was returned to the filer, or a judge refused to accept it */
     WATCH_TRANSFERRED_OUT,
     WATCH_TRANSFERRED_IN,

@@ -1,5 +1,5 @@
-/* The verified bank records in a filing's evidence. They are held in the structs that the bank's
- * side uses to print records, so that both sides apply later corrections with the same code. */
+/* The verified bank records in a filing's evidence. The court stores them in the same structs as
+ * the bank does, so that both apply corrections with the same code. */
 #pragma once
 #include <jansson.h>
 
@@ -7,8 +7,8 @@
 
 /* The item of evidence that a record came from. */
 struct evidence_source_of_record {
-    /* The evidence number under which this bank record was filed. If it was not filed itself, the
-     * number of the first exhibit that cites it. */
+    /* The number of the exhibit that is this bank record or, failing that, of the first exhibit
+     * that cites it. */
     json_int_t    item_number;
     /* A bank record can have two files, such as a notice and its delivery receipt. This is the
      * evidence number of the second file, or 0 if it was not filed. */
@@ -37,9 +37,8 @@ void proved_records_fini(
  * points into that JSON. */
 enum gz_err  proved_records_from_evidence(const json_t                           *evidence,
                                           struct bank_records_proved_by_evidence *out);
-/* Builds the list of verified bank records from a JSON array without duplicates, keeping its order.
- * The array is taken to be complete, and its records belong to no item of evidence.
- * verify_filed_evidence.h describes their format. */
+/* Builds the list of verified bank records from a JSON array, keeping its order. The caller must
+ * supply a complete array without duplicates. The records are not linked to any exhibit. */
 enum gz_err  proved_records_from_json_array(const json_t                           *records,
                                             struct bank_records_proved_by_evidence *out);
 /* Returns a field's value after corrections. Empty if `r` is NULL or does not disclose the

@@ -81,8 +81,8 @@ static json_t *cited_record_json(const struct verified_certificate *c)
     return record;
 }
 
-/* Whether `citation` in an exhibit refers to this verified bank record. A citation by sequence
- * number counts only if the record and the exhibit belong to the same loan or suit. */
+/* Whether `citation` in an exhibit refers to this verified bank record. Sequence numbers are unique
+ * only within one loan or suit, so a citation by sequence number must come from the same one. */
 static bool exhibit_cites_record(const struct entry *exhibit, struct bytes citation,
                                  const struct verified_certificate *record)
 {
@@ -101,9 +101,8 @@ static const json_t *find_record_by_field(const json_t *records, const char *fie
     return NULL;
 }
 
-/* Adds one cited bank record to the item's statistics on how long after their events its records
- * were put on the chain. For a correction, the delay is counted from the event in the corrected
- * record. */
+/* Adds a cited bank record's recording delay (the time from its event until it was put on the
+ * chain) to the exhibit's statistics. A correction's delay is counted from the original event. */
 static void add_cited_record_to_delay_statistics(const json_t                  *record,
                                                  struct verified_evidence_item *item)
 {

@@ -1,5 +1,5 @@
-/* Verifies one item of evidence: its certificate, its file, and the bank records that it cites. An
- * exhibit compiled for the suit counts as promptly recorded if those bank records were. */
+/* Verifies one item of evidence: its certificate, its file, and the bank records that it cites. For
+ * an exhibit generated from bank records, the delay before recording is judged by those records. */
 #pragma once
 #include <jansson.h>
 
@@ -9,7 +9,8 @@
 struct submitted_evidence_item {
     const struct upload *file, *certificate; /* certificate is NULL if none was given */
     size_t               records_n;
-    const struct upload *records; /* the certificates of the cited records */
+    /* The certificates of the bank records that this item of evidence cites */
+    const struct upload *records;
 };
 struct verified_evidence_item {
     struct verified_certificate       certificate;

@@ -62,9 +62,8 @@ void evidence_verifier_fini(struct evidence_verifier *g)
     *g = (struct evidence_verifier){0};
 }
 
-/* Loads the current and all earlier lists of trusted signing keys, with how many must sign. The
- * members of a consortium chain can change these. If a single bank runs the log, they never
- * change. */
+/* Loads every version of the chain's trust policy, which lists the trusted signing keys and how
+ * many must sign. A log that a single bank runs has only one version. */
 static enum gz_err load_history_of_trusted_signer_rules(struct evidence_verifier *g)
 {
     const struct bank *records = g->court->records;

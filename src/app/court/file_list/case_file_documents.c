@@ -199,9 +199,9 @@ static struct case_file_document describe_receipt_or_verification_report(
 
 /* --- adding the documents of a docket --------------------------------------------------------- */
 
-/* Whether files of this type are left out of the case file. Most are machine-readable data for
- * which people have a PDF. Reports on the loan's records also stay on the platform, so that clerks
- * need not import each update. */
+/* Whether files of this type are left out of the case file. Machine-readable data is left out
+ * because a PDF shows the same. Reports on the loan's records are left out because they change
+ * often, and clerks would have to import each version. */
 static bool is_type_excluded_from_case_file(const char *document_type)
 {
     return strcmp(document_type, OPERATIVE_SLOT) == 0 ||

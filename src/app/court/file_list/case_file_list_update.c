@@ -161,9 +161,9 @@ static enum gz_err prepare_file_list_update(struct file_list_update_context  *u,
 
 /* --- storing the changes to the case's file list in one transaction --------------------------- */
 
-/* Updates the items' flags "struck" and "restricted": a docket entry may have been struck, and a
- * clerk may have shared or withheld a defendant's document. Items of evidence are skipped, because
- * their restriction never changes. */
+/* Updates, for each file in the case's file list, whether its docket entry is struck out and
+ * whether it is withheld from defendants. Items of evidence are skipped, because who may see them
+ * never changes. */
 static enum gz_err update_struck_and_restricted_flags(const struct file_list_update_context *u)
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};

@@ -1,6 +1,6 @@
 /* Writes a PDF/A about a suit, such as a receipt, with the court, case number and parties in its
- * header. It is generated on demand, so that it can show a case number that was assigned later. The
- * header does not depend on the reader or the current time. */
+ * header. The PDF is generated on demand, so that it can show a case number that was assigned
+ * later. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 #include "document/paper_head.h"
@@ -21,7 +21,8 @@ void case_pdf_writer_fini(struct case_pdf_writer *s); /* Frees its contents. Use
  * borrowed. */
 enum gz_err case_pdf_begin(struct case_pdf_writer *s, const struct decoded_suit *subject,
                            const char *title);
-/* Writes the page header. If `fingerprint` is NULL, the header has no QR code. */
+/* Writes the page header, with a QR code for the record whose hash is `fingerprint`, unless that is
+ * NULL. */
 enum gz_err case_pdf_write_header(struct case_pdf_writer *s, struct bytes court_code,
                                   const struct hash *fingerprint);
 enum gz_err case_pdf_write_parties(struct case_pdf_writer *s);

@@ -17,8 +17,8 @@ struct supplement_comparison_input {
     const struct evidence_results *results;
     const json_t *acceptance_rules; /* the court's rules for accepting filings, as JSON */
 };
-/* Checks the supplement against each defect that the court named. Sets *out to {"says", "items":
- * [{"code", "what", "result", "says", "note", "files", "reply"?}], "new": [hash]}. Each "result" is
- * "came", "missing" or "unchecked", whatever the plaintiff's written reply says. */
+/* Checks whether a supplement fixes each defect that the court named. *out is a JSON report with a
+ * summary and one item per defect, whose "result" is "came" (supplied), "missing" or "unchecked".
+ * The plaintiff's written reply does not affect the result. */
 enum gz_err supplement_compare_with_request(const struct supplement_comparison_input *in,
                                             json_t                                  **out);

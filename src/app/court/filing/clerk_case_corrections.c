@@ -207,9 +207,8 @@ static enum gz_err validate_clerk_corrections(const struct court_staff_context *
     return GZ_OK;
 }
 
-/* Replaces the hashes of the parties' identity numbers, which detect duplicate suits. After a
- * correction, a second suit against the right party is then a duplicate, and one against the
- * wrongly registered party is not. */
+/* Recomputes the hashes of the parties' identity numbers after a correction, so that duplicate
+ * suits are detected by the corrected numbers. */
 enum gz_err suit_update_party_id_hashes(const struct court_staff_context *d,
                                         const struct filing_row *f, json_t *filing_json)
 {
@@ -337,8 +336,8 @@ enum judge_referral_state suit_judge_referral_state(const struct filing_row *f)
 {
     static const char         codes[][16] = {"\"" CORRECTION_CODE "\"", "\"" DISMISSED_CODE "\""};
     enum judge_referral_state referral = REFERRAL_NONE;
-    /* A text search of the status avoids parsing its JSON. This runs for every case in a list, and
-     * few cases have either docket code. */
+    /* Most suits were neither corrected nor dismissed, so a quick text search for those two docket
+     * codes usually avoids parsing the JSON. */
     if (memmem(f->status.p, f->status.n, codes[0], strlen(codes[0])) == NULL &&
         memmem(f->status.p, f->status.n, codes[1], strlen(codes[1])) == NULL)
         return REFERRAL_NONE;

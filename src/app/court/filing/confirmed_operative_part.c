@@ -51,9 +51,9 @@ const char *case_operative_part_why_not_confirmable(const struct decoded_suit *c
                : NULL;
 }
 
-/* Whether the judge still has to confirm what the decision orders. That is unnecessary once
- * enforcement has begun. It is also unnecessary for an appellate decision that court staff did not
- * enter, or that has led to a retrial. */
+/* Whether the judge still has to confirm what the decision orders. No confirmation is needed once
+ * enforcement has begun. An appellate decision needs it only if court staff entered the decision
+ * and no retrial has followed. */
 bool case_operative_part_needs_confirming(const struct decoded_suit *c)
 {
     const struct docket                          *docket = &c->status.progress.docket;

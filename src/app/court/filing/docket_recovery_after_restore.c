@@ -87,8 +87,8 @@ static bool is_docket_entry_reference(const json_t *value)
            is_time_text(json_object_get(value, "at")) && json_object_size(value) == 2;
 }
 
-/* Whether this is a valid field of a docket entry. After a restore, the filer's copy of an entry
- * becomes the court's own entry, so no unknown field is accepted. */
+/* Whether this is a known field of a docket entry, with a valid value. The check is strict because
+ * lost entries are recovered from a copy that the filer sends. */
 static bool is_valid_docket_field(const char *name, const json_t *value)
 {
     static const struct {
@@ -149,9 +149,8 @@ static bool is_valid_supplement_reason(const json_t *value)
            json_object_size(value) == 4;
 }
 
-/* Validates the court's request for a supplement (deadline and reasons), as found in the copy of
- * the filing's status that the filer has sent back. The docket entry of an unanswered request lacks
- * these details. */
+/* Validates the deadline and reasons of the court's request for a supplement, which are being
+ * recovered from the filer's copy after a restore from backup. */
 static bool is_valid_supplement_request(const json_t *asked)
 {
     const size_t members = json_member_bool(asked, "takes_replies") ? 3 : 2;
@@ -196,8 +195,8 @@ struct docket_entry_lost_in_restore {
     const json_t       *files;
     /* Re-entering this docket entry also changes the filing's state or court. */
     bool                changes_state;
-    /* From the filer's copy of the status: the court's request for a supplement, and the court that
-     * the suit was transferred to. Each may be NULL. */
+    /* Two values recovered from the filer's copy of the case: the court's request to supplement the
+     * filing, and the court that the suit was transferred to. Each may be NULL. */
     json_t             *supplement, *court;
 };
 
@@ -231,12 +230,11 @@ static bool is_made_by_staff(const struct docket_entry *e)
     return e->actor == BY_CLERK || e->actor == BY_JUDGE;
 }
 
-/* Whether staff must re-enter this docket entry if a restore from backup has lost it. They must
- * for:
+/* Whether staff must re-enter this docket entry if a restore from backup has lost it. This applies
+ * to:
  * - every entry that staff made;
- * - a defendant's refusal of a settlement plan, since otherwise his earlier consent would count;
- * - an online appeal and the entries that it struck out, since otherwise the judgment would become
- * final. */
+ * - a defendant's refusal of a settlement plan, or his earlier consent would count again;
+ * - an appeal filed online and the resulting strike-outs, or the judgment would become final. */
 static bool needs_reentry_after_restore(const struct docket_entry *e)
 {
     if (e->actor == BY_PLATFORM &&
@@ -247,8 +245,8 @@ static bool needs_reentry_after_restore(const struct docket_entry *e)
 }
 
 /* Returns the index of the last docket entry in which somebody other than court staff changed the
- * filing's state, or 0. When staff re-enter an older entry after a restore from backup, that entry
- * must not overwrite this newer state. */
+ * filing's state, or 0. Recovering an older entry after a restore from backup must not undo that
+ * change. */
 static size_t index_of_last_non_staff_state_change(const json_t *docket)
 {
     enum court_filing_state state;
@@ -482,8 +480,8 @@ static enum gz_err requeue_suit_for_case_management_system(const struct lost_doc
     if (e != GZ_MISSING) return e;
     link = (struct case_system_queued_suit){.filed_id = d->filing->id,
                                             .next_ms = time_to_ms(d->desk->now),
-                                            /* Prevents a second warning that the court's case
-                                             * system has similar cases. */
+                                            /* The suit was approved before, so do not warn again
+                                             * that the case system has similar cases. */
                                             .last_warned_event_seq = INT64_MAX};
     return case_system_queue_put_suit(d->desk->db, &link);
 }
@@ -512,8 +510,8 @@ static enum gz_err redo_state_change_lost_in_restore(const struct lost_docket_en
     if (step->entry.code == DOCKET_APPROVED) return requeue_suit_for_case_management_system(d);
     if (court_filing_state_from_name(step->entry.code_name, &to) != GZ_OK || to == d->filing->state)
         return GZ_OK;
-    /* Only a judge may re-enter a ruling. The filer's copy of the entry is unsigned, so what it
-     * says about its author is not trusted. */
+    /* Only a judge may re-enter a ruling that was lost in a restore. The recovered copy comes from
+     * the filer and is unsigned, so its claim that a judge made the ruling is not trusted. */
     const bool may_decide = by == BY_JUDGE || (to == COURT_ACCEPTED &&
                                                suit_request_is_appeal_or_enforcement(d->filing));
     if (d->filing->parent_filing_id != 0 && d->filing->state == COURT_RECEIVED && may_decide) {
@@ -528,8 +526,8 @@ static enum gz_err redo_state_change_lost_in_restore(const struct lost_docket_en
                : GZ_MEMORY;
 }
 
-/* Whether the notice that the suit was accepted is attached to this lost docket entry. The
- * attachments are searched because the entry's code, `notice`, is also used for other documents. */
+/* Whether this docket entry, which was lost in a restore from backup, has the court's notice of
+ * acceptance among its attachments. */
 static bool has_acceptance_notice(const struct docket_entry_lost_in_restore *step)
 {
     JSON_EACH(paper, step->files)

@@ -1,7 +1,6 @@
-/* Recovers docket entries that the court had reported to a filer and then lost in a restore from
- * backup. The filer's copy of them is unsigned, so a clerk or judge must re-enter or reject each
- * one. Entries by the filer or the court's case management system are left out, since both resend
- * them. */
+/* Recovers docket entries that the court lost in a restore from backup, using the filer's copy of
+ * the docket. That copy is unsigned, so a clerk or judge must confirm or reject each entry. Entries
+ * made by the filer or the case system need no recovery, because both send them again. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "app/court/recover_filing_from_filer_copy.h"
@@ -26,10 +25,9 @@ enum gz_err filing_has_lost_docket_entries(struct db *db, const struct filing_ro
  * that staff have yet to re-enter, the oldest first. */
 enum gz_err filings_with_lost_docket_entries_json(const struct court_staff_context *d,
                                                   json_t                          **out);
-/* Re-enters or rejects a docket step that was lost in a restore from backup: the step that the
- * request names, or else the first that the user may decide. The action "enter" returns the step to
- * the docket and repeats its change of state; "reject" discards it. *out is the updated filing. A
- * refusal comes with a message in *why. */
+/* Restores or discards a docket entry that was lost in a restore from backup, as the request's
+ * action ("enter" or "reject") says. If the request names no entry, the first one that the user may
+ * decide is taken. *out is the updated filing. A refusal comes with a message in *why. */
 enum gz_err lost_docket_entry_reenter_or_reject(struct court_staff_context        *d,
                                                 const struct staff_action_request *request,
                                                 struct filing_row *out, struct buf *why);

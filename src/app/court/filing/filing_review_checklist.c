@@ -113,8 +113,9 @@ void format_party_role_label(const char *role, size_t ordinal, size_t count, cha
     else (void)snprintf(out, size, "%s%zu", role, ordinal);
 }
 
-/* Whether the party's number has a valid check digit. Passports and permits have none, and the
- * earliest credit codes issued in Xiamen fail theirs. */
+/* Whether the party's identity number or credit code has a valid check digit. A genuine number can
+ * fail: passports and permits have no check digit, and Xiamen's earliest credit codes have a wrong
+ * one. */
 static bool party_id_has_valid_check_digit(const struct checklist_builder *r,
                                            const struct filed_party       *party)
 {
@@ -288,9 +289,9 @@ static enum gz_err add_jurisdiction_rows(const struct checklist_builder *r)
                               .json_pointer = "/elements/jurisdiction_clause",
                               .left_to_check = is_agreed ? "系统不解析条款含义，未核对" : NULL};
     TRY(add_checklist_row(r, &p));
-    /* Omit the checklist row on duplicate suits if they were already searched for by the numbers in
-     * the evidence. That search is more reliable than this row, which uses the numbers that the
-     * filer stated. */
+    /* The comparison with the evidence may already have searched for duplicate suits. If its result
+     * is shown, omit this less reliable row, which trusts the identity and contract numbers that
+     * the filer typed. */
     const json_t *other = find_json_row_by_field(r->in->comparisons, "at", "/subject");
     if (earlier[0] == 0 && other != NULL &&
         (r->lists_automatic_checks || evidence_comparison_needs_attention(other)))

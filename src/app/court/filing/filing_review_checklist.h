@@ -1,7 +1,6 @@
-/* Builds the checklist with which a clerk reviews a filing: each field, with the result of the
- * program's checks. A failed check gives the reason for which the filing could be sent back. This
- * module checks number formats and internal consistency itself; comparisons with the evidence are
- * passed in. */
+/* Builds the checklist with which a clerk reviews a filing. Each row shows a field and the result
+ * of its automatic check, with a reason for returning the filing if the check failed. Formats and
+ * consistency are checked here; the caller supplies the comparisons with the evidence. */
 #pragma once
 #include "app/court/evidence/evidence_verification_results.h"
 #include "app/court/filing_content.h"

@@ -96,9 +96,8 @@ static enum gz_err merge_later_filing(void *ctx, const struct filing_row *f)
     return json_put(j->filing_json, "participants", suit_parties);
 }
 
-/* Sets "is_dropped" on each party whom the docket shows as dropped from the suit. The status is
- * searched as text before it is parsed, because lists call this for every case and few have a
- * dropped party. */
+/* Sets "is_dropped" on each party whom the docket shows as dropped from the suit. Few suits have
+ * such a party, so a quick text search comes first, to avoid parsing the docket. */
 static enum gz_err mark_dropped_parties(const struct filing_row *f, json_t *filing_json)
 {
     static const char                code[] = "\"dropped\"";

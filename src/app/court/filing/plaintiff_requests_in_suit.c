@@ -166,9 +166,9 @@ struct pending_plaintiff_request_search {
     int64_t     found_id;
 };
 
-/* Whether the request asks to renew an asset freeze, and arrived after the date of the freeze in
- * the new docket entry. If so, the entry is only a late report of the original freeze, and does not
- * grant the renewal. */
+/* Whether the request asks to renew an asset freeze and arrived after the date of the freeze now
+ * being entered. That freeze is then the original one, reported late, and must not be taken as
+ * granting the renewal. */
 static bool was_renewal_requested_after_asset_freeze(
     const struct pending_plaintiff_request_search *s, const struct filing_row *f,
     const struct asset_to_freeze *asset)

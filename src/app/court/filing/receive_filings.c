@@ -131,9 +131,9 @@ static bool has_receipt_from_before_restore(const struct filing_intake_context *
     return t->filer_status_copy.upload_id != 0;
 }
 
-/* Whether this validation error still applies to a filing that is resubmitted after a restore from
- * backup. The court has already issued a receipt for it. So errors that would prevent a receipt are
- * ignored, except a missing file or an unknown suit. */
+/* Whether this validation error is enforced when a filing is resubmitted after a restore from
+ * backup. The filing was already given a receipt, so errors that would deny a receipt are waived,
+ * except for a missing file or an unknown suit. */
 static bool error_applies_to_resubmitted_filing(const struct filing_validation_error *d)
 {
     return !d->blocks_receipt || strcmp(d->code, "file_missing") == 0 ||
@@ -238,8 +238,8 @@ static enum gz_err store_upload_links_and_duplicate_hashes(struct filing_intake_
     return GZ_OK;
 }
 
-/* Updates the suit's hashes by which duplicate suits are detected. If the supplement names parties
- * or subjects of the dispute, their hashes replace those of the suit. */
+/* Updates the hashes by which duplicate suits are detected, if the supplement changes the suit's
+ * parties or subject matter. */
 static enum gz_err rehash_suit_for_duplicate_detection(const struct filing_intake_context *t)
 {
     struct db   *db = t->batch->db;
@@ -316,8 +316,8 @@ static enum gz_err update_parent_suit(struct filing_intake_context *t, struct ti
     if (t->checked.filing.responses_n > 0)
         more = plaintiff_responses_docket_fields_json(&t->checked.filing);
     e.extra_fields = more;
-    /* A supplement can arrive although the suit awaits none: a restore from backup may have lost
-     * the court's request, and the filer then resubmits his supplement. */
+    /* Change the suit's state only if it is waiting for a supplement. It may not be, if a restore
+     * from backup has lost the court's request for one. */
     if (is_supplement && suit->state == COURT_SUPPLEMENT_DUE) {
         TRY(court_filing_state_transition(&suit->state, BY_PLATFORM, COURT_RECEIVED));
         suit->review_deadline_day = review_deadline_of(now);
@@ -339,8 +339,8 @@ static enum gz_err store_new_filing(struct filing_intake_context *t, struct time
     if (has_receipt_from_before_restore(t))
         TRY(buf_add(&receipt, buf_bytes(&t->filer_status_copy.receipt)));
     else TRY(court_receipt_create_signed(c, &t->row, t->batch->organisation, &receipt));
-    /* A request in a suit goes to the court that now handles the suit. After a transfer, this may
-     * differ from the court that the filer addressed, which the receipt names. */
+    /* Send a follow-up filing to the court that now handles its suit. If the suit was transferred,
+     * that is not the court that the filer addressed. */
     if (t->row.parent_filing_id != 0 && t->row.state == COURT_RECEIVED)
         memcpy(t->row.court, t->checked.related_suit.court, sizeof t->row.court);
     DEFER(json_unref)

@@ -214,8 +214,8 @@ static enum gz_err run_next_script_step_of_suit(const struct court *court, struc
     return GZ_OK;
 }
 
-/* Runs at most one step per suit. A step changes the suit, which moves it to the end of the queue
- * of changed suits, where the next call finds it again. */
+/* Runs at most one script step per suit. Running a step marks the suit as changed, so the next call
+ * picks it up for the following step. */
 enum gz_err sandbox_script_run_next_steps(const struct court *c, struct db *db,
                                           uint64_t *change_cursor)
 {

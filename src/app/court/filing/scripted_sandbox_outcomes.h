@@ -1,7 +1,6 @@
-/* Simulates a court's decisions, so that a filer can test its program without court staff. If the
- * acceptance rules set `sandbox`, a suit selects a script in its field `batch`: sandbox:accept,
- * sandbox:fee_unpaid, sandbox:conclude, or sandbox:life (a whole case, up to the end of
- * enforcement). */
+/* Simulates a court's decisions in a sandbox, so that a filer can test its software without court
+ * staff. A suit chooses the simulated outcome by setting its field `batch` to sandbox:accept,
+ * sandbox:fee_unpaid, sandbox:conclude, or sandbox:life (a whole case, including enforcement). */
 #pragma once
 #include "app/court/court_platform_context.h"
 

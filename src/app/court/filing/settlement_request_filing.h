@@ -1,7 +1,6 @@
 /* The plaintiff's request that the court issue a mediation statement (调解书). Only the newest
- * request counts, and it needs no ruling: it ends with the mediation statement, or when the judge
- * declines to mediate. The defendants' replies are in the docket
- * (litigation/case/settlement_request_replies.h). */
+ * request counts. The judge either issues the statement or declines to mediate; no separate ruling
+ * is needed. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 #include "litigation/case/requested_settlement_plan.h"
@@ -50,8 +49,8 @@ enum plaintiff_consent {
     PLAINTIFF_BY_REQUEST, /* the terms are the same as in the plaintiff's own settlement request */
     PLAINTIFF_IN_COURT,   /* the clerk has entered the consent that the plaintiff gave in court */
 };
-/* Determines how the plaintiff has consented to these terms. Load `s` with
- * settlement_filing_load_newest_with_content first, even if the case has no settlement request. */
+/* Determines whether the plaintiff has consented to these settlement terms, in its own request or
+ * in court. `s` must come from settlement_filing_load_newest_with_content. */
 enum plaintiff_consent determine_plaintiff_settlement_consent(const struct settlement_filing *s,
                                                               const struct decoded_suit      *c,
                                                               const struct judgment_orders *terms);

@@ -88,12 +88,11 @@ const struct submitted_document *defendant_newest_answer(const struct case_defen
 const struct submitted_document *defendant_newest_address_confirmation(
     const struct case_defendant *d);
 
-/* Builds the JSON summary for the top of a case's web page. It includes two change counters. If the
- * connection is lost during an action, the page uses them to learn whether the action was carried
- * out. */
+/* Builds the JSON summary for the top of a case's web page. It includes the case's change counters,
+ * by which the page can tell after a lost connection whether its last action took effect. */
 enum gz_err case_page_header_json(const struct case_with_defendants *c, json_t **out);
-/* Returns the suit's filing, court and case number in the form needed to build this defendant's
- * answer form and PDFs. */
+/* Returns the case data needed for this defendant's statement of defence and other PDFs: the
+ * filing, the court's name and the case number. */
 struct filed_suit_defendant_view case_data_for_defence_form(const struct case_with_defendants *c,
                                                             int party_position);
 /* Stores which steps of the proceedings the defendant conducts online, increments the case's change

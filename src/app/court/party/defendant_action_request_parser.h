@@ -1,5 +1,5 @@
-/* Parses a request to act for a defendant, such as submitting an answer, into an event for his
- * state machine. Also words that machine's refusals for the user. */
+/* Parses a defendant's action, such as submitting an answer, from a request into an event for the
+ * state machine that tracks him. Also provides the error messages for refused actions. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 
@@ -23,8 +23,8 @@ enum gz_err defendant_event_parse_from_request(const struct court_staff_context 
 /* Frees its contents. Use with DEFER. */
 void        parsed_defendant_event_fini(struct parsed_defendant_event *t);
 
-/* Applies the event to the defendant's state machine, defendant_handle_event. A refusal has its
- * sentence in *why. */
+/* Applies an event, such as a submitted document, to the defendant's procedural state. If the event
+ * is not allowed, *why explains it to the user. */
 enum gz_err defendant_apply_event_or_explain_refusal(struct defendant_litigation_status  *d,
                                                      const struct defendant_event        *e,
                                                      struct defendant_event_side_effects *effects,

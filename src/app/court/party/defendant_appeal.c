@@ -92,9 +92,8 @@ static enum gz_err strike_entries_declaring_decision_final(const struct decoded_
     return GZ_OK;
 }
 
-/* The appeal's docket entry is never dated before the day on which the decision was served on the
- * defendant. With an earlier date, the bank's software would mistake it for an appeal against a
- * procedural ruling. */
+/* An appeal that arrives before the decision was served is dated on the day of service. The bank's
+ * software assumes that an appeal dated earlier is against some other, procedural ruling. */
 enum gz_err defendant_appeal_add_to_docket(struct case_with_defendants *c, int party_position,
                                            const struct submitted_document *p,
                                            const struct forwarded_files    *files)
@@ -153,9 +152,9 @@ static enum gz_err add_timely_appeals_to_docket(const struct court_staff_context
     return filing_row_get_by_id(d->db, suit->id, suit);
 }
 
-/* Whether the docket calls the decision final although an appeal is pending. This happens because
- * the court's case system learns late of appeals received by this platform. It does not count if a
- * judge has knowingly confirmed finality. */
+/* Whether the docket calls the decision final although an appeal is pending. This can happen
+ * because the court's case system learns late of appeals submitted here. Returns false if a judge
+ * confirmed finality in knowledge of the appeal. */
 static bool is_marked_final_despite_pending_appeal(const struct court_case_progress *c)
 {
     const struct docket_entry *effective =

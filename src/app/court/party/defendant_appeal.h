@@ -16,8 +16,8 @@ struct party_appeal_status defendant_appeal_docket_entries(const struct case_wit
  * includes an appeal which was refused as late, but now turns out to be timely. */
 const struct submitted_document *defendant_appeal_awaiting_judge(
     const struct case_with_defendants *c, const struct case_defendant *d);
-/* Returns why the defendant cannot submit an appeal now, or NULL if he can. If the docket has his
- * appeal but no document for it, the clerk may still add the document. */
+/* Returns why the defendant cannot submit an appeal now, or NULL if he can. A clerk may still
+ * upload the notice of appeal for an appeal that is already in the docket. */
 const char *defendant_appeal_refusal_reason(const struct case_with_defendants *c,
                                             const struct case_defendant       *d,
                                             enum form_author                   author);

@@ -42,8 +42,8 @@ struct defendant_action_context {
      * copy that this struct loads into its member `owned_case`. */
     const struct case_with_defendants     *party_case;
     struct case_with_defendants            owned_case;
-    /* The defendant whom the action concerns. The action updates his procedural state, but not his
-     * list of documents in memory. */
+    /* The defendant whom the action concerns. This in-memory copy gets his new state, but not any
+     * newly submitted document. */
     struct case_defendant                 *defendant;
     /* A copy of the defendant for a dry run before the transaction */
     struct case_defendant                  trial_copy;
@@ -97,9 +97,9 @@ static bool is_by_general_agent(const struct defendant_action_context *a)
     return a->agent != NULL && a->agent->powers != AGENT_SPECIAL;
 }
 
-/* Whether a defendant's answer to the complaint counts as new although it equals his last one. It
- * does if the suit has changed since, or if only one of the two came from an agent who may not
- * admit claims. The suit's change_number is a time in milliseconds. */
+/* Whether an answer to the complaint counts as new although its text repeats the defendant's last
+ * answer. It does if the suit has changed since, or if the submitter's power to admit claims
+ * differs. (`change_number` is a timestamp in milliseconds.) */
 static bool repeated_answer_counts_as_new(const struct defendant_action_context *a,
                                           const struct submitted_document       *last)
 {
@@ -157,9 +157,9 @@ static enum gz_err check_cited_exhibit_and_upload_limits(struct defendant_action
     if (e->disputed_item != 0 &&
         filing_content_evidence_item(&a->party_case->decoded.filing, e->disputed_item) == NULL)
         return refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
-    /* The state machine checks the cited evidence number against this upper limit. The item is
-     * known to exist, so pass its own number; the count of items would be too low if the numbering
-     * has gaps. */
+    /* The state machine rejects a cited evidence number above evidence_items_n. The item was
+     * already found above, so set the limit to its number. The count of items could be lower, since
+     * numbers may have gaps. */
     e->evidence_items_n = e->disputed_item;
     if (!a->parsed.paper.is_hard_copy)
         return d->machine.last_document_no < PARTY_PAPERS_MAX &&
@@ -185,9 +185,8 @@ static enum gz_err find_requested_defendant(const struct case_with_defendants   
     return *out != NULL ? GZ_OK : refuse(why, GZ_MISSING, "本案没有该被告");
 }
 
-/* Checks that the defendant may submit an appeal. Stores in the document which decision it attacks,
- * and in the event the deadline for appealing. An appeal that is already in the docket cannot be
- * late, and gets no deadline. */
+/* Checks that the defendant may appeal, and notes which decision he appeals against and by when he
+ * must do so. The deadline is not applied if the docket already has his appeal. */
 static enum gz_err check_appeal_is_allowed(struct defendant_action_context *a)
 {
     const struct court_case_progress *progress = &a->party_case->decoded.status.progress;
@@ -256,8 +255,8 @@ static enum gz_err check_action_and_update_defendant_state(struct defendant_acti
     return GZ_OK;
 }
 
-/* Applies the event to a copy of the defendant, so that the loaded case stays unchanged and can
- * serve several dry runs. */
+/* Tries the action on a copy of the defendant, so that the loaded case stays unchanged and can be
+ * reused to try other actions. */
 static enum gz_err try_action_on_copy_of_defendant(struct defendant_action_context *a)
 {
     if (a->party_case == NULL) {
@@ -431,8 +430,8 @@ static enum gz_err mark_document_removed_if_withdrawn(const struct defendant_act
                                          time_to_ms(a->desk->now));
 }
 
-/* Copies a document's new state, such as forwarded or decided, from the defendant's state machine
- * to his loaded list of documents, and returns the document. Both lists have the same order. */
+/* After an event has changed a document's state, for example to forwarded, copies that state into
+ * the defendant's loaded list of documents. Returns the document. */
 static struct submitted_document *refresh_document_flags_after_event(
     struct defendant_action_context *a)
 {
@@ -496,9 +495,9 @@ static enum gz_err store_deadline_extension(struct defendant_action_context *a)
                                          &a->owned_case, key.participant_position, e->day);
 }
 
-/* Carries out one effect that the defendant's state machine (defendant_handle_event) has asked for.
- * The court sends a defendant no messages; his web page (defendant_suit_json.c) shows what this
- * function stores. */
+/* Carries out one side effect of a defendant's action, such as storing a document or forwarding it
+ * to the plaintiff. Effects that notify the defendant only store data for his web page; no message
+ * is sent. */
 static enum gz_err apply_state_machine_effect(struct defendant_action_context *a,
                                               enum defendant_event_side_effect effect)
 {
@@ -518,8 +517,8 @@ static enum gz_err apply_state_machine_effect(struct defendant_action_context *a
     case DO_TELL_JUDGE_APPEAL: return filing_row_update(a->desk->db, &a->owned_case.suit);
     case DO_TELL_PARTY_DAY: return store_deadline_extension(a);
     case DO_TELL_PARTY_DECIDED: return store_ruling_on_defendant_document(a);
-    /* This case never occurs here. Service of the complaint is entered in the docket, and the
-     * defendant's web page shows the suit from then on. */
+    /* The defendant needs no message that he was served: the suit appears on his web page once
+     * service is entered in the docket. */
     case DO_TELL_PARTY_SERVED:
     /* Nothing to send: the defendant's web page shows that the step, such as a hearing, has begun.
      * The court sends the summons or link separately. */
@@ -554,8 +553,8 @@ static enum gz_err commit_defendant_action(struct defendant_action_context *a)
     for (size_t i = 0; i < a->defendant->papers_n; i++)
         TRY(mark_document_removed_if_withdrawn(a, &a->defendant->papers[i]));
     for (size_t i = 0; i < a->effects.n; i++) TRY(apply_state_machine_effect(a, a->effects.of[i]));
-    /* The defendant has given an address outside the mainland. Rewriting the suit's row refreshes
-     * the staff's lists (filing_list_index.h), which then ask about his domicile. */
+    /* If the defendant has given an address outside mainland China, staff must check where he
+     * lives. Saving the suit again refreshes their cached task lists, so that this task appears. */
     if (document_gives_address_outside_mainland(&a->parsed.paper))
         TRY(filing_row_update(db, &a->owned_case.suit));
     return staged_files_commit(&a->staged, db);

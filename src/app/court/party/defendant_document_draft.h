@@ -20,8 +20,8 @@ enum gz_err defendant_draft_find_unprintable_chars(const json_t *draft, json_t *
  * new object. */
 enum gz_err defendant_answer_parse_form(const json_t *form_input, struct date today,
                                         enum form_author author, json_t **out, struct buf *why);
-/* Generates the PDF of a defendant's document other than evidence, and appends it. `by` is the
- * signer, or NULL for a preview. */
+/* Appends the PDF of a document that a defendant has written online, such as his answer. `by` is
+ * the signer, or NULL for a preview. */
 enum gz_err defendant_document_generate_pdf(const struct case_with_defendants *c,
                                             const struct case_defendant       *d,
                                             const struct submitted_document   *p,

@@ -14,8 +14,8 @@
 enum gz_err load_account_that_owns_defendant_files(const struct court *c, struct db *db,
                                                    struct court_filer *out)
 {
-    /* The defendants' files are stored under a reserved filer name. No organisation can sign under
-     * this name, because a key's name cannot contain a space. */
+    /* The defendants' files are stored under a reserved account name. No real filer can have this
+     * name, because it contains a space. */
     return court_filer_load_or_create(c, db, BYTES_LIT("the parties"), out);
 }
 
@@ -62,9 +62,9 @@ const char *defendant_file_extension(struct bytes file)
     return strcmp(media_type, "image/png") == 0 ? "png" : "bin";
 }
 
-/* The issued certificate discloses only the file, and not when the court received it. A verifier
- * would mistake that time for the origin of the evidence, and wrongly report that it was recorded
- * on the same day. */
+/* The certificate discloses the file but not the time at which the court received it. A verifier
+ * would take that time for the file's creation, and wrongly report that the file was recorded on
+ * the day it was created. */
 enum gz_err defendant_document_issue_certificate(const struct court_staff_context *d,
                                                  const char *record_id, struct buf *out,
                                                  struct buf *why)
@@ -98,9 +98,8 @@ enum gz_err defendant_document_receipt_pdf(const struct case_with_defendants *c,
     return receipt_pdf(&c->decoded, &printed, out);
 }
 
-/* Dates the exhibit from the day on which the defendant deposited the encrypted file, before the
- * suit. The court decrypted that file itself, so the deposit's record on the chain also proves the
- * exhibit. */
+/* The defendant stored this exhibit in the bank's app before the suit. If the chain record made at
+ * that time is valid, its date becomes the exhibit's recording date. */
 static enum gz_err use_pre_suit_deposit_date_for_exhibit(const struct court_staff_context *d,
                                                          int64_t                      deposit_id,
                                                          struct exhibit_verification *check)

@@ -1,6 +1,6 @@
-/* The files and certificates of defendants' documents. The files are stored under a reserved filer
- * account, not the plaintiff's, so the plaintiff can neither fetch one nor test for its digest
- * before it is forwarded. */
+/* Stores defendants' files and issues their certificates. The files belong to a reserved account,
+ * so that the plaintiff can neither download one nor learn that it exists before the court forwards
+ * it. */
 #pragma once
 #include "app/court/evidence/evidence_verifier.h"
 #include "app/court/party/case_with_defendants.h"
@@ -22,8 +22,9 @@ enum gz_err defendant_file_read(const struct court_staff_context *d,
                                 const struct submitted_document *p, struct buf *out);
 /* Returns "pdf", "jpg", "png", "gzcert" or "bin". */
 const char *defendant_file_extension(struct bytes file);
-/* Appends the certificate for a document's receipt_id or exhibit_id. GZ_CONFLICT, with a message in
- * *why: the courts have not cosigned the record yet. */
+/* Appends the evidence certificate for the record with this ID, which is a defendant's exhibit or
+ * the receipt for his document. GZ_CONFLICT, with a message in *why: the record is not yet
+ * confirmed on the chain. */
 enum gz_err defendant_document_issue_certificate(const struct court_staff_context *d,
                                                  const char *record_id, struct buf *out,
                                                  struct buf *why);
@@ -47,8 +48,8 @@ struct exhibit_verification {
 enum gz_err defendant_exhibit_verify(const struct court_staff_context *d,
                                      const struct submitted_document  *p,
                                      struct exhibit_verification      *out);
-/* Returns a defendant's document as JSON (submitted_document_json). For evidence, adds the
- * verification result as the field `check`. */
+/* Returns a defendant's document as JSON for the web page. For an exhibit, the result of verifying
+ * it is included. */
 enum gz_err defendant_document_json_with_verification(const struct court_staff_context *d,
                                                       const struct submitted_document  *p,
                                                       json_t                          **out);

@@ -1,6 +1,5 @@
-/* Forwards a defendant's document to the plaintiff as a docket entry. The filing's status, which
- * contains the docket, holds no personal data, so the defendant's text appears only in the entry's
- * files (docs/api/filing.md). */
+/* Forwards a defendant's document to the plaintiff as a docket entry. Docket entries must hold no
+ * personal data, so the defendant's text goes only into the attached files. */
 #pragma once
 #include "app/court/filing_file_storage.h"
 #include "app/court/party/case_with_defendants.h"
@@ -43,9 +42,8 @@ struct forwarding_author_and_time {
     enum court_step_actor by;
     struct time           when;
 };
-/* Adds the docket entry that forwards a defendant's document and its files to the plaintiff, with
- * the given author and time. forward_defendant_document does the same, but chooses author and time
- * itself. Call both inside a transaction. */
+/* These two functions add the docket entry that forwards a defendant's document to the plaintiff.
+ * The first lets the caller choose the entry's author and time. Call inside a transaction. */
 enum gz_err forward_defendant_document_as_given_actor(
     struct case_with_defendants *c, int party_position, const struct submitted_document *p,
     const struct forwarded_files *staged, struct forwarding_author_and_time author_and_time);

@@ -41,8 +41,8 @@ bool document_is_hidden_from_co_defendants(const struct case_with_defendants *c,
 enum gz_err defendant_document_set_sharing(const struct case_with_defendants *c,
                                            struct submitted_document *p, const json_t *is_shared,
                                            struct buf *why);
-/* The clerk's action `share`, with the fields `paper` and `is_shared`. Shares or withholds a
- * document that was already forwarded. */
+/* Lets a clerk share a defendant's document with the co-defendants, or withhold it from them. The
+ * document must already have been forwarded to the plaintiff. */
 enum gz_err share_or_withhold_forwarded_document(const struct court_staff_context      *d,
                                                  const struct defendant_action_request *o,
                                                  struct buf                            *why);

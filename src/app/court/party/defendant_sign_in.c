@@ -78,8 +78,8 @@ static enum gz_err find_case_of_ticket_holder(const struct court_staff_context  
 
 /* --- determining for which defendants a signed-in person may act ------------------------------ */
 
-/* Builds a sign-in ticket from the JSON `holder`, which has the person's identity "number" and
- * optionally his "firms". The ticket borrows its strings. */
+/* Builds a sign-in ticket from JSON with the person's identity number and the credit codes of any
+ * firms that he may act for. The ticket borrows these strings. */
 static struct party_sign_in_ticket sign_in_ticket_from_holder_json(
     const json_t *holder, struct time issued_at, struct bytes firms[TICKET_FIRMS_MAX])
 {
@@ -94,8 +94,8 @@ static struct party_sign_in_ticket sign_in_ticket_from_holder_json(
     return t;
 }
 
-/* Asks the sign-in state machine (party_sign_in_handle_event) whether the ticket's holder may act
- * for this defendant. If so, gives the session access to that defendant. */
+/* Gives the session access to this defendant's part of the case, if the person who is signing in
+ * may act for him. */
 static enum event_refusal grant_access_to_defendant(struct party_session        *v,
                                                     const struct case_defendant *d,
                                                     struct party_sign_in_ticket  ticket)

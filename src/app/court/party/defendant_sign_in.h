@@ -12,20 +12,19 @@ enum { PARTY_CODE_SIZE = sizeof "0000-0000-0000" };
  * agent. */
 struct hash party_id_number_hash(const struct court *c, struct bytes id_number);
 
-/* Issues a one-time sign-in ticket for a person whose identity was checked. `body` has his identity
- * "number", his "firms", the time "checked_at", and optionally a suit ("about"). GZ_MALFORMED comes
- * with a message in *why. */
+/* Issues a one-time sign-in ticket for a person whose identity was verified. `body` has his
+ * identity number, the firms that he may act for, the time of the verification, and optionally a
+ * suit. GZ_MALFORMED comes with a message in *why. */
 enum gz_err party_sign_in_ticket_issue(const struct court_staff_context *d, const json_t *body,
                                        char ticket[TICKET_TEXT_SIZE], struct buf *why);
 /* Issues an access code for the requested defendant, or for his agent if o->agent_id is set. The
  * holder signs in with the code, the case number and his own identity number. The code is shown
- * only once, and ends the holder's earlier code and session. o->body is not read. */
+ * only once. The holder's previous code and session become invalid. */
 enum gz_err party_access_code_issue(const struct court_staff_context      *d,
                                     const struct defendant_action_request *o,
                                     char code[PARTY_CODE_SIZE], struct buf *why);
-/* Starts a session for {"ticket", "case_number"?} or {"case_number", "number", "code"}, and ends
- * the person's earlier session in that case. GZ_DENIED has the same message whether the case is
- * unknown or the person is not a party. */
+/* Signs a person in with a one-time ticket, or with a case number, identity number and access code.
+ * His earlier session in that case ends. GZ_DENIED does not reveal whether the case exists. */
 enum gz_err party_sign_in(const struct court_staff_context *d, const json_t *body,
                           int64_t *visit_id, struct buf *why);
 

@@ -79,8 +79,8 @@ static int find_dispute_point(const char *code)
     return find_choice(points, code);
 }
 
-/* Converts a JSON list of codes to a bit set, with one bit (STEP_BIT) for the index that `find`
- * gives each code. Returns 0 if the list is empty or has an unknown or repeated code. */
+/* Converts a JSON list of codes to a bit set; `find` gives each code's bit position. Returns 0 if
+ * the list is empty or has an unknown or repeated code. */
 static unsigned codes_to_bit_set(const json_t *list, int (*find)(const char *code))
 {
     unsigned bits = 0;
@@ -101,7 +101,8 @@ static enum gz_err require_positive_integer_field(struct form_value *v)
 
 #define READ_FIELD(form, ...) form_read_field(form, &(struct form_field){__VA_ARGS__})
 
-/* Accepts international numbers too. TYPED_PHONE would refuse one from outside the mainland. */
+/* Validates a phone number that may be foreign. The standard phone field accepts only mainland
+ * Chinese numbers. */
 static enum gz_err check_international_phone(struct form_value *v)
 {
     size_t digits = 0, signs = 0;

@@ -21,7 +21,7 @@ enum party_request_kind {
 /* The decoded content of a defendant's document. The texts and lists are borrowed from `json`. An
  * absent text is "". */
 struct submitted_document_content {
-    /* The content as stored: `PaperContent` in data/api/pages/party/papers.json. */
+    /* The document's content as stored, in JSON. */
     const json_t           *json;
     /* The defendant's reasons; for an exhibit, what it is meant to prove */
     const char             *text;
@@ -32,7 +32,7 @@ struct submitted_document_content {
     const json_t           *answer; /* the answer to the complaint; NULL if it is only a scan */
     /* The number of the plaintiff's item of evidence that the document concerns, or 0. */
     int64_t                 evidence_item;
-    /* For an objection to evidence: the grounds, with one bit (STEP_BIT) for each enum
+    /* For an objection to evidence: its grounds, as a bit set indexed by enum
      * evidence_dispute_point. */
     unsigned                dispute_grounds;
     enum party_request_kind request_kind; /* for a request: what the defendant asks for */
@@ -52,7 +52,7 @@ struct submitted_document_content {
 enum { EXHIBIT_LABEL_SIZE = 64 };
 
 struct submitted_document {
-    /* The document's number, kind, hash and flags, in the form that defendant_handle_event uses. */
+    /* The document's number, kind, hash and flags, as the defendant's state machine sees them. */
     struct defendant_document         machine_state;
     struct submitted_document_content content;
     struct upload                     file;
@@ -98,9 +98,9 @@ const char *online_litigation_consent_code(
     enum online_litigation_consent
         consent); /* The API code of a party's consent to acting online, such as "on" or "off". */
 
-/* Parses the fields of a defendant's document from a request body into new JSON; an answer's
- * replies to the complaint are parsed elsewhere. With is_on_paper no reasons are required, because
- * the scan contains them. GZ_MALFORMED: *why names every wrong field. */
+/* Parses the fields of a defendant's document from a request body into new JSON. Reasons are
+ * optional if is_on_paper is set, because the scan contains them. GZ_MALFORMED: *why names every
+ * wrong field. */
 enum gz_err submitted_document_parse_form(enum defendant_document_kind kind, const json_t *body,
                                           bool is_on_paper, json_t **out, struct buf *why);
 struct submitted_document_content submitted_document_content_decode(const json_t *json);
@@ -114,6 +114,6 @@ struct date submitted_document_forward_deadline(const struct submitted_document 
 json_t     *submitted_document_title(const struct submitted_document *p);
 /* Returns the document's title, with an exhibit's label in front, as in 被告二证据1：转账截图. */
 json_t     *submitted_document_labelled_title(const struct submitted_document *p);
-/* Returns the document as a new JSON object (`Paper` in data/api/pages/party/papers.json), without
- * the verification result `check`. */
+/* Returns the defendant's document as a new JSON object for the web page. The result of verifying
+ * its file is not included. */
 json_t     *submitted_document_json(const struct submitted_document *p);

@@ -35,8 +35,8 @@ static bool is_document_type_open_to_defendant(const char *document_type)
     return false;
 }
 
-/* Settlement documents, appeal petitions and withdrawal requests are not withheld. They are
- * addressed to the defendants too, although they are not served with the complaint. */
+/* Defendants may see settlement documents, appeal petitions and withdrawal requests, although these
+ * are not served with the complaint. */
 bool document_type_is_hidden_from_defendants(const char *document_type)
 {
     const struct bytes others = BYTES_LIT("settlement_request settlement_agreement appeal_petition "
@@ -53,9 +53,9 @@ bool filing_kind_is_hidden_from_defendants(const char *kind)
     return strcmp(kind, "preservation") == 0 || strcmp(kind, "enforcement") == 0;
 }
 
-/* Whether the docket entry is hidden from defendants. Proofs of service are, because they contain a
- * defendant's address. So are entries about asset freezes and settlement offers; if staff entered
- * one as a plain notice, keywords in its text identify it. */
+/* Whether the docket entry is hidden from defendants. Proofs of service are hidden because they
+ * contain a defendant's address. Entries about asset freezes and settlement offers are hidden too;
+ * in a free-text notice, these subjects are recognised by keywords. */
 bool docket_entry_is_hidden_from_defendants(const struct docket_entry *e)
 {
     static const char *const keywords[] = {"保全", "查封",     "冻结",    "扣押",
@@ -171,9 +171,8 @@ static bool is_entry_visible_to_defendant(const struct case_with_defendants *c,
                                         DOCKET_BIT(JURISDICTION_WITHDRAWN) | DOCKET_BIT(DROPPED));
 }
 
-/* Whether the defendant may open the file attached to `entry_with_file`. He may if he can see any
- * docket entry that shares this file, such as the decision whose PDF arrived later in a separate
- * entry. Entries that share a file have the same hash pointer. */
+/* Whether the defendant may open the file attached to this docket entry. Several entries can share
+ * one file, and it is enough that he may see one of them. */
 static bool may_defendant_open_docket_attachment(const struct case_with_defendants *c,
                                                  const struct case_defendant       *d,
                                                  const struct docket_entry         *entry_with_file,
@@ -226,8 +225,8 @@ enum gz_err suit_file_read_by_sm3(const struct case_with_defendants *c, struct b
 /* --- deciding whose identity document an item of evidence contains ---------------------------- */
 
 /* Copies a certificate's kind and disclosed fields into `out`, or nothing if it is absent or
- * malformed. The certificate is not verified. Forging it would gain the filer nothing, since he can
- * as easily give the evidence a false name. */
+ * malformed. They only serve to recognise personal documents. Verifying the certificate would not
+ * help, since a filer could disguise such a document simply by misnaming it. */
 static enum gz_err read_unverified_certificate(const struct case_with_defendants *c,
                                                const char *sm3, json_t *out)
 {
@@ -291,8 +290,8 @@ static bool evidence_names_only_this_defendant(const struct case_with_defendants
 }
 
 /* Returns the identity number and names by which a defendant's own identity documents are
- * recognised. For a firm these are its name and its representative's. A name that two defendants
- * share is left out. */
+ * recognised. For a firm, the firm's name and its legal representative's name are used. A name that
+ * two defendants share is not used. */
 static struct document_viewer_identity identity_of_reading_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d)
 {
@@ -323,9 +322,9 @@ static enum personal_document_owner classify_personal_document_owner(
     return evidence_names_only_this_defendant(c, d, item) ? PERSONAL_OF_VIEWER : PERSONAL_OF_OTHER;
 }
 
-/* A generated exhibit, such as a printout, is hidden if it cites another person's personal
- * document. The check stops at the first cited record that is no personal document, because all are
- * of one kind and there may be hundreds. */
+/* An exhibit that was generated from bank records is hidden if one of those records is another
+ * person's personal document. An exhibit may cite hundreds of records, all of one kind, so the
+ * search stops at the first that is not a personal document. */
 bool evidence_is_hidden_from_defendant(const struct case_with_defendants *c,
                                        const struct case_defendant       *d,
                                        const struct filed_evidence_item  *item)

@@ -2,9 +2,9 @@
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 
-/* Appends to *out the documents that the defendant may open: the complaint with its annexes and
- * amendments, the plaintiff's responses to documents that he may read, and the court's documents
- * that have reached him. */
+/* Appends to *out the documents that the defendant may open. These are the complaint with its
+ * annexes and amendments, the court's documents served on him, and those responses by the plaintiff
+ * that he is allowed to see. */
 enum gz_err list_documents_open_to_defendant(const struct case_with_defendants *c,
                                              const struct case_defendant       *d,
                                              struct memory_pool *pool, struct filed_documents *out);
@@ -31,9 +31,9 @@ const struct docket_entry *newest_decision_open_to_defendant(const struct case_w
  * may have come in a later entry than the case system's report of the decision. */
 const struct docket_entry *find_decision_pdf_readable_by_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d);
-/* Whether an item of the plaintiff's evidence is hidden from defendant `d`. It is if it holds a
- * personal document, such as an identity card, that is not clearly his own, or if its certificate
- * cannot be read. With `d` NULL, every personal document is hidden. */
+/* Whether an item of the plaintiff's evidence is hidden from defendant `d`. Personal documents,
+ * such as identity cards, are hidden unless they are clearly his own; with `d` NULL, all are
+ * hidden. Evidence with an unreadable certificate is hidden too. */
 bool        evidence_is_hidden_from_defendant(const struct case_with_defendants *c,
                                               const struct case_defendant       *d,
                                               const struct filed_evidence_item  *item);

@@ -34,7 +34,7 @@ enum gz_err deposited_exhibit_find(const struct case_with_defendants *c,
 /* Decrypts the defendant's file and appends it. Every refusal has a sentence in *why. */
 enum gz_err deposited_exhibit_decrypt(const struct court *c, const struct deposited_exhibit *k,
                                       struct buf *out, struct buf *why);
-/* Appends to `list` the files that the defendant deposited before the suit, as the JSON objects
- * `KeptEvidence` of data/api/pages/party/kept.json. */
+/* Appends to the JSON array `list` the ID, number, title and date of each evidence file that the
+ * defendant stored in the bank's app before the suit. */
 enum gz_err deposited_exhibits_list(const struct case_with_defendants *c,
                                     const struct case_defendant *d, json_t *list);

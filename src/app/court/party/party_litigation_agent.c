@@ -62,15 +62,14 @@ static enum gz_err end_agent_sessions_if_required(const struct case_with_defenda
         c->suit.id, party_id_number_hash(c->desk.court, agent_number)};
     switch (effect) {
     case DO_END_AGENT_SESSIONS: return party_case_session_end(c->desk.db, &agent);
-    /* Agent events never issue an access code; party_access_code_issue does that. */
+    /* Changing an agent's appointment never issues an access code, so there is nothing to do. */
     case DO_HAND_ACCESS_CODE: break;
     }
     return GZ_OK;
 }
 
-/* Appoints, approves or revokes a defendant's agent, by the rules that also govern signing in.
- * Those rules see only this defendant and his agents, so other defendants can appoint the same
- * lawyer. */
+/* Appoints, approves or revokes a defendant's agent. Only this defendant's agents are checked, so
+ * other defendants can appoint the same lawyer. */
 static enum gz_err apply_change_of_agent_appointment(const struct case_with_defendants *c,
                                                      const struct case_defendant       *d,
                                                      struct party_sign_in_event e, struct buf *why)

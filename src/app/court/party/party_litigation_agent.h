@@ -26,6 +26,6 @@ enum gz_err party_agent_authorisation_pdf(const struct case_with_defendants *c,
                                           const struct case_defendant       *d,
                                           const struct party_agent *a, struct buf *out);
 
-/* Converts the agent's appointment to the struct that the sign-in state machine
- * (party_sign_in_handle_event) uses. */
+/* Converts the agent's appointment to the struct that the sign-in rules use to decide whether he
+ * may act. */
 struct authorised_agent party_agent_convert_for_sign_in_check(const struct party_agent *a);

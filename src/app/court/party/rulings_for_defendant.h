@@ -1,5 +1,5 @@
-/* The rulings in a case, from the side of its defendants: how each one's challenge of jurisdiction
- * stands, and which rulings and decisions on his requests he may read. */
+/* Tells a defendant the state of his challenge to jurisdiction, and which of the court's rulings he
+ * may read. */
 #pragma once
 #include "app/court/party/case_with_defendants.h"
 #include "litigation/case/jurisdiction_dispute_status.h"

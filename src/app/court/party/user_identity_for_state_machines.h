@@ -1,10 +1,11 @@
-/* Describes the current user, with his role, in the form that the state machines for defendants and
- * for sign-in need to decide what he may do. */
+/* Describes the current user and his role, so that the rules for defendants' actions and for
+ * signing in can decide what he may do. */
 #pragma once
 #include "app/court/party/defendant_sign_in.h"
 
 struct event_actor event_actor_from_current_user(const struct court_staff_context *d);
-/* Whether the user's role may cause this kind of event at all, regardless of the state. */
+/* Whether the user's role permits this kind of action concerning a defendant. The state of the case
+ * is not considered. */
 bool               user_role_may_trigger_defendant_event(const struct court_staff_context *d,
                                                          enum defendant_event_kind         kind);
 /* Returns a temporary account for a signed-in defendant or agent, who has no stored one. It has the

@@ -1,7 +1,6 @@
-/* Writes the evidence verification report (证据核验报告) as a PDF. First come the stored results
- * for the plaintiff's evidence, which are the same for every reader. Then come the check of the
- * loan's full records and of those defendants' exhibits that the reader may open, both done
- * anew. */
+/* Writes the evidence verification report (证据核验报告) as a PDF. The results for the plaintiff's
+ * evidence are taken from storage. The loan's records, and the defendants' exhibits that the reader
+ * may see, are verified afresh. */
 #pragma once
 #include "app/court/party/defendant_document_sharing.h"
 

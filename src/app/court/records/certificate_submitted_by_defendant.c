@@ -15,9 +15,8 @@ static struct bytes disclosed_contract_number(const struct verify_report *r)
     return (struct bytes){0};
 }
 
-/* Whether a defendant's certificate concerns the loan in dispute. A matching contract number is
- * enough. The defendant must be able to present a record even if the bank has stored it apart from
- * the loan's other records. */
+/* Whether a certificate that a defendant submits concerns the loan in dispute. A matching contract
+ * number is enough, so that it does not matter which loan the bank has filed the record under. */
 static bool certificate_concerns_loan(const struct verified_loan_log_entries *h,
                                       const struct verify_report             *r)
 {

@@ -147,8 +147,8 @@ static enum gz_err check_certificates_belong_to_loan(
 }
 
 /* Verifies the bank's ZIP of loan records, and checks that its certificates belong to the loan in
- * dispute. That check is skipped while some records cannot be verified yet, because one of them may
- * be the record that says which others belong to the loan. */
+ * dispute. The second check waits until all records can be verified, because an unverified record
+ * may be what links the others to the loan. */
 static enum gz_err verify_loan_records_zip(struct loan_records_zip_import_context *x,
                                            struct loan_records_zip_import_result  *out)
 {

@@ -1,5 +1,6 @@
-/* Receives the bank's ZIP with certificates of a sued loan's entries (POST /v1/records). The ZIP is
- * not a filing: it gets no receipt, and may be sent again. */
+/* Receives a ZIP in which the bank sends the court the evidence certificates for all records of a
+ * loan in dispute (POST /v1/records). Unlike a filing, the ZIP gets no receipt and may be sent
+ * again. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "litigation/loan/record_completeness_check.h"

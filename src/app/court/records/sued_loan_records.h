@@ -1,5 +1,6 @@
-/* All records that the court holds of a sued loan, and whether they are complete. They come from
- * the bank's deliveries, the suit's evidence, and certificates that defendants have handed in. */
+/* All records that the court holds of a loan in dispute, and whether they are complete. They come
+ * from ZIP files that the bank has sent, the suit's evidence, and certificates that defendants have
+ * submitted. */
 #pragma once
 #include "app/court/evidence/bank_records_proved_by_evidence.h"
 #include "app/court/filing_content.h"
@@ -7,10 +8,10 @@
 
 struct sued_loan_records_and_completeness {
     struct loan_records_completeness
-        completeness; /* whether the records are complete as of today */
-    /* The loan's records that affect the claimed amount, with their corrections, in the order of
-     * the log. They are not linked to items of evidence. Empty if the bank has not sent the loan's
-     * full records. */
+        completeness; /* whether the court holds all of the loan's records up to today */
+    /* The loan's records that affect the claimed amount, with their corrections, in the order in
+     * which they were recorded. Empty if the bank has not sent the court the loan's full
+     * history. */
     struct bank_records_proved_by_evidence counted;
     json_t                                *stored; /* the JSON that owns the records' strings */
 };
@@ -24,15 +25,15 @@ enum gz_err loan_records_read(const struct court_staff_context *d, const struct 
                               const struct filing_content               *filing,
                               struct sued_loan_records_and_completeness *out);
 
-/* Stores the loan's log entries that are known only from the plaintiff's evidence, so that they
- * need not be verified again and survive if that evidence is replaced. Does nothing unless the bank
- * has sent a ZIP of the loan's records. Call outside a transaction. */
+/* Adds the loan records that the plaintiff's exhibits prove to the court's stored history of the
+ * loan. They then need no second verification, and remain if an exhibit is replaced. Does nothing
+ * unless the bank has sent that history. Call outside a transaction. */
 enum gz_err loan_records_save_entries_from_evidence(const struct court_staff_context *d,
                                                     const struct filing_row          *suit,
                                                     const struct filing_content      *filing);
 
-/* loan_records_check_completeness tests whether the log entries in memory form the loan's complete
- * history. Modules call it after they have added entries. */
+/* loan_records_check_completeness tests whether the loaded log entries form the loan's complete
+ * history. */
 struct verified_loan_log_entries;
 struct loan_record_groups;
 enum gz_err loan_records_check_completeness(struct verified_loan_log_entries *h,

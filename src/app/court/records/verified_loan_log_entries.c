@@ -67,8 +67,8 @@ static struct date earlier_of_date_and_timestamp(struct date day, uint64_t unix_
 }
 
 /* Returns the earliest day by which the certificate's log entry provably existed: the date of the
- * first signed checkpoint that includes it. For a certificate from the bank's ZIP the log server
- * may be asked, since the court's copy of the log can lack that checkpoint. */
+ * first signed log checkpoint that includes it. The log server may be queried, because the court's
+ * copy of the log can lack that checkpoint. */
 static struct date find_earliest_proven_date(struct verified_loan_log_entries  *h,
                                              const struct verified_certificate *c,
                                              enum verified_entry_source         source)
@@ -220,8 +220,8 @@ bool certificate_is_valid_and_on_audit_log(const struct verified_certificate *c)
     return evidence_result_proves_unaltered(c->result) || c->result == GATE_KEY_REVOKED;
 }
 
-/* A new log entry is deep-copied into the list of entries to store, because the original changes if
- * another certificate for it arrives. */
+/* A new entry is queued for storage as a deep copy, because a later certificate for the same entry
+ * would modify the original. */
 enum gz_err verified_entries_add(struct verified_loan_log_entries  *h,
                                  const struct verified_certificate *c,
                                  enum verified_entry_source         source)
@@ -316,8 +316,8 @@ static bool has_correction_not_submitted_to_court(const struct verified_loan_log
     return false;
 }
 
-/* Marks a correction as affecting the claim if the record that it corrects does. Also notes whether
- * its new value must be disclosed to the court. */
+/* If the corrected record affects the claimed amount, marks its correction as doing so too. Also
+ * notes whether the bank must disclose the corrected value to the court. */
 static void mark_correction_as_affecting_claim(const struct verified_loan_log_entries *h,
                                                size_t correction_index, size_t corrected_index)
 {

@@ -1,6 +1,6 @@
-/* The log entries of a sued loan for which the court holds certificates. Each certificate is
- * verified once, when it arrives. What it proves is then stored encrypted, so that reading verifies
- * nothing again. */
+/* The evidence log's entries about a loan in dispute, as proved by certificates submitted to the
+ * court. Each certificate is verified once, on arrival, and its content is stored encrypted for
+ * later reads. */
 #pragma once
 #include "app/court/court_staff_context.h"
 #include "app/court/evidence/evidence_verifier.h"
@@ -37,8 +37,8 @@ struct verified_loan_log_entries {
      * verified_entry_source */
     json_t                           *unsaved_entries;
     json_t                           *unsaved_seen;
-    /* True once the log server has failed to say when an entry was first cosigned. It is then not
-     * asked again. */
+    /* True once a query to the evidence log's server has failed. The server is then not queried
+     * again. */
     bool                              is_log_unresponsive;
     /* The number of verified log entries, which is the length of the arrays `all` and `links`. */
     size_t                            n;

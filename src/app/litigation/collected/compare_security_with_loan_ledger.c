@@ -23,8 +23,8 @@ static const struct voucher_record *find_party_record_by_role(const struct loan_
     return NULL;
 }
 
-/* Returns true if the suit lists collateral of this kind. The borrower's own collateral appears in
- * no record; staff enter it. */
+/* Returns true if the suit lists collateral of this kind. The suit is searched because the loan's
+ * records do not show collateral that the borrower himself provides. */
 static bool suit_has_collateral_of_kind(const json_t *suit, const char *kind)
 {
     JSON_EACH(asset, json_object_get(suit, "collateral")) {

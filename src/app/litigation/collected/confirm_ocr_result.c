@@ -85,9 +85,8 @@ static bool is_invalid_value_confirmed_by_user(const struct scan_confirmation *a
     return false;
 }
 
-/* Rejects an OCR value that fails validation, unless the person has confirmed that the document
- * really shows it. The names of such fields are stored as "as_is" in the scan's metadata, so that
- * its record can list them. */
+/* Rejects an OCR value that fails validation, unless the user has confirmed that the document
+ * really shows that value. The confirmed fields are listed under "as_is" in the scan's metadata. */
 static enum gz_err reject_unconfirmed_invalid_values(const struct scan_confirmation *a,
                                                      json_t *metadata, struct time now,
                                                      struct buf *why)

@@ -14,8 +14,8 @@ struct scan_confirmation {
     const json_t *fields; /* the corrected values, {name: text}; may be NULL */
     /* Array of the fields that fail validation but are confirmed to match the document. */
     const json_t *accepted_invalid_fields;
-    /* For correcting a scan that is already recorded: the evidence number that the person saw, and
-     * the reason. NULL for a first confirmation. */
+    /* Set only when correcting a scan that is already recorded: the evidence number of the version
+     * being corrected, and the reason for the correction. */
     const char   *record, *reason;
 };
 /* Records the scan, superseding its earlier record if there is one, and writes the evidence number

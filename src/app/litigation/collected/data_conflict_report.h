@@ -33,9 +33,8 @@ enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct
 
 typedef bool (*conflict_equality_test)(struct bytes recorded, struct bytes external);
 
-/* Whether another system's value is outdated: the recorded field has been corrected, and `external`
- * is still the value from before. If the field was originally empty, any value counts as
- * outdated. */
+/* Whether `external`, a value from another system, differs only because that system has missed a
+ * correction of the recorded field. Always true if the correction filled in an empty field. */
 bool external_value_is_outdated(const struct loan_facts *f, const struct voucher_record *r,
                                 const char *field, struct bytes external,
                                 conflict_equality_test is_same);
@@ -44,9 +43,8 @@ bool external_value_is_outdated(const struct loan_facts *f, const struct voucher
  * conflict gives only a warning. */
 extern const char conflict_outdated_remedy[];
 
-/* Describes one of the loan's records as a source for data_conflict_add_source_value. Returns a new
- * reference.
- */
+/* Returns new JSON that names one of the loan's records as the source of a conflicting value, for
+ * display to staff. */
 json_t      *describe_record_as_source_of_value(const struct loan_facts     *f,
                                                 const struct voucher_record *r);
 /* Returns the named value from one set of values collected from another system or a scan. The

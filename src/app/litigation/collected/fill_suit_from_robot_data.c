@@ -185,9 +185,9 @@ static enum gz_err fill_defendant_field(const struct suit_fill_context *x, size_
     return json_put(owner, last, json_string(value));
 }
 
-/* Fills in a guarantor's terms from the loan contract's guarantee clause, as a robot read it. The
- * clause must say whether the guarantee is joint or general. An unread guarantee period is omitted,
- * so that staff are asked. A separate guarantee contract is left for staff to enter. */
+/* Fills in a guarantor's type of guarantee (joint or general) and guarantee period, as a robot read
+ * them from the loan contract. Staff must enter a period that the robot could not read, and the
+ * terms of a separate guarantee contract. */
 static enum gz_err fill_guarantee_from_collected_data(const struct suit_fill_context *x,
                                                       size_t defendant_index)
 {
@@ -214,8 +214,9 @@ static enum gz_err fill_guarantee_from_collected_data(const struct suit_fill_con
     return json_put(d, "guarantee", guarantee);
 }
 
-/* Adds the loan's type of security, as the bank's ledger shows it, to the list of values that
- * robots have collected. It is added separately because an unsecured suit has no field for it. */
+/* Adds the loan's type of security, as the bank's ledger shows it, to the list of collected values.
+ * This needs its own step because the value may be "unsecured", which fills no field of the
+ * suit. */
 static enum gz_err add_ledger_security_type_to_list(const struct suit_fill_context *x)
 {
     const json_t *loan =

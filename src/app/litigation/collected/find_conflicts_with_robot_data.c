@@ -34,9 +34,9 @@ static bool is_customer_in_collected_data(const struct party_comparison_context 
     return false;
 }
 
-/* Whether these values from another system or a scan are about this party. A namesake with another
- * identity number normally is not. But if no collected customer has the party's number, the
- * namesake counts, so that the wrong number is reported. */
+/* Whether these values from another system or a scan are about this party. A match by name alone
+ * counts only if no collected customer has the party's identity number. The differing number can
+ * then be reported as a conflict. */
 static bool collected_values_describe_party(const struct party_comparison_context *x,
                                             const json_t                          *value_set,
                                             const struct voucher_record           *party)
@@ -113,8 +113,8 @@ static const struct party_field_comparison_rule {
      NULL, NULL},
     {SCREENING_CONFLICT_ADDRESS, MASK_ADDRESS, "住所", "address", "地址", "地址", "登记地址",
      "户籍所在地", NULL, NULL, NULL},
-    /* The borrower's type of identity document is taken from the contract's record. The party's
-     * record would not do, because for a firm it says "business licence". */
+    /* The borrower's type of identity document is read from the loan contract. The party's own
+     * record is not used, because for a firm it says "business licence". */
     {SCREENING_CONFLICT_ID_TYPE, MASK_NONE, "证件类型", "id_type", NULL, "身份证件", NULL, NULL,
      NULL, NULL, NULL},
 };

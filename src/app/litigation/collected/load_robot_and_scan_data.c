@@ -8,8 +8,9 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Returns a scan's OCR values as {name: text}. The record holds them all in one combined text, and
- * some also in separate fields. The separate fields win, because only they receive corrections. */
+/* Returns a scan's OCR values as {name: text}. The scan's record stores all values in one field,
+ * and some, such as the name and address, again in fields of their own. These separate fields take
+ * precedence, because corrections update only them. */
 static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct voucher_record *r,
                                     enum ocr_document_type kind)
 {
@@ -26,9 +27,8 @@ static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct vou
     return values;
 }
 
-/* Whether this program made the OCR record while preparing a suit. Other OCR records date from the
- * granting of the loan, and are less current than the robots' data. The program's own records have
- * the field READ_FIELDS or name its OCR engine. */
+/* Whether this program created the OCR record while preparing a suit. Other OCR records were made
+ * when the loan was granted, so their values may be out of date. */
 static bool is_ocr_record_made_for_suit(const struct loan_facts *f, const struct voucher_record *r)
 {
     return loan_field_value(f, r, READ_FIELDS).n > 0 ||
@@ -54,9 +54,8 @@ static enum gz_err add_scanned_document_values(const struct values_read_from_pag
                                              where, json_incref(values));
 }
 
-/* Adds the OCR values of each document in a scanned file to the loan's collected data, if the
- * document belongs to a party. The scan's record says this only for the first document, so the
- * others are matched here. */
+/* Adds a scanned file's OCR values to the loan's collected data. A file may show several documents,
+ * such as identity cards; each is added only if it belongs to a party to the loan. */
 static enum gz_err add_scan_to_collected_data(const struct values_read_from_pages_and_scans *c,
                                               const struct loan_facts                       *f,
                                               const struct voucher_record                   *r)

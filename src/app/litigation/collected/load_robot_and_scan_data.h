@@ -1,6 +1,5 @@
-/* Combines the data about a loan that comes from outside its core records: what RPA robots have
- * collected (app/record/robot_collected_data.h), and OCR results of scans
- * (record_scan_as_evidence.h), which staff have confirmed where in doubt. */
+/* Combines two kinds of data about a loan: values that RPA robots have collected from the bank's
+ * other systems, and OCR results of scanned documents. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/loan/loan_facts_from_records.h"

@@ -81,9 +81,8 @@ static void match_identity_card_to_party(const struct loan_facts *f, const json_
     s->credit_code = (struct bytes){0};
 }
 
-/* Matches a scanned business licence to a firm among the loan's parties, and stores that firm's
- * credit code in *s. The person in *s stays the borrower unless the firm's record names
- * somebody. */
+/* Finds which of the loan's parties holds a scanned business licence. Stores that firm's credit
+ * code in *s, and also the person named in the firm's record, if any. */
 static void match_licence_to_party(const struct loan_facts *f, const json_t *ocr_result,
                                    struct scan_subject *s)
 {
@@ -153,8 +152,8 @@ static enum gz_err describe_additional_document(const struct loan_facts *f, cons
         return buf_add_all(out, position, "的", label, "与登记的当事人不符，不写入起诉状。");
     TRY(buf_add_all(out, position, "是"));
     TRY(buf_add(out, loan_field_value(f, holder, "role")));
-    /* If the identity card belongs to the head of a firm, it is the firm that has the role. So add
-     * 一方, to read "the borrower's side, Zhang San" and not "the borrower Zhang San". */
+    /* If the card's holder is the head of a firm, the role (such as borrower) is the firm's and not
+     * the holder's. So add 一方 (side), as in "Zhang San of the borrower's side". */
     if (!ocr_text_matches_record(loan_field_value(f, holder, "name"),
                                  scan_expected_id_holder_name(f, holder, c)))
         TRY(buf_add_str(out, "一方"));
@@ -244,9 +243,8 @@ static bool is_image_of_kind(struct bytes kind, const char *wanted)
            (strcmp(wanted, "身份证正面") == 0 && bytes_eq(kind, BYTES_LIT("护照或通行证")));
 }
 
-/* Whether the scanned image is of the document with this identity number. It is if OCR read that
- * number. It also is if the image is filed under the person with that number, unless it was found
- * not to match him. */
+/* Returns true if the scan shows the identity document with this number. Either OCR read the
+ * number, or the scan is filed under the number's holder and no mismatch was found. */
 static bool image_has_identity_number(const struct loan_facts *f, const struct voucher_record *r,
                                       const struct identity_image_record_field_names *p,
                                       struct bytes                                    number)
@@ -277,9 +275,8 @@ static bool scan_has_other_id_document_with_number(const struct loan_facts      
     return false;
 }
 
-/* A scan's record is outdated if a later record of the scan corrects it. The two records may be of
- * different kinds, because scans are recorded under another kind once the customer's consent has
- * ended. */
+/* A scan's record is outdated once a later record corrects it, even if the later record is of a
+ * different kind. */
 bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
                             const char *kind)
 {

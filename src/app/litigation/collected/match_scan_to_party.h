@@ -38,11 +38,11 @@ enum identity_document_owner_kind { IMAGE_OF_PERSON, IMAGE_OF_FIRM };
 const struct voucher_record *find_identity_image_record(const struct loan_facts          *f,
                                                         enum identity_document_owner_kind owner,
                                                         struct bytes                      number);
-/* Returns true if an OCR error may explain a missing identity document: one party has no image of
- * such a document, and one recorded image matches no party. */
+/* Returns true if some recorded image of an identity document matches no party. An OCR error may
+ * then explain why a party's document seems to be missing. */
 bool                         identity_scan_may_be_misread(const struct loan_facts          *f,
                                                           enum identity_document_owner_kind owner);
-/* Whether `r` is a record of this kind for a scanned document, and no later record of the same
- * scan, of whatever kind, has replaced it. */
+/* Returns true if `r` is a scanned document's record of the given kind, and no later record has
+ * replaced it. */
 bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
                             const char *kind);

@@ -80,8 +80,8 @@ static const struct scan_file_type *detect_scan_file_type(struct bytes file)
     return t;
 }
 
-/* format_event_id_for_scan builds a record's event number: "scan-ID" for the first record, and
- * "scan-ID-N" for the Nth correction. */
+/* The buffer size for the event ID of a scan's record: "scan-ID", or "scan-ID-N" for the Nth
+ * correction. */
 enum { SCAN_EVENT_SIZE = 64 };
 static const char *format_event_id_for_scan(int64_t id, size_t corrections,
                                             char out[SCAN_EVENT_SIZE])
@@ -187,9 +187,9 @@ static enum gz_err try_recording_scan_as_evidence(const struct litigation_contex
     return e;
 }
 
-/* Records the scan as an OCR result (image.recognition), which needs the customer's consent. That
- * consent has often ended by the time of a suit. The scan is then recorded as a litigation document
- * (case.scan), whose legal ground is the contract. */
+/* Records the scan as an OCR result (image.recognition). That kind of record needs the customer's
+ * consent, so if it is refused, the scan is recorded as a litigation document (case.scan), which
+ * needs no consent. */
 static enum gz_err record_scan_as_ocr_result_or_plain_scan(const struct litigation_context *l,
                                                            struct scan_record_input        *x,
                                                            struct time                      now,

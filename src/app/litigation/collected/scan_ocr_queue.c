@@ -57,9 +57,9 @@ static bool is_transient_error(enum gz_err e)
     return e == GZ_BUSY || e == GZ_MEMORY || e == GZ_IO;
 }
 
-/* Clears those doubts about OCR values that the loan's records resolve. Returns GZ_DENIED if the
- * scan may belong to another loan, or the file holds further documents. *why then explains this to
- * the person who confirms the scan. */
+/* Checks an OCR result against the loan's records, and accepts uncertain values that the records
+ * confirm. Returns GZ_DENIED, explained in *why, if the scan may belong to another loan or contains
+ * further documents. */
 static enum gz_err check_ocr_result_against_loan(const struct litigation_context *l,
                                                  const json_t *metadata, json_t *result,
                                                  struct buf *why)
@@ -138,8 +138,8 @@ enum gz_err scan_run_ocr_on_next_waiting(const struct litigation_context *l,
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     e = run_ocr_on_waiting_scan(l, r, &p, now, why);
     if (e == GZ_OK || is_transient_error(e)) return e;
-    /* The loan was destroyed, or the stored scan is damaged. Mark the scan as unreadable, so that
-     * it does not block the queue. */
+    /* The loan's data was erased, or the stored scan is damaged. Mark the scan as unreadable, so
+     * that it does not block the queue. */
     log_line(LOG_ERROR, "recognition", "a scanned paper cannot be read id=%lld error=%s",
              (long long)p.id, err_name(e));
     p.state = SCANNED_UNREADABLE;

@@ -63,8 +63,7 @@ static enum gz_err scanned_document_values_add_field(struct scanned_document_val
     v->format = field_value_type(field, v->name);
     const bool is_normalised =
         v->format == VALUE_DATE || v->format == VALUE_LAST_DAY || v->format == VALUE_MONEY;
-    /* Append the unit 元 (yuan), which people do not type, because find_value_of_format recognises
-     * an amount by it. */
+    /* Append the unit 元 (yuan) to an amount. Users omit the unit, but the parser needs it. */
     TRY(buf_add_all(&v->text, json_member_str(field, "text"),
                     v->format == VALUE_MONEY ? "元" : ""));
     const bool is_found =

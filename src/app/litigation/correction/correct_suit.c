@@ -349,7 +349,8 @@ static enum gz_err require_form_field_to_name_defendant(const struct suit_correc
     JSON_EACH(d, json_object_get(x->next_draft.suit, "defendants"))
         if (defendant_matches_name(d, bytes_str(correction_form_value(x, key))))
             return refuse(x->why, GZ_MALFORMED, "有多名被告同名：请按证件尾号选择所有人");
-    /* Collateral keeps its owner's name even if heirs are sued in the owner's place. */
+    /* Also accept the current owner of any collateral, who may no longer be a defendant because the
+     * heirs are sued instead. */
     JSON_EACH(asset, json_object_get(x->next_draft.suit, "collateral"))
         if (json_equal(json_object_get(asset, "owner"), json_object_get(x->values, key)))
             return GZ_OK;
@@ -417,8 +418,8 @@ static enum gz_err remove_collateral_from_suit(struct suit_correction_builder *x
                                     correction_history_key_for_list_item(x, asset)});
 }
 
-/* Replaces a field of the suit that one form covers completely. Empty values remove the field.
- * Takes ownership of `values`. */
+/* Replaces one field of the suit with the values entered in a correction form, or removes the field
+ * if `values` is empty. Takes ownership of `values`. */
 static enum gz_err replace_suit_field_with_form_values(struct suit_correction_builder *x,
                                                        const char *member, const char *form,
                                                        const char *name, json_t *values)
@@ -468,8 +469,8 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
                *proves = correction_form_value(x, "proves");
     for (size_t i = 0; i < COUNT_OF(of_a_party); i++)
         if (strcmp(kind, of_a_party[i]) == 0) TRY(require_form_field_to_name_defendant(x, "about"));
-    /* If the user gave a purpose of proof but no title, use the name of the evidence's kind as the
-     * title. If there is no purpose either, the title is generated later, for the evidence list. */
+    /* If the user said what the evidence proves but gave no title, use the name of its kind as the
+     * title. */
     if (proves[0] != 0 && json_object_get(item, "called") == NULL)
         json_object_set_new(item, "called", evidence_display_name(kind, ""));
     if (proves[0] == 0 && strcmp(kind, "other") == 0)
@@ -482,9 +483,9 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
                                        correction_append_file_count_to_text(x, after), NULL});
 }
 
-/* Finds the evidence ID under which a correction refers to the requested item of evidence. A
- * reduced-size copy has its original's ID. A generated exhibit gets an empty ID, because its own
- * changes with every draft. */
+/* Finds an ID for the requested item of evidence that stays the same across drafts. A reduced-size
+ * copy uses its original's ID. A generated exhibit gets an empty ID, because it is recreated for
+ * every draft. */
 static enum gz_err find_stable_id_of_evidence_item(const struct suit_correction_builder *x,
                                                    struct bytes                         *id)
 {
@@ -501,9 +502,9 @@ static enum gz_err find_stable_id_of_evidence_item(const struct suit_correction_
     return GZ_OK;
 }
 
-/* Finds the item of evidence that the correction request names. If staff added it by hand, *out is
- * a new reference to it. If the program selected it, *out is a new marker ("is_unused") that
- * excludes it from the suit. */
+/* Finds the item of evidence that the correction request names, and returns a new reference in
+ * *out. For an automatically selected item, *out is instead a placeholder that marks the item as
+ * excluded. */
 static enum gz_err find_requested_evidence_item(const struct suit_correction_builder *x,
                                                 json_t                              **out)
 {
@@ -530,8 +531,8 @@ static enum gz_err add_edit_excluding_evidence(const struct suit_correction_buil
     return correction_add_step_editing_list(x, "evidence", is_added ? "drop" : "add", item);
 }
 
-/* Excludes an item of evidence. If an earlier correction added only this file, both corrections
- * disappear from the history that staff see. */
+/* Excludes an item of evidence from the suit. If this just undoes an earlier manual addition, the
+ * correction history shows neither step. */
 static enum gz_err exclude_evidence_from_suit(struct suit_correction_builder *x)
 {
     DEFER(json_unref) json_t *item = NULL;

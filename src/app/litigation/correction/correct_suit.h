@@ -1,6 +1,6 @@
-/* Applies one staff correction to a loan's suit, whether or not it has been drafted. A party's
- * detail is corrected in his evidence record if that has such a field. Uploaded files are recorded
- * as evidence. Any other change is stored as a manual edit with the loan. */
+/* Applies one staff correction to a loan's suit, before or after drafting. A party's details are
+ * corrected in the party's evidence record where possible. Uploaded files are recorded as evidence.
+ * Any other change is stored with the loan as a manual edit. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/correction/suit_correction_forms.h"

@@ -50,8 +50,8 @@ static json_t *correction_author_name(struct db *db, const struct voucher_record
     return json_of_bytes(system.n > 0 ? system : c->source);
 }
 
-/* If `c` corrects a defendant's detail, such as the address, in a party's record: returns the JSON
- * fields that name that detail in the correction history. Otherwise returns NULL. */
+/* Returns a JSON object that describes which detail of a defendant, such as the address, the record
+ * `c` corrects. Returns NULL if `c` corrects something else. */
 static json_t *corrected_party_fact_json(const struct loan_facts *f, const struct voucher_record *c,
                                          const struct voucher_record *party)
 {
@@ -101,8 +101,8 @@ static int64_t time_of_correction(const json_t *entry)
     return json_member_int(entry, "at_ms");
 }
 
-/* Inserts a correction into the history, in order of time. It replaces an earlier correction of the
- * same subject ("slot"), but keeps that one's old value ("before"). */
+/* Inserts a correction into the history, in order of time. An earlier correction of the same value
+ * is merged into it, so that the row shows the original and the latest value. */
 static enum gz_err merge_correction_into_history(json_t *list, json_t *entry)
 {
     DEFER(json_unref) json_t *own = json_copy(entry);

@@ -15,7 +15,7 @@
  * - for a defendant's detail, "party" and "member" (the field). */
 enum gz_err correction_history_list(struct db *db, const struct loan_facts *f,
                                     const json_t *corrections, int64_t since_ms, json_t **rows);
-/* Adds rows to the correction history for text that entered the draft without a correction: custom
- * sentences from the settings, and what the drafter typed in (`drafter_answers`; may be NULL). */
+/* Adds to the correction history the free text in a draft: custom sentences from the settings, and
+ * what the drafter typed in (`drafter_answers`; may be NULL). */
 enum gz_err correction_history_add_drafters_texts(const json_t *suit, const json_t *drafter_answers,
                                                   const char *by, struct time now, json_t *rows);

@@ -9,7 +9,8 @@
 struct loan_snapshot {
     struct loan_facts facts;
     struct loan_claim claim_today; /* the claim calculated as of today */
-    /* The claim as of the suit's cutoff date. If a repayment came later, as of the day after it. */
+    /* The claim as of the suit's cutoff date, or as of the day after the last repayment if that is
+     * later. */
     struct loan_claim claim;
     json_t           *suit; /* the suit drafted from `claim` (compose_suit.h), or NULL */
     /* The amounts owed, taken from the claim or from the drafted documents; may be NULL. */

@@ -9,9 +9,9 @@
 struct next_draft_preview {
     struct loan_facts facts;
     struct date       today;
-    json_t           *corrections, *collected /* may be NULL */, *costs;
-    /* The suit as it would be drafted now, or NULL if it cannot be composed. It lists only the
-     * evidence that staff have named. */
+    json_t           *corrections, *collected, *costs;
+    /* The suit as it would be drafted now, without the automatically selected evidence; NULL if it
+     * cannot be composed. */
     json_t           *suit;
     json_t           *last_draft; /* the last drafted suit, or NULL */
 };
@@ -23,7 +23,8 @@ enum gz_err next_draft_preview_open(const struct litigation_context *l, const ch
                                     struct loaded_suit *loaded, struct date today,
                                     struct next_draft_preview *out);
 
-/* Finds a defendant by defendant_id_number_or_name or by name. Borrowed; NULL if there is none. */
+/* Finds a defendant by identity number or name. Returns a borrowed reference, or NULL if there is
+ * none. */
 json_t *next_draft_find_defendant(const struct next_draft_preview *m, const char *key);
 /* Returns a JSON field of the defendant, or of the suit if `defendant` is NULL. A missing field is
  * taken from the previous draft, where staff may have typed it in. The result is borrowed, or
@@ -33,8 +34,8 @@ json_t *next_draft_field_value(const struct next_draft_preview *m, const json_t 
 /* Returns the loan.party record from which the defendant comes, or NULL. */
 const struct voucher_record *next_draft_party_record(const struct next_draft_preview *m,
                                                      const json_t                    *defendant);
-/* Returns the current value that `correction_request` would overwrite, borrowed. The web page sends
- * it back with the correction, so that nobody overwrites a value they have not seen. JSON null:
- * there is no value yet. NULL: this correction form replaces no single value. */
+/* Returns the value (borrowed) that a correction would overwrite, which is used to detect
+ * concurrent edits. The result is JSON null if there is no value yet, and NULL if the correction
+ * does not replace a single value. */
 json_t                      *draft_value_replaced_by_correction(const struct next_draft_preview *m,
                                                                 const json_t                    *correction_request);

@@ -79,8 +79,8 @@ static bool is_repayment_that_reduces_debt(const struct loan_entry *e)
            (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE);
 }
 
-/* Returns the day after the last repayment, or `earliest` if that is later. A claim must cover
- * every repayment. */
+/* Returns the day after the last repayment, or `earliest` if that is later. A claim calculated as
+ * of that day includes every repayment. */
 static struct date day_after_last_repayment(const struct loan_calc_result *calculation,
                                             struct date                    earliest)
 {
@@ -171,9 +171,9 @@ static enum gz_err compare_with_stored_calculation(const json_t               *s
                : add_rows_for_new_blocking_findings(&now->claim_today, stored_calculation, out);
 }
 
-/* Finds out why a draft is outdated when its claim calculation was not stored with it. The
- * calculation is first repeated from the records that existed at drafting, so that only newer
- * problems are reported. */
+/* Finds out why a draft that has no stored claim calculation is outdated. The claim is first
+ * recalculated from the records that existed at drafting, so that only newer problems are
+ * reported. */
 static enum gz_err find_outdated_reasons_by_recalculating(
     const struct suit_change_detection_context *x, const struct loan_snapshot *then,
     const struct loan_snapshot *now, struct suit_changes *out)
@@ -352,9 +352,9 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_
 }
 
 /* Decides whether to recheck a drafted suit although its loan has no new record. An unsent suit is
- * rechecked if the bank's interest rules have changed, or an older release drafted it. A sent suit
- * is rechecked only if an older release drafted it and its loan was merged from several, so that
- * records may have been overlooked. */
+ * rechecked if the bank's interest rules may have changed since drafting. A sent suit is rechecked
+ * only if an older release drafted it for a merged loan, because records may then have been
+ * overlooked. */
 static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_detection_context *x,
                                                       const struct newest_loan_record      *newest)
 {
@@ -369,8 +369,8 @@ static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_detecti
     return GZ_OK;
 }
 
-/* Flags a draft that an earlier version of the program made without looking for failed identity
- * checks and returned notices. Such a draft is screened for them until it is sent to a court. */
+/* Flags an unsent draft that an older release made without checking for failed identity checks and
+ * undelivered notices, so that those checks are run now. */
 static enum gz_err flag_if_draft_skipped_adverse_record_check(
     struct suit_change_detection_context *x)
 {

@@ -22,10 +22,9 @@ struct suit_changes {
 };
 void suit_changes_fini(struct suit_changes *c); /* Frees the changes. Use with DEFER. */
 
-/* These two functions report what has changed in a suit's loan. The first finds new records and
- * corrections since the draft; the second only records after the number `seq`. New records are
- * ignored for a suit that is decided, or was imported from the court. Call both outside a
- * transaction. */
+/* These two functions report what has changed in a suit's loan: since the draft, or since the
+ * record with the sequence number `seq`. New records are ignored if the suit is decided or was
+ * imported from the court. Call both outside a transaction. */
 enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
                                           struct suit_changes *out);
 enum gz_err suit_changes_find_since_record(const struct litigation_context *l,

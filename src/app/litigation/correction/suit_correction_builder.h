@@ -81,8 +81,8 @@ enum gz_err correction_check_uploaded_files(const struct suit_correction_builder
 enum gz_err correction_record_uploaded_file(const struct suit_correction_builder *x,
                                             const char *kind, const char *day, struct bytes file,
                                             char id[ENTRY_ID_SIZE + 1]);
-/* Records each uploaded file and adds it to the suit's evidence as a copy of `item_template`, which
- * has the form {"kind","about"?,"called"?,"proves"?}. Takes ownership of the template. */
+/* Records each uploaded file as evidence and adds it to the suit's evidence list. Each new list
+ * item starts as a copy of `item_template`. Takes ownership of the template. */
 enum gz_err correction_add_files_as_evidence(const struct suit_correction_builder *x,
                                              json_t *item_template, const char *day);
 

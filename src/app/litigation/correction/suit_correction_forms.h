@@ -29,9 +29,9 @@ extern const struct correctable_party_or_suit_field party_facts[];
 extern const size_t                                 party_facts_n;
 bool party_fact_applies_to_party_kind(const struct correctable_party_or_suit_field *f,
                                       const char                                   *party_kind);
-/* These two functions look up a correctable fact: by its JSON field in the suit, or by its field in
- * the party's record. They return NULL if there is none. `party_kind` is the kind of defendant, or
- * empty for a fact of the suit itself. */
+/* Look up the definition of a field that staff may correct, by its name in the suit's JSON or in
+ * the party's record. The result is NULL if there is none. `party_kind` is the kind of defendant,
+ * or empty for a field of the suit itself. */
 const struct correctable_party_or_suit_field *party_fact_find_by_suit_field(const char *party_kind,
                                                                             const char *suit_field);
 const struct correctable_party_or_suit_field *party_fact_find_by_record_field(
@@ -53,8 +53,8 @@ const struct complaint_custom_section       *complaint_custom_section_find(
 const char *complaint_custom_section_form_row(const struct complaint_custom_section *p,
                                               const json_t                          *suit);
 
-/* Copies the correction form with this key to *out; returns false if there is none. `fact` is
- * needed only for the form "fact", and says which single field it corrects. */
+/* Copies the correction form named `key` to *out; returns false if there is none. For the generic
+ * single-field form, named "fact", the argument `fact` says which field is corrected. */
 bool    correction_form_get(const char *key, const struct correctable_party_or_suit_field *fact,
                             struct correction_form *out);
 /* Returns a stored value as a user would type it, or "" if value is NULL. A new reference. */

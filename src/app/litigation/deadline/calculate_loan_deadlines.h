@@ -9,8 +9,7 @@
 /* One deadline of a loan, with its dates, display names and whatever staff have entered about it.
  * An absent text is "", and an absent date has the year 0. */
 struct deadline {
-    /* The type of deadline. LAST_DAY_CODES, one past the last type, marks a deadline that has no
-     * standard type and brings its own texts. */
+    /* The type of deadline, or LAST_DAY_CODES for a custom deadline that has no predefined type. */
     enum deadline_code             code;
     enum deadline_owner            who;
     enum deadline_state            state;
@@ -58,8 +57,8 @@ const char *deadline_suit_reference(const struct deadline *row);
 /* Appends a Chinese sentence that says which deadline this is and when it ends. */
 enum gz_err deadline_describe(const struct deadline *row, struct buf *out);
 
-/* Advice to staff on a guarantee deadline while a repayment plan runs. The deadline keeps running,
- * although the plan stands in the way of the demand letter or suit that would meet it. */
+/* Advice to staff that the guarantee period keeps running during a repayment plan. To preserve the
+ * guarantee, staff must send a demand letter or get the other party's written confirmation. */
 #define PLAN_LETTER_ADVICE "和解方案履行中，保证期间照常计算：请说明理由后起草催告函，以送达为准。"
 #define PLAN_SUIT_ADVICE                                                                           \
     "和解方案履行中，不能起诉，期限照常计算：请取得对方的书面确认或延期同意，并补录。"
@@ -72,6 +71,6 @@ json_t *deadline_identifying_fields_json(const struct deadline *row);
 /* Whether the event (a waiver, or an inquiry to the court) refers to this deadline. The event's
  * code, loan note, party, suit and asset must each match or be absent. */
 bool    deadline_matches_event(const struct deadline *row, const struct loan_event *e);
-/* Like deadline_matches_event, but also requires that the event is not older than the start of the
+/* Returns true if the event concerns this deadline and is dated on or after the start of the
  * deadline's period. */
 bool    deadline_matches_event_in_period(const struct deadline *row, const struct loan_event *e);

@@ -86,8 +86,8 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
     if (action_to_record.overruled_court_dates != NULL)
         json_object_set_new(fields, "court_days",
                             json_string(action_to_record.overruled_court_dates));
-    /* Code that reads a loan's records does not see their files, so the field "proof" says that a
-     * scan is attached. */
+    /* Set the field "proof" to 有 (yes) if a scan is attached, because readers of the record load
+     * only its fields, not its files. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     action_to_record.request = x;
     const struct manual_loan_record a = {.loan_id = x->deadlines->facts.matter_id,
@@ -579,9 +579,9 @@ const char *why_right_cannot_be_waived(const struct loan_history *history,
     if (row->who == DEADLINE_OF_PARTY || row->code == LAST_DAY_KEEP)
         return "该项不属于本行可放弃的权利";
     if (row->waits_for_review) return "本项已有人申请放弃：请等待复核";
-    /* A right cannot normally be waived before its period starts, which for enforcing a settlement
-     * is at the last instalment. But a missed instalment can be enforced earlier, so that right can
-     * be waived earlier too. */
+    /* A right can normally be waived only after its period has started. The period for enforcing a
+     * settlement starts at the last instalment, but a missed instalment is enforceable earlier. So
+     * allow the waiver as soon as enforcement is possible. */
     const struct date due = loan_history_suit_by_reference(history, row->suit)->enforce_from;
     if (row->code == LAST_DAY_ENFORCE && due.year != 0 &&
         days_since_1970_or_zero(due) <= days_since_1970_or_zero(today))

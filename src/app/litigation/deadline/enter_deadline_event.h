@@ -1,9 +1,9 @@
-/* Lets staff enter events that affect a loan's deadlines and that no system reports, revoke such
- * entries, or waive a right, which a second person confirms (docs/dev/deadlines.md). Each action
- * stores an evidence record and an audit line atomically. The caller then has it sent to the chain.
+/* Lets staff enter or revoke events that affect a loan's deadlines, and waive a right with a second
+ * person's approval (docs/dev/deadlines.md). Each action stores an evidence record and an audit
+ * entry atomically. The caller must then trigger sending the record to the chain.
  *
  * On refusal, *why has a message. GZ_MALFORMED: a field is invalid; GZ_CONFLICT: not possible in
- * the current state; GZ_DENIED: the user would review his own request. For other errors see
+ * the current state; GZ_DENIED: users may not approve their own requests. For other errors see
  * enter_record_by_hand.h. */
 #pragma once
 #include "app/evidence/enter_record_by_hand.h"
@@ -60,8 +60,8 @@ enum gz_err let_manual_entry_override_court_docket(struct deadline_action_reques
  * `reason` is optional. */
 enum gz_err confirm_manual_entry(struct deadline_action_request *x);
 /* Records a reviewer's confirmation that the debt left after enforcement cannot be recovered. The
- * input needs `suit` and `reason`. If it has `difference`, the unpaid amount that he saw, that
- * amount must not have changed. */
+ * input needs `suit` and `reason`. Its optional field `difference` is the unpaid amount shown to
+ * the reviewer, and must still be current. */
 enum gz_err confirm_debt_unrecovered_by_enforcement(struct deadline_action_request *x);
 /* Returns why the user `who` may not review the discrepancy `c`, or NULL if he may. */
 const char *why_user_cannot_review_entry(const struct loan_deadlines        *loan,

@@ -71,8 +71,8 @@ static bool add_pending_refund_deadline(const struct loan_history *h, struct dea
     return true;
 }
 
-/* The court's status does not say when the court lowered a fee or received too much, so the refund
- * period counts from the payment, or else from the suit's acceptance. */
+/* Adds the deadline for refunding an overpaid court fee. The court does not report when the
+ * overpayment arose, so the period counts from the payment, or else from the suit's acceptance. */
 static void add_overpayment_refund_deadline(const struct loan_history    *h,
                                             const struct suit_in_history *suit, struct date paid_on,
                                             struct date day, struct deadline_rows *rows)

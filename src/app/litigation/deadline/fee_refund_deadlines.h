@@ -5,8 +5,8 @@
 #pragma once
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
-/* Adds to `rows` the deadlines for refunds of court fees that it lacks, and removes such a deadline
- * if the court has reopened the suit. `rows` needs room for one more deadline per suit. The new
- * deadlines borrow strings from `history`. */
+/* Adds the missing deadlines for refunds of court fees to `rows`, and removes those of reopened
+ * suits. `rows` needs room for one more deadline per suit. The new deadlines borrow strings from
+ * `history`. */
 enum gz_err fee_refund_deadlines_add(const struct loan_history *history, struct date day,
                                      struct deadline_rows *rows);

@@ -26,8 +26,7 @@ static const struct right_expiry_screening_rule {
     {LAST_DAY_GUARANTEE, DEADLINE_EXPIRED, SCREENING_SCREEN_GUARANTEE_OVER},
     {LAST_DAY_GUARANTEE, DEADLINE_DOUBTFUL, SCREENING_SCREEN_GUARANTEE_DOUBTFUL},
     {LAST_DAY_GUARANTEE, DEADLINE_RUNNING,
-     /* The warning that a guarantee period will end soon is given only once that deadline is near
-      * enough to have a warning level. */
+     /* This warning is given only when the end of the guarantee period is near. */
      SCREENING_SCREEN_GUARANTEE_SOON},
 };
 
@@ -40,8 +39,7 @@ bool rule_is_superseded_by_deadline_check(enum screening_finding_code rule)
 /* --- calculating the deadlines ---------------------------------------------------------------- */
 
 /* Adds the guarantee's terms from the drafted suit to the events from which deadlines are
- * calculated. Terms that staff typed in for this draft would otherwise be missed. A demand for
- * payment without a receipt counts as unproved. */
+ * calculated, because staff may have typed in terms that the loan's records lack. */
 static void add_guarantee_event_from_draft(const json_t *terms, const char *party_key,
                                            struct date day, struct loan_event_list *events)
 {
@@ -64,8 +62,8 @@ static void add_guarantee_event_from_draft(const json_t *terms, const char *part
         loan_event_list_add(events, demand);
 }
 
-/* Calculates when the bank's rights expire, ignoring any waivers. Also fills `guarantors`, which
- * maps each sued guarantor's key to his name. */
+/* Calculates when the bank's rights expire, ignoring any waivers. Also fills `guarantors` with the
+ * names of the sued guarantors, by party identifier. */
 static enum gz_err calculate_expiry_deadlines(const struct loan_history *history,
                                               const json_t *suit, struct date day,
                                               json_t *guarantors, struct deadline_rows *rows)
@@ -101,8 +99,8 @@ static bool is_loan_note_claimed(const json_t *suit, const char *note)
     return false;
 }
 
-/* When one of the bank's rights against one party expires. Each loan note has its own deadline;
- * this struct keeps the first and counts the others. */
+/* The expiry deadline of one of the bank's rights against one party. If several loan notes are
+ * affected, this holds the first note's deadline and the number of other notes. */
 struct expiry_deadlines_for_one_party {
     const struct deadline *first_deadline;
     size_t                 other_notes_n;
@@ -200,8 +198,8 @@ static enum gz_err load_suit_json_if_unsent(struct loaded_suit *s, json_t **out)
     return GZ_OK;
 }
 
-/* Carries an officer's override from the draft to today's result, if the result's text is
- * unchanged. */
+/* If an officer overrode a screening result of the draft, applies that override to today's result
+ * too, provided that the text is unchanged. */
 static void keep_override_if_finding_unchanged(const struct screening_results *stored,
                                                struct screening_result        *todays,
                                                struct screening_results       *f)

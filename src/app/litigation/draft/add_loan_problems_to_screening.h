@@ -4,9 +4,9 @@
 #include "app/litigation/screening_results.h"
 #include "app/loan/loan_claim_calculation.h"
 
-/* Adds the problems found in the loan's records to the suit's screening results. Each result also
- * has `records` (evidence numbers), and `note` if it concerns one loan note. If `suit` is not NULL,
- * the death or bankruptcy of a party who is not a defendant does not block the suit. */
+/* Adds the problems found in the loan's records to the suit's screening results, each with the
+ * records and loan note concerned. If `suit` is not NULL, the death or bankruptcy of a party who is
+ * not a defendant does not block the suit. */
 enum gz_err loan_screening_results_add(const struct loan_claim *c, const json_t *suit,
                                        struct screening_results *f);
 /* Sets the suit's field "books" if an officer has decided to sue although the bank's books differ

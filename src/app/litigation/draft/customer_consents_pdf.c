@@ -93,8 +93,9 @@ static struct person_consents_under_agreement *find_or_add_grants_of_agreement(
                                                                : NULL;
 }
 
-/* Marks a grant of consent and its withdrawal as omitted, unless the PDF of consents needs them.
- * Call it for each person's grants from newest to oldest. */
+/* Leaves a grant of consent and its withdrawal out of the PDF, unless the grant is the first, the
+ * newest, the last one up to the contract date, or among the latest never withdrawn. Call it for
+ * each person's grants from newest to oldest. */
 static void omit_consent_grant_unless_needed(struct consent_grant_selection *x,
                                              const struct voucher_record    *grant)
 {
@@ -147,8 +148,7 @@ enum gz_err consent_bundle_select_records(const struct loan_facts *f, const json
 
 /* --- rendering the PDF of consents ------------------------------------------------------------ */
 
-/* One consent record in the combined PDF. It holds the texts that its row in the table of contents
- * points to. */
+/* One consent record in the combined PDF, with the texts for its row in the table of contents. */
 struct consent_bundle_entry {
     char       number[NAME_SIZE], file_name[NAME_SIZE], description[TEXT_SIZE], remark[TEXT_SIZE];
     /* The consent's original file as a PDF; empty if it is left out of the combined PDF. */

@@ -16,7 +16,7 @@ struct customer_consent_bundle {
     size_t                        n;
     /* The grants of consent, followed by the withdrawals. The array is owned. */
     const struct voucher_record **records;
-    /* How many consent records of these people were left out of `records`. */
+    /* The number of consent records that were left out of `records`. */
     size_t                        omitted_n;
     bool                          has_withdrawal;
     /* The number of signed consent files that have a broken signature or had to be left out of the

@@ -4,7 +4,8 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "litigation/fixing.h"
 
-/* Gets the date of record r's event and the date on which the courts cosigned r. For an exhibit
- * that was generated for the suit, the delay is taken from the records that the exhibit cites. */
+/* Gets the date of record r's event and the date on which the courts cosigned r. These show how
+ * promptly the event was recorded. For a generated exhibit, that delay is measured on the exhibit's
+ * source records. */
 enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const struct loan_facts *f,
                                                const struct voucher_record *r, struct fixing *out);

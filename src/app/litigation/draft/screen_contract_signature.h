@@ -11,8 +11,8 @@ bool record_reports_broken_signature(const struct loan_facts *f, const struct vo
  * record reports a broken electronic signature. */
 enum gz_err screen_contract_signatures(const struct loan_facts *f, const struct loan_claim *claim,
                                        struct screening_results *out);
-/* Verifies the electronic signature of the contract's file again if the contract's record reports
- * no problem, because that record may predate the check for changes after signing. */
+/* Verifies the electronic signature of the contract's file again, unless its record already reports
+ * a problem. Older records were not checked for changes made after signing. */
 enum gz_err contract_signature_reverify(const struct bank *bank, struct db *db,
                                         const struct loan_facts *f, struct time now,
                                         struct screening_results *out);

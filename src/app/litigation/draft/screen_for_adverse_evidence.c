@@ -120,7 +120,8 @@ static bool is_undelivered_notice(const struct loan_facts *f, const struct vouch
            spaced_list_contains_word(BYTES_LIT("未送达 拒收"), loan_field_value(f, r, "delivery"));
 }
 
-/* Returns the delivery report that the suit relies on for the same notice as r, or NULL. */
+/* Several records may report on the delivery of one notice. Returns the record that the suit uses
+ * for the notice reported in `r`, or NULL. */
 static const struct voucher_record *find_delivery_report_used_by_suit(
     const struct loan_facts *f, const struct loan_claim *claim, const struct voucher_record *r)
 {

@@ -11,8 +11,8 @@ bool person_is_relevant_to_suit(const struct loan_facts *f, const json_t *suit,
 /* Are both records reports about the same notice to the same person? */
 bool records_report_same_notice(const struct loan_facts *f, const struct voucher_record *a,
                                 const struct voucher_record *b);
-/* Whether r reports that a notice was returned or refused. A text message or telephone call counts
- * only if the suit relies on that very notice. */
+/* Returns true if record `r` reports that a notice to a debtor was returned or refused. A text
+ * message or telephone call counts only if the suit relies on it. */
 bool is_relevant_undelivered_notice(const struct loan_facts *f, const struct loan_claim *claim,
                                     const struct voucher_record *r);
 

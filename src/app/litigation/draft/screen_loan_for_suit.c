@@ -59,8 +59,8 @@ static enum gz_err screen_repayment_plan(struct screened_loan *s, const char *su
     return screening_results_add(&s->findings, SCREENING_SCREEN_SETTLEMENT, NULL);
 }
 
-/* Checks for earlier suits on the loan. An earlier suit that has ended is named in the complaint.
- * Drafting is blocked if one is pending on paper, or if it is known only from imported court
+/* Checks for earlier suits on the loan, and names those that have ended in the complaint. Drafting
+ * is blocked by another suit that was filed on paper, or that appears only in imported court
  * records. */
 static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
 {

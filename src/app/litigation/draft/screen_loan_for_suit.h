@@ -38,6 +38,6 @@ enum gz_err loan_screen_for_suit(const struct litigation_context     *l,
 /* Returns true if the loan is in default. It can also return true if the records are inconclusive,
  * so that lists of defaulted loans show such a loan. */
 bool        screened_loan_is_in_default(const struct screened_loan *s);
-/* Sets "contract_no" and "borrower" in `row` from the contract, unless a suit has already supplied
- * them. */
+/* Sets "contract_no" and "borrower" in the JSON object `row` from the loan contract, unless they
+ * are already set. */
 void screened_loan_add_contract_and_borrower_json(const struct screened_loan *s, json_t *row);

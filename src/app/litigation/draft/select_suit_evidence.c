@@ -231,9 +231,9 @@ static enum gz_err start_exhibit_citing_records_of_kinds(struct evidence_selecti
     return start_exhibit_citing_records(x, title, rows, n, out);
 }
 
-/* Prepares a record for a printed loan statement, to match the claim's calculation: puts it under
- * the same loan note, hides an unused contract or drawdown, and labels a duplicate repayment as not
- * counted. */
+/* Adjusts a record for printing in a loan statement, so that the statement agrees with the claim's
+ * calculation. Unused contracts and drawdowns are hidden, and duplicate repayments are labelled as
+ * not counted. */
 static void prepare_record_for_loan_statement(const struct loan_calc_result *a,
                                               const struct loan_entry *e, struct voucher_record *r)
 {

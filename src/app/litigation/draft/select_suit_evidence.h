@@ -38,11 +38,10 @@ struct suit_evidence_list {
 /* Frees the selected evidence. Use with DEFER. */
 void suit_evidence_list_free(struct suit_evidence_list **l);
 
-/* Selects the evidence for a suit from the loan's records. `suit` must already have `claim` and
- * `result`. Its `evidence` holds only the items that staff have chosen, added (is_added) or
- * excluded (is_unused).
- * Records that harm the bank's case cannot be excluded. Missing evidence is reported later, by
- * validation. Exhibits are rendered if fonts are loaded, but not yet recorded. */
+/* Selects the evidence for a suit from the loan's records. `suit` must already have its fields
+ * `claim` and `result`, and lists staff's manual additions and exclusions in `evidence`. Records
+ * that harm the bank's case cannot be excluded. Missing evidence is reported later, by validation.
+ * Generated exhibits are not recorded yet. */
 enum gz_err evidence_select_for_suit(const struct litigation_context *l, const struct loan_facts *f,
                                      const struct loan_claim *claim, const json_t *suit,
                                      struct suit_evidence_list **out);

@@ -18,8 +18,8 @@ static void shrunken_original_pages_fini(struct shrunken_original_pages *c)
     for (size_t i = 0; i < COUNT_OF(c->pdfs); i++) buf_fini(&c->pdfs[i]);
 }
 
-/* Counts the pages of an original, and fails if a smaller copy could not hold all of them. Counting
- * a TIFF file's pages stops at IMAGE_PAGES_MAX, so reaching that count is an error. */
+/* Counts an evidence file's pages. GZ_LIMIT: there are too many to make a smaller copy. A TIFF file
+ * that reaches IMAGE_PAGES_MAX is also refused, because counting stops there. */
 static enum gz_err count_pages_and_check_limit(struct bytes content, struct image_header *h)
 {
     TRY(image_header_read(content, h));

@@ -128,7 +128,8 @@ static enum gz_err add_provenance_of_loan_notes(const struct suit_field_provenan
     return GZ_OK;
 }
 
-/* Finds the newest loan.party record with the number of the defendant d. */
+/* Finds the newest record of the loan party who has the defendant's identity number or credit
+ * code. */
 static enum gz_err find_defendant_record(const struct loan_facts *f, const json_t *d,
                                          const struct voucher_record **out)
 {

@@ -4,9 +4,9 @@
 #include "app/litigation/litigation_context.h"
 #include "app/loan/loan_facts_from_records.h"
 
-/* Returns a new object such as {"/contract/amount":{"label","value","record","system","at","id"}},
- * with one item for each field of the suit that comes from a record. The other fields were
- * calculated, or come from settings or staff. */
+/* Returns a new JSON object that maps each field of the suit, by a path such as "/contract/amount",
+ * to the evidence record that supplied its value. Fields that do not come from a record are
+ * omitted. */
 enum gz_err suit_field_source_records_json(const struct loan_facts *f, const json_t *suit,
                                            json_t **out);
 

@@ -174,14 +174,13 @@ static enum gz_err update_status_from_website(json_t *status, const json_t *resu
 
 /* --- updating a filing with the outcome of the robot that submits it -------------------------- */
 
-/* Stores the receipt numbers of any duplicates of this filing that the robot saw on the website, so
- * that no other suit mistakes one for its own. */
+/* Stores the receipt numbers of duplicates of this filing that the robot saw on the website, so
+ * that those receipts are never attributed to another suit. */
 static enum gz_err store_duplicate_receipt_numbers(json_t *status, const json_t *duplicate_checks)
 {
     json_t *site = json_object_get(status, "site"), *others;
-    /* A robot's script normally has a step (the command "once") that checks the website's list of
-     * filings for duplicates. If the script has no such step, record that the list was not
-     * checked. */
+    /* If the robot's script did not check the website's list of filings for duplicates, record that
+     * fact. */
     if (json_array_size(duplicate_checks) == 0 &&
         json_object_set_new(site, "unseen", json_true()) != 0)
         return GZ_MEMORY;
@@ -283,7 +282,8 @@ static enum gz_err update_filing_after_robot_stopped(struct db                  
     const struct filing_event      e = {.kind = may_be_there ? FILING_LOST : FILING_DEFECTS};
     if (!may_be_there) f->context.in_flight_until_s = 0;
     TRY(filing_apply_event(db, f, e, &p, &act, NULL));
-    /* Do not query the courts' API. A robot checks the outcome once a person resumes its task. */
+    /* Schedule no status query, because this filing was not made through the API. A robot checks
+     * the court's website once staff resume the stopped task. */
     f->due_s = 0;
     TRY(filing_update(db, f));
     const struct filing_todo todo = {

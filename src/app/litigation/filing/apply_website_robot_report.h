@@ -32,8 +32,8 @@ enum gz_err website_robot_task_discard(struct db *db, int64_t filing_id, struct 
 /* Records that the court fee is paid, which websites do not report. GZ_MISSING: the filing was not
  * made through a website, or has no fee. */
 enum gz_err website_filing_mark_fee_paid(struct db *db, int64_t filing_id, struct time now);
-/* Records the court's ruling that the suit is withdrawn or deemed withdrawn, which websites do not
- * report. `state` is the name of that court state. GZ_MISSING: the suit was not filed through a
+/* Marks a suit filed through a court's website as withdrawn or deemed withdrawn, as `state` says.
+ * Websites do not report this ruling themselves. GZ_MISSING: the suit was not filed through a
  * website, or already has that state. */
 enum gz_err website_filing_mark_withdrawn(struct db *db, int64_t filing_id, const char *state,
                                           struct time now);

@@ -147,9 +147,9 @@ static json_t *amended_claim_amounts(const json_t *elements)
     return parts;
 }
 
-/* Lists the amendments, and updates *total with each granted one. An amendment that leaves the sum
- * unchanged is hidden: it only corrects details such as an address, which may be another
- * defendant's. */
+/* Lists the amendments to the claim, and updates *total with each granted amendment. Amendments
+ * that leave the sum unchanged are hidden, because they may contain another defendant's personal
+ * details. */
 static json_t *claim_amendments_json(const struct inputs_for_updates_shown_to_defendant *f,
                                      json_t                                            **total)
 {

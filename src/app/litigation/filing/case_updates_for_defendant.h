@@ -1,8 +1,7 @@
 /* The updates about a suit that one defendant is shown besides its stage: the court's steps, and
  * the bank's requests that the court has received and passes on. Applications for preservation or
  * enforcement, and rulings on them, are never shown, since they would warn the defendant. Uses
- * neither clock nor database. The result is JSON:
- *
+ * neither clock nor database. The result is JSON: *
  * - steps: [{"code", "on", "at", "text"}]. "at" is a hearing's time. "text" is null for a decision
  * that was not served on the defendant.
  * - appealed_by: who appealed against the newest judgment; some of "me", "bank", "other".

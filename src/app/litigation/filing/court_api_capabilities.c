@@ -6,9 +6,8 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Detects the one release of the court's server that supports date-only fields but does not
- * announce it. That release is recognised by other things in its filing rules that older releases
- * lack, such as the filing kind `settlement`. */
+/* Detects the one release of the court's server that supports date-only fields without announcing
+ * it. The release is recognised by other features that it added to the filing rules. */
 static bool court_rules_suggest_date_only_support(const json_t *rules)
 {
     static const char *const members[] = {"party_page", "verify_page", "member_names"};

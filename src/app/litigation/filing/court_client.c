@@ -19,8 +19,8 @@ static bool should_keep_waiting_for_response(void *ctx, uint64_t received)
     return !c->is_stopping && clock_monotonic_ms() < c->deadline_ms;
 }
 
-/* Opens a new connection, as every request does. If the court's gateway had closed a reused
- * connection, the request would be lost, or sent twice with the same nonce. */
+/* Opens a new connection for each request. Connections are not reused, because a request on one
+ * that the court's gateway has closed would be lost, or sent twice with the same nonce. */
 static enum gz_err open_new_connection(struct court_client *c)
 {
     http_client_free(&c->http);
@@ -47,8 +47,8 @@ void court_answer_fini(struct court_answer *a)
     *a = (struct court_answer){0};
 }
 
-/* Returns true if a gateway may have sent the request twice. The court then refuses one copy for
- * its nonce or its age, but may accept the other. */
+/* Returns true if the court's error suggests that a gateway sent the request twice. The court
+ * refuses one copy as a replay, but may have accepted the other. */
 static bool was_request_possibly_sent_twice(const struct court_answer *a)
 {
     return strcmp(a->error_code, "nonce_reused") == 0 ||
@@ -175,7 +175,7 @@ const char *court_error_message_for_operator(const struct court_answer *a)
     if (strcmp(a->error_code, "signature_time") == 0)
         return "本机与法院的时钟相差超过 5 分钟 (signature_time)：请运维人员校准时钟";
     if (strcmp(a->error_code, "nonce_reused") == 0)
-        return NULL; /* Just a repeated request from a gateway; no operator is needed. */
+        return NULL; /* A gateway repeated the request; there is nothing to fix. */
     return "法院平台或其网关不接受本行的请求签名 (401)："
            "请运维人员核对 court_base 是否为与法院约定的地址，以及网关是否改动了请求";
 }

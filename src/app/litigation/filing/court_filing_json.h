@@ -12,14 +12,13 @@ enum { FILING_LINE_MAX = 256 * 1024 };
 /* Adds the suit's cause, amount, subject, participants and elements (standard facts) to the
  * filing's JSON. GZ_MALFORMED: the suit is too incomplete to generate its documents. */
 enum gz_err filing_add_suit_fields(struct parsed_suit *s, json_t *filing);
-/* Returns the JSON value to send to the court for one row of a filing template
- * (data/forms/filing.txt or site.txt). Dates and amounts are converted to plain form. A new
- * reference, or NULL if the value is unknown or empty. */
+/* Converts one field of a filing template (data/forms/filing.txt or site.txt) to the JSON value
+ * that the court expects. Returns a new reference, or NULL if the value is unknown or empty. */
 json_t     *filing_json_value_for_template_row(const struct paper              *complaint,
                                                const struct court_document_row *row);
-/* Returns the parts of `filing` that a court lacks if it has `already_sent`: new documents and
- * evidence, and other fields that have changed. The caller owns the result, which omits the fields
- * "reference" and "kind". */
+/* Compares `filing` with `already_sent`, which the court already has. Returns a new JSON object
+ * with only the new documents and evidence and the changed fields. Identifying fields such as
+ * "reference" and "kind" are left out. */
 json_t     *filing_json_parts_not_yet_sent(const json_t *already_sent, const json_t *filing);
 /* Merges `later_filing` into `target`, as the court does: files are appended and other fields
  * replaced. */

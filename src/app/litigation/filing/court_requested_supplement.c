@@ -31,8 +31,9 @@ static bool text_mentions_document(const char *text, const json_t *document)
     return title.n > 0 && memmem(text, strlen(text), title.p, title.n) != NULL;
 }
 
-/* Returns true if the court's request concerns this document: the rules map the request's code to
- * the document's category (`slot`), or the request's text contains its title. */
+/* Returns true if the court's request concerns this document: the court's filing rules link the
+ * request's code to the document's category, or the request's text mentions the document's
+ * title. */
 static bool request_asks_for_document(const struct supplement_build_input *a, const json_t *request,
                                       const json_t *document)
 {

@@ -19,7 +19,7 @@ struct supplement_build_input {
 /* Returns the supplement's JSON fields, except "reference" and "kind". The result is a new
  * reference, or NULL if memory runs out. */
 json_t *supplement_build_fields_json(const struct supplement_build_input *a);
-/* Returns a new JSON array that tells staff how the supplement answers each of the court's
- * requests, or NULL if memory runs out. Each item has the request's "code" and text ("asked"), an
- * "answer" ("new", "same", "none" or "unknown"), and a description of that answer ("says"). */
+/* Returns a new JSON array that tells staff, for each of the court's requests, whether the
+ * supplement answers it with new material, unchanged material or nothing. Returns NULL if memory
+ * runs out. */
 json_t *describe_how_supplement_meets_requests(const struct supplement_build_input *a);

@@ -1,13 +1,12 @@
 /* The amounts that one defendant is shown. They follow the contract while the suit is undecided.
  * Afterwards they follow the judgment or are absent, so that the sum claimed is never mistaken for
- * the sum awarded. The result is JSON:
- *
+ * the sum awarded. The result is JSON: *
  * - payments: [{"on", "amount", "is_remitted"}], those that the complaint has not counted.
- * - owed: {"today", "tomorrow", "delay"}, where delay is the doubled interest for late payment
- *   in today's sum. It is null if the sum is unknown, the debt is sold, or the defendant is not
- *   liable or has paid up to the limit of liability.
- * - judged: {"part", "limit", "limit_left"?, "total", "asked", "fee", "pay_by", "remitted"?}, as
- *   in judgment_debt_summary.h. It is null if the decision is not served on the defendant, is not
+ * - owed: {"today", "tomorrow", "delay"}, where delay is the doubled interest for late payment in
+ * today's sum. It is null if the sum is unknown, the debt is sold, or the defendant is not liable
+ * or has paid up to the limit of liability.
+ * - judged: {"part", "limit", "limit_left"?, "total", "asked", "fee", "pay_by", "remitted"?}, as in
+ * judgment_debt_summary.h. It is null if the decision is not served on the defendant, is not
  * entered, or does not name the defendant. */
 #pragma once
 #include "app/litigation/filing/payment_instructions.h"

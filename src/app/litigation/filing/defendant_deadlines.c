@@ -51,9 +51,10 @@ static bool deadline_applies_to_defendant(const struct deadline    *row,
            row->code == LAST_DAY_APPEAL_ANSWER;
 }
 
-/* LAW 民事诉讼法#130: a defendant who answers the complaint waives the challenge to jurisdiction.
- * The periods for the answer and for the challenge run together, so if only the challenge's
- * deadline is listed, the defendant has answered. */
+/* LAW 民事诉讼法#130
+ * A defendant who answers the complaint waives the right to challenge jurisdiction. Returns true if
+ * `row` is the deadline for that challenge and the defendant has answered, as shown by the absence
+ * of a deadline to answer. */
 static bool is_jurisdiction_challenge_waived(const struct deadline_rows *rows,
                                              const struct deadline      *row)
 {

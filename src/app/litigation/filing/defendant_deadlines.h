@@ -12,8 +12,9 @@ struct suit_as_filed;
 struct defendant_deadlines {
     struct working_day_date by_deadline_code[LAST_DAY_CODES];
 };
-/* Calculates one defendant's deadlines from the suit's docket, and assigns party keys to the suit's
- * defendants. Bit n of `defendant_bits` is set if the defendant is participant number n. */
+/* Calculates one defendant's deadlines from the suit's docket. Also sets the defendants'
+ * identifiers in `suit`. Bit n of `defendant_bits` is set if this defendant is participant number
+ * n. */
 enum gz_err defendant_deadlines_calculate(struct suit_as_filed *suit, uint64_t defendant_bits,
                                           const struct defendant_case_status *status,
                                           struct date today, struct defendant_deadlines *out);

@@ -6,15 +6,14 @@
 #include "store/litigation/filing.h"
 #include "store/people/user_account.h"
 
-/* Asks the court about filing f. If the court lacks f or has an older status than the bank, staff
- * get a task about the lost filing (`vanished`). Read f from the database before the call, and call
- * this outside a transaction. *answer receives the court's response. */
+/* Asks the court for the status of filing f. If the court lacks the filing or reports an older
+ * status than the bank has, staff get a task about a lost filing. Read f from the database first,
+ * and call this outside a transaction. */
 enum gz_err filing_ask_court_if_lost(struct court_client *c, struct db *db, const struct filing *f,
                                      struct court_answer *answer);
-/* Asks the court about each of the suit's API filings, and resubmits any that the court has lost.
- * Call this when suit_submit_to_court has refused the suit, passing its message in *why. A
- * resubmission clears that message. GZ_CONFLICT: nothing was resubmitted; *why also says if the
- * court did not answer. */
+/* Asks the court about each of the suit's API filings, and resubmits those that the court has lost.
+ * Call this after suit_submit_to_court has refused the suit, with that refusal's message still in
+ * *why. GZ_CONFLICT: nothing was resubmitted; *why explains. */
 enum gz_err suit_refile_if_court_lost_it(const struct litigation_context *l,
                                          const struct court *court, const struct account *by,
                                          struct bytes reference, struct buf *why);

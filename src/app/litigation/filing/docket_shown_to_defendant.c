@@ -17,8 +17,8 @@ static const enum docket_entry_code code_of_event[EVENT_UNKNOWN + 1] = {
     [EVENT_EFFECTIVE] = DOCKET_EFFECTIVE,
     [EVENT_ENFORCEMENT_ENDED] = DOCKET_ENFORCEMENT_ENDED};
 
-/* Returns the party's position among the suit's participants, from 1. Returns 0 if the party's key
- * is empty, and -1 if the party is not in the suit. */
+/* Returns the party's position among the suit's participants, from 1. Returns 0 if no party is
+ * given, and -1 if the party is not in the suit. */
 static int participant_position(const struct suit_as_filed *suit, const struct loan_history *h,
                                 struct bytes party_key)
 {
@@ -81,9 +81,8 @@ static struct docket_entry *find_court_entry_for_event(const struct docket     *
     return found;
 }
 
-/* Overwrites the dates of the court's docket entry with those that staff entered, because a
- * reviewer has chosen staff's dates. The entry may name no party, since the court can omit the
- * party if the suit has one defendant. */
+/* Replaces the dates in the court's docket entry with the dates that staff entered and a reviewer
+ * confirmed. */
 static void override_docket_dates_with_staff_dates(const struct docket     *d,
                                                    const struct loan_event *event,
                                                    int                      party_position)

@@ -77,8 +77,8 @@ static enum gz_err queue_missing_court_documents(void *ctx, const struct filing 
                 TRY(queue_document_if_missing(ctx, f->id, &p));
         }
     }
-    /* Receipt certificates become available late, so they may fill only half of the download queue,
-     * to leave room for rulings. */
+    /* Certificates of filing receipts are often not available yet. Let them fill only half of the
+     * download queue, so that they do not crowd out rulings. */
     const struct court_download_queue *w = ctx;
     return w->n < COUNT_OF(w->list) / 2 ? queue_document_if_missing(ctx, f->id, &certificate)
                                         : GZ_OK;

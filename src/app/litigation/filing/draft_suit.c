@@ -140,10 +140,9 @@ static enum gz_err record_draft_exhibits_as_evidence(const struct litigation_con
     return GZ_OK;
 }
 
-/* Screens the loan, after waiting briefly for the courts to cosign its new records: a user who
- * corrects a value and drafts at once expects the new value. The timeout counts from when the bank
- * received the newest record, so that the waits for many loans do not add up while the courts are
- * unreachable. */
+/* Screens the loan after waiting briefly for the courts to cosign its new records, so that a recent
+ * correction reaches the draft. The timeout counts from the newest record's arrival, so waits for
+ * many loans do not add up. */
 static enum gz_err screen_loan_after_records_cosigned(const struct litigation_context *l,
                                                       const struct suit_draft_request *r,
                                                       struct time now, struct screened_loan *out,
@@ -194,8 +193,8 @@ enum gz_err suit_draft_record_exhibits(const struct litigation_context *l, const
                                        struct time now, struct suit_draft *d, struct buf *why)
 {
     TRY(load_or_create_suit(l, by, now, d));
-    /* Check for changed loan records before the new draft replaces the old one. Afterwards nothing
-     * would show that the court has not been told of the changes. */
+    /* Check for changed loan records now. The check compares them with the old draft, which the new
+     * draft is about to replace. */
     TRY(suit_check_loan_changes(l, &d->suit));
     return record_draft_exhibits_as_evidence(l, d, why);
 }

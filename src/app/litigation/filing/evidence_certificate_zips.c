@@ -147,9 +147,9 @@ void certificate_zips_skip_to_missing_records(struct loan_certificate_zip_packer
     for (struct record_range_to_deliver *m = z->matters.all; m < z->matters.all + z->matters.n;
          m++) {
         m->last_seq_at_court = last_record_number_held_by_court(court_positions, m->handle);
-        /* Resend earlier records if the court lacks them, for example after it was restored from a
-         * backup. Do not restart at a damaged record or at one already sent in this run, because
-         * that would loop forever. */
+        /* Go back to earlier records that the court lacks, for example after it restored a backup.
+         * Never go back to a record that is damaged or was already sent in this run, because that
+         * would loop forever. */
         if (m->last_seq_at_court + 1 < m->first_seq &&
             !is_record_damaged(z, m->id, m->last_seq_at_court + 1))
             m->first_seq = m->next_seq = m->last_seq_at_court + 1;

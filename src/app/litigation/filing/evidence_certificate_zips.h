@@ -1,5 +1,6 @@
-/* Packs the certificates of a loan's records into ZIP files for a court. It includes only the
- * records that the court lacks, plus one that states that the loan has no later records so far. */
+/* Packs the certificates of a loan's records into ZIP files for a court. Only records that the
+ * court lacks are included, plus a final record which states that the loan has no later records so
+ * far. */
 #pragma once
 #include <jansson.h>
 
@@ -43,9 +44,8 @@ bool        certificate_zips_have_more(const struct loan_certificate_zip_packer 
  * GZ_BUSY: a record is not cosigned by the courts yet. GZ_ERASED: the loan's data was destroyed. */
 enum gz_err certificate_zips_pack_next(struct loan_certificate_zip_packer *z, struct buf *zip,
                                        size_t *certificate_count);
-/* Moves on to the records that the court still lacks. `court_positions` comes from the court's
- * response to the last ZIP. It gives the last record number that the court holds in each of the
- * loan's series of records. */
+/* Skips ahead, or back, to the records that the court still lacks. `court_positions` is the court's
+ * report of the last record numbers that it holds. */
 void        certificate_zips_skip_to_missing_records(struct loan_certificate_zip_packer *z,
                                                      const json_t                       *court_positions);
 /* Returns true if the court's last answer shows that it has every record of this delivery. */

@@ -249,8 +249,8 @@ static enum gz_err build_court_website_filing_package(
     return GZ_OK;
 }
 
-/* Keeps only the files that the filing lists under "documents", since a supplement needs only some.
- * GZ_CONFLICT: none is left. */
+/* Removes from the package the files that the filing does not list under "documents". A supplement
+ * needs only some of the suit's files. GZ_CONFLICT: no file is left. */
 static enum gz_err keep_only_listed_documents(const json_t                  *filing,
                                               struct website_filing_package *p, struct buf *why)
 {
@@ -468,8 +468,8 @@ static bool is_suit_version_in_transit(const struct existing_filings *existing,
            (state == FILING_READY || state == FILING_SENT || state == FILING_UNKNOWN);
 }
 
-/* Chooses the filing for the approved documents: a new filing, or an existing one that the court
- * has not accepted. */
+/* Decides whether the approved documents go into a new filing, or replace the content of a filing
+ * that the court has not accepted. */
 static enum gz_err choose_new_or_existing_filing(const struct existing_filings *existing,
                                                  const struct suit *s, struct filing *f,
                                                  struct buf *why)

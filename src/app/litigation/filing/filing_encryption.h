@@ -28,9 +28,9 @@ enum gz_err court_issued_document_decrypt(const struct bank *bank, struct db *db
 /* The category of the JSON file, attached to a docket entry, that holds what a defendant has typed.
  * Web pages show that file's text instead of a link. */
 #define PARTY_CONTENT_SLOT "party_content"
-/* Reads what a defendant has typed from the PARTY_CONTENT_SLOT file among a docket entry's `files`.
- * *out must be NULL on entry, and stays NULL until the bank has downloaded the file. The caller
- * must not hold the lock on the keys (bank->gate). */
+/* Reads the text that a defendant has submitted from the files attached to a docket entry. *out
+ * must be NULL on entry, and stays NULL until the bank has downloaded the file. The caller must not
+ * hold the lock on the encryption keys. */
 enum gz_err read_defendant_submitted_text(const struct bank *bank, struct db *db,
                                           const struct filing *f, const json_t *files,
                                           json_t **out);

@@ -30,9 +30,9 @@ void filing_package_fini(struct filing_package *p)
     *p = (struct filing_package){0};
 }
 
-/* Adds a file to the filing package unless it is there already, and sets *digest. If `record` is
- * not empty, it is the id of the stored record that holds the file, and only that id is kept.
- * Otherwise the content is copied. */
+/* Adds a file to the filing package unless it is there already, and sets *digest. If `record` names
+ * an evidence record that holds the file, only that reference is stored; otherwise the content is
+ * copied. */
 static enum gz_err add_file_to_package(struct filing_package *p, struct bytes record,
                                        struct bytes content, json_t **digest)
 {
@@ -185,9 +185,9 @@ static enum gz_err add_record_certificate(struct cited_record_certificate_collec
     return append_to_json_array(item, "records", json_incref(digest));
 }
 
-/* Attaches the certificates of the records that an exhibit cites. They are left out if there are
- * too many, and so is any that cannot be certified now. The suit is filed anyway, and the court
- * then notes that the exhibit's sources were not checked. */
+/* Attaches the certificates of the records that an exhibit cites. All are left out if there are too
+ * many. A record that cannot be certified now is skipped. The suit can still be filed, but the
+ * court marks the exhibit's sources as unchecked. */
 static enum gz_err add_cited_record_certificates(struct cited_record_certificate_collector *loan,
                                                  struct bytes id, struct filing_package *p,
                                                  json_t *item)

@@ -88,8 +88,7 @@ enum gz_err store_filing_known_only_to_court(struct db *db, const json_t *court_
 struct loans_holding_cited_evidence {
     size_t  n;
     int64_t loan_ids[LOANS_MAX];
-    /* True if one of the cited files is in no filing that the bank knows to have sent to a
-     * court. */
+    /* True if the filing cites a file that, as far as the bank knows, it never sent to a court. */
     bool    cites_never_filed_file;
 };
 
@@ -143,10 +142,9 @@ static enum gz_err does_filing_cite_loan_contract_no(const struct filing_sender 
     return GZ_OK;
 }
 
-/* Finds the loan of a filing that only the court knows, and stores its ID in
- * l->filing_row.matter_id (0 if there is none). Sets *is_from_bank if the bank itself evidently
- * sent the filing: it cites a file that only the bank had, or its date falls in a period that a
- * database restore erased. */
+/* Finds the loan of a filing that the court lists but the bank does not know, and stores its ID (or
+ * 0) in l->filing_row.matter_id. Sets *is_from_bank if the bank evidently sent the filing: the
+ * filing cites a file that only the bank had, or dates from a period lost in a database restore. */
 static enum gz_err find_loan_of_filing(const struct filing_sender    *s,
                                        struct filing_being_recovered *l, bool *is_from_bank)
 {

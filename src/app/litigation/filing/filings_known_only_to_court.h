@@ -27,9 +27,9 @@ enum gz_err wait_for_court_filing_list_sync(const struct litigation_context *l, 
 /* Stores a filing that the court lists but the bank does not know, or updates its status if it is
  * stored already. */
 enum gz_err store_filing_known_only_to_court(struct db *db, const json_t *court_status);
-/* Returns the state of a filing that only the court knows, `waited_ms` after it was found in the
- * court's list. If the court has not returned the filing's content within UNREAD_MS_MAX, the state
- * becomes FOUND_WITHHELD; otherwise it is unchanged. */
+/* Applies the timeout for downloading a filing that the court lists but the bank does not know.
+ * Returns FOUND_WITHHELD if the court has not provided the content within UNREAD_MS_MAX, and
+ * otherwise `state`. */
 enum state_of_filing_known_only_to_court state_after_waiting_for_filing_content(
     enum state_of_filing_known_only_to_court state, int64_t waited_ms);
 /* Closes a filing that the court lists but the bank does not know, after a reviewer has confirmed
@@ -44,8 +44,7 @@ enum gz_err dismiss_filing_known_only_to_court(struct db *db, const struct accou
 enum gz_err assign_court_only_filing_to_loan(const struct litigation_context *l,
                                              const struct account *by, struct bytes reference,
                                              struct bytes contract_no, struct buf *why);
-/* Tries to restore the filings that the court lists but the bank does not know. Only those due for
- * a retry are tried, unless `ignore_retry_times` is set. GZ_BUSY: the court does not answer now.
- * Nothing is tried while the bank is still asking the courts whether its evidence log is
- * complete. */
+/* Tries to recover the filings that the court lists but the bank does not know. Only filings due
+ * for a retry are tried, unless `ignore_retry_times` is set. Does nothing while the bank is still
+ * checking its evidence log against the courts. GZ_BUSY: the court does not answer. */
 enum gz_err restore_filings_known_only_to_court(struct filing_sender *s, bool ignore_retry_times);

@@ -60,10 +60,9 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
 
 /* --- holding back unsent filings -------------------------------------------------------------- */
 
-/* Stops an outdated filing from being sent. The filing is marked as rejected with the error
- * "changed", so that staff submit newer documents. This applies only to a filing that is still
- * waiting and cannot have reached the court. A filing that the court has lost is resent unchanged.
- * Call this in a transaction. */
+/* Marks an outdated filing as rejected (error "changed"), so that it is not sent and staff submit
+ * newer documents. Does nothing if the filing may ever have reached the court. Call this in a
+ * transaction. */
 static enum gz_err stop_filing_from_being_sent(struct db *db, int64_t filing_id)
 {
     DEFER(filing_fini) struct filing f = {0};
@@ -181,8 +180,8 @@ static enum gz_err audit_loan_changes_reported_to_staff(struct db *db, const str
     return audit_loan_change_action(db, f, "guzheng", REPORTED_ACTION, until);
 }
 
-/* Ends the staff task that asks to tell the court about changes to the loan's records. If later
- * records undid the change, they are marked as seen, so that they raise no new task. */
+/* Ends the staff task to tell the court about changed loan records. If newer records have cancelled
+ * the change, all records so far are marked as handled, so that no new task is raised for them. */
 static enum gz_err end_loan_change_task(struct db *db, const struct filing *f,
                                         const struct suit_changes *changes)
 {

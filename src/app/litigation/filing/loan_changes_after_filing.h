@@ -12,9 +12,9 @@
  * documents, and raises, updates or ends the staff's task to tell the court. Call this outside a
  * transaction. */
 enum gz_err suit_check_loan_changes(const struct litigation_context *l, const struct suit *s);
-/* Does the same as suit_check_loan_changes for a suit that is already loaded, and may reload its
- * filings. If the caller has just found the loan's changes, passing them in `found` usually saves
- * searching again. `found` may be NULL. */
+/* Holds back an already loaded suit's outdated documents and updates the related staff task, like
+ * suit_check_loan_changes. May reload the suit's filings. `found` is NULL, or the loan's changes if
+ * the caller has just searched for them. */
 enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
                                            struct loaded_suit *s, const struct suit_changes *found);
 /* suit_get_loan_change_task reads the staff task that is raised when a loan's records change after
@@ -44,10 +44,9 @@ enum gz_err attach_amendment_to_loan_change_task(struct db *db, int64_t main_fil
 enum gz_err suit_mark_loan_changes_reported(struct db *db, const struct suit *s,
                                             struct changes_covered_by_amendment covered);
 
-/* Lets a filed suit proceed although its loan's records have changed. One person gives a reason. A
- * reviewer then calls this again to confirm it, and may pass the same reason to make sure that it
- * is unchanged. GZ_MISSING: no changes await a decision. GZ_MALFORMED and GZ_CONFLICT are explained
- * in *why. */
+/* Lets a filed suit proceed although its loan's records have changed. The first call stores a
+ * reason, and a second call, by a reviewer, approves that reason. GZ_MISSING: no changes await a
+ * decision. GZ_MALFORMED and GZ_CONFLICT are explained in *why. */
 enum gz_err suit_proceed_despite_loan_changes(struct db *db, const struct account *by,
                                               struct bytes reference, struct bytes reason,
                                               struct buf *why);
@@ -60,7 +59,8 @@ enum gz_err filing_check_not_outdated_before_send(const struct litigation_contex
  * GZ_OK. */
 enum gz_err block_sending_of_outdated_filing(struct db *db, int64_t filing_id);
 /* Call this before sending a filing through the API. If its documents are outdated, the filing is
- * held back and the result is GZ_BUSY. Otherwise *seq receives the number of the loan's newest
- * record; the filing must not be sent if a later record arrives. 0 means no such condition. */
+ * held back and the result is GZ_BUSY. Otherwise *seq receives the sequence number of the loan's
+ * newest record (0 if not checked), so that the caller can detect records that arrive before
+ * sending. */
 enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, const struct filing *f,
                                          uint64_t *seq);

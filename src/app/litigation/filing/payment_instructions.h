@@ -42,9 +42,9 @@ struct loan_as_seen_by_debtor {
     /* The suit that was served on the person. If there is none, served->suit is NULL. */
     const struct suit_served_on_defendant *served;
 };
-/* The keys by which the loan's history identifies a person and that person's firm or shop. If the
- * given suit (which may be NULL) was served on the person, there is one key per role in it, such as
- * borrower or guarantor. A key is "" if the history does not know the party. */
+/* The identifiers of a person, and of that person's firm or shop, among the loan's parties. A
+ * defendant has one identifier per role in the suit, such as borrower or guarantor. An unknown
+ * party has "". */
 struct party_keys_of_person {
     const char *keys[4];
     size_t      n;

@@ -98,9 +98,9 @@ static bool court_copy_of_filing_differs(const struct filing *f, const json_t *s
            !hash_eq(line, f->line);
 }
 
-/* Handles a filing whose content at the court differs from the bank's copy. If the court received
- * the filing during a period whose data the bank lost in a database restore, the court's version is
- * a correction that the bank has lost, so it is queued for recovery. */
+/* Handles a filing whose content at the court differs from the bank's copy. If the bank's database
+ * was restored from a backup made before the court received the filing, the court's copy is the
+ * newer one and is queued for recovery. */
 static enum gz_err queue_recovery_if_court_copy_is_newer(struct filing_status_poll *r,
                                                          const json_t              *status)
 {

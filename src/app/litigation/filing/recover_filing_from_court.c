@@ -302,9 +302,8 @@ static enum gz_err restore_legal_hold_of_loan(struct db *db, const struct filing
     return hold_add(db, &h);
 }
 
-/* Stores a filing that was recovered from the court. The restored database may hold an earlier
- * version of it, from before it was corrected and accepted. That version is overwritten, and its
- * loan is already under a legal hold. */
+/* Stores a filing that was recovered from the court, overwriting any earlier version in the
+ * restored database. If there is no earlier version, the loan is also put under a legal hold. */
 static enum gz_err store_recovered_filing(struct db *db, struct filing *f)
 {
     DEFER(filing_fini) struct filing old = {0};

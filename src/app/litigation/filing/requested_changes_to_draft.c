@@ -189,8 +189,8 @@ static enum gz_err add_reviewer_comments(const struct suit *s, struct draft_chan
     return GZ_OK;
 }
 
-/* Rebuilds the reviewer's comments on the previous draft from the stored answers to them, because a
- * new draft clears the comments themselves. */
+/* A new draft clears the reviewer's comments on the previous one. This function recovers those
+ * comments from staff's stored answers. */
 static enum gz_err add_answered_reviewer_comments(const struct suit            *s,
                                                   struct draft_change_requests *out)
 {
@@ -278,9 +278,8 @@ static bool are_edits_for_request_still_in_place(struct draft_change_requests *d
     return json_array_size(own) > 0;
 }
 
-/* Returns true if staff's reply to a court's change request, given before the current draft was
- * made, is still valid. It is valid if the draft contains the reply and at least one of the edits
- * made for it has not been undone. */
+/* Returns true if the draft contains staff's reply to a court's change request, and at least one of
+ * the edits made for that request is still in place. */
 static bool is_reply_in_draft_still_valid(const struct draft_change_request *request,
                                           const json_t *drafted, const json_t *amended)
 {
@@ -293,9 +292,8 @@ static bool is_reply_in_draft_still_valid(const struct draft_change_request *req
     return is_drafted && is_kept;
 }
 
-/* Staff can answer a change request by editing the suit. This function discards such an answer if
- * its edits were undone later. `drafted_replies` holds the replies to the court that are in the
- * current draft. */
+/* Marks a change request as unanswered again if staff answered it by editing the suit and later
+ * undid those edits. `drafted_replies` holds the current draft's replies to the court. */
 static enum gz_err discard_answers_whose_edits_were_undone(const struct litigation_context *l,
                                                            struct loaded_suit              *s,
                                                            const json_t *drafted_replies,

@@ -2,9 +2,7 @@
  * request comes from a reviewer who returns the draft, or from a court that asks for a supplement
  * or rejects a filing. A reason for overriding a screening result is stored as an answer too.
  * Answers belong to the loan, so they can be given before any draft, and the next draft includes
- * them.
- *
- * An answer is stored as {"key","words","by","at_ms"} with one of "why" (a reason to change
+ * them. * An answer is stored as {"key","words","by","at_ms"} with one of "why" (a reason to change
  * nothing), "changes" (rows of loan_snapshot_diff.h) and "did" (a sentence on what was done, with
  * its method in "way"). */
 #pragma once
@@ -67,19 +65,19 @@ size_t  change_requests_count_unanswered(const struct draft_change_requests *d);
  * has become void since then. */
 bool    is_draft_outdated_by_staff_answers(const struct draft_change_requests *d,
                                            const struct suit                  *s);
-/* Returns a new array of those `changes` (edits since the draft) that staff did not make in answer
- * to a change request. */
+/* Filters `changes`, the edits made since the suit was drafted. Returns a new array without the
+ * edits that answer a reviewer's or a court's change request. */
 json_t *edits_not_answering_any_request(const struct draft_change_requests *d, const struct suit *s,
                                         const json_t *changes);
 
-/* Staff may override a screening result by giving a reason. The first function returns the key
- * under which that reason is stored. The second returns the current text of all results with this
- * code; the override lapses if that text changes. Both return new references. */
+/* Staff may override a screening result by giving a reason. The functions below return, as new JSON
+ * strings, the key under which that reason is stored and the current text of the results with this
+ * code. An override lapses when that text changes. */
 json_t *screening_override_storage_key(enum screening_finding_code id);
 json_t *screening_join_texts_of_results_with_code(const struct screening_results *findings,
                                                   enum screening_finding_code     id);
-/* Returns the stored reason for overriding this screening result. Its is_given is false if none
- * applies. */
+/* Returns the reason that staff gave for overriding this screening result. The result is zeroed if
+ * no reason was given, or the screening result's text has changed since. */
 struct change_request_answer screening_find_override_reason(
     const struct draft_change_requests *d, const struct screening_results *findings,
     enum screening_finding_code id);
@@ -89,10 +87,9 @@ struct change_request_answer screening_find_override_reason(
 void screening_apply_stored_overrides(const struct draft_change_requests *d,
                                       struct screening_results           *results);
 
-/* Applies staff's answers to change requests, and their screening overrides, to a new draft.
- * Replies to a court go into the suit's field "supplement", from which the cover letter (补正说明)
- * is written. They are also saved in `stored_edits`, with a flag for whether they promise sealed
- * documents. */
+/* Applies staff's answers to change requests, and their overrides of screening results, to a new
+ * draft. Replies to a court are added to the suit for the supplement's cover letter (补正说明), and
+ * are also saved in `stored_edits`. */
 enum gz_err change_requests_apply_answers_to_draft(const struct litigation_context *l,
                                                    struct screened_loan            *loan,
                                                    json_t                          *stored_edits);

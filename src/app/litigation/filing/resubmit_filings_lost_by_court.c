@@ -49,9 +49,8 @@ static enum gz_err write_status_with_merged_docket(const json_t *saved, const js
     return e;
 }
 
-/* Saves the court's last status of filing f for resubmission. If the court lost the filing before,
- * docket entries that were saved then and that the court has not re-entered are merged in, so that
- * they are not lost for good. */
+/* Saves the court's last status of filing f for resubmission. If a status was already saved after
+ * an earlier loss, the two dockets are merged, so that no entry is lost. */
 static enum gz_err save_status_of_lost_filing(struct db *db, const struct filing *f)
 {
     DEFER(kept_status_fini) struct kept_status old = {0}, now = {0};
@@ -67,9 +66,8 @@ static enum gz_err save_status_of_lost_filing(struct db *db, const struct filing
     return kept_status_put(db, &now);
 }
 
-/* If the court loses a filing again while staff's task about the first loss is open, the status
- * saved at the first loss is kept. It has not been resubmitted yet, and is more complete than any
- * later status. */
+/* Marks the filing as lost by the court. If an earlier loss is still unresolved, the status saved
+ * then is kept, because it is the more complete one. */
 enum gz_err filing_mark_lost_by_court(struct db *db, const struct filing *f)
 {
     const struct filing_todo t = {
@@ -97,9 +95,8 @@ static enum gz_err audit_resubmission(struct db *db, const struct account *by,
     return audit_add(db, &a);
 }
 
-/* Queues a filing that the court has lost for sending again. The staff's task stays open until the
- * court answers the resubmission, so that a status fetched before the sending cannot end the
- * task. */
+/* Queues a filing that the court has lost for sending again. The staff task about the loss stays
+ * open until the court answers the resubmission. */
 static enum gz_err requeue_filing(struct db *db, const struct account *by, struct filing *f)
 {
     enum filing_action_kind act;

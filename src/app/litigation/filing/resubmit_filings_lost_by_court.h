@@ -1,6 +1,5 @@
-/* Resubmits filings that a court has lost, wholly or in part, in a restore from backup. The bank
- * keeps the court's last status with its signed receipt. On a person's command it resends the same
- * bytes, together with that status. */
+/* Resubmits filings that a court has lost by restoring a backup. On a staff member's command, the
+ * bank resends the original filing together with the court's last status and signed receipt. */
 #pragma once
 #include "app/litigation/filing/upload_filing_files.h"
 #include "app/litigation/litigation_context.h"

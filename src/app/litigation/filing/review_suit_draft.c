@@ -22,9 +22,8 @@
 static const char wrong_state[] = "本案当前状态不支持该操作";
 static const char redrafted_message[] = "本案已重新起草：请先查看新版本";
 
-/* Checks that the user may review the suit. A reviewer must not have drafted this version, nor be
- * the officer in charge of the suit, which is possible after a change of role. That officer may
- * drop the suit without being a reviewer. */
+/* Checks that the user may review the suit. The reviewer must be neither this version's drafter nor
+ * the officer in charge of the suit. Dropping the suit is also allowed to the officer in charge. */
 static enum gz_err check_user_may_review(struct db *db, const struct account *by,
                                          enum suit_draft_action act, const struct suit *s,
                                          struct buf *why)
@@ -184,9 +183,8 @@ enum gz_err suit_check_draft_up_to_date(const struct litigation_context *l,
     return refuse(why, GZ_CONFLICT, "。已无逾期未还款项，本案已放弃起诉");
 }
 
-/* Runs the checks for approving a suit that may read the whole loan, and must therefore run before
- * the approval's transaction. Other errors, such as a missing suit, are reported later, in the
- * transaction. */
+/* Runs the approval checks that may read the whole loan, and so must run before the approval's
+ * transaction. A missing suit is not reported here, but in the transaction. */
 static enum gz_err check_loan_before_approval(const struct litigation_context  *l,
                                               const struct account             *by,
                                               const struct suit_review_request *r, struct time now,
@@ -225,8 +223,8 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
     }
     bool is_free = true;
     if (may_be_pending) TRY(suit_abandon_filing(l->db, &s, &is_free, why));
-    /* The suit is not dropped, because the court may have it. The attempt may have changed the
-     * filing's state, so commit anyway. */
+    /* The court may have the suit, so it cannot be dropped. Commit anyway, because trying to
+     * abandon the filing may have changed the filing's state. */
     if (!is_free) {
         TRY(db_commit(l->db));
         return GZ_CONFLICT;

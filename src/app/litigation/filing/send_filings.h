@@ -26,9 +26,8 @@ struct filing_sender {
     /* Set if a response from the court may not have been stored.
      * filings_mark_in_flight_as_unanswered must then run before anything more is sent. */
     bool                    may_have_lost_responses;
-    /* Points to motion_hold_filing_if_outdated, which stops an outdated motion from being sent. It
-     * is a callback because this module may not include that function's header. Set it whenever
-     * `litigation_pool` is set. */
+    /* Stops an outdated motion from being sent. This is a callback because this module may not
+     * depend on the module for motions. Set it whenever `litigation_pool` is set. */
     enum gz_err (*hold_motion_if_outdated)(const struct litigation_context *l,
                                            const struct filing             *f);
 };

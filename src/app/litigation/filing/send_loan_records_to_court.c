@@ -114,9 +114,9 @@ static enum gz_err has_undelivered_records(struct db *db, int64_t loan_id,
     return GZ_OK;
 }
 
-/* Sets *out if staff have entered a judgment or ruling that ends the suit. Such a decision may come
- * on paper, and the court's API may never report it. If the loan's records are damaged, *out is not
- * set, so the records are still sent to the court. */
+/* Sets *out if staff have entered a judgment or ruling that ends the suit. The court may deliver
+ * such a decision only on paper. If the loan's records are damaged, the suit counts as not
+ * ended. */
 static enum gz_err is_suit_ended_by_staff_entry(const struct filing_sender *s,
                                                 const struct filing *f, int64_t loan_id, bool *out)
 {
@@ -260,9 +260,8 @@ static enum gz_err send_next_records_zip(struct record_delivery_attempt *x)
     struct court_client             *client = &x->sender->client;
     char                             sm3[2 * HASH_SIZE + 1];
     size_t                           count;
-    /* When a delivery of loan records is retried, the first ZIP file contains only the record that
-     * marks the delivery's end. That file is sent only to learn from the response which records the
-     * court already has. */
+    /* A retry starts with a ZIP file that holds only the delivery's final record. The court's
+     * response to that file tells the bank which records the court already has. */
     const bool                       is_query = x->zips.packed_n == 0 &&
                           x->delivery.delivered_end_marker_id == x->zips.end_marker_record.id;
     TRY(certificate_zips_pack_next(&x->zips, &zip, &count));
@@ -309,9 +308,8 @@ static enum gz_err retry_or_stop_delivery_on_court_refusal(struct record_deliver
     return schedule_delivery_retry(x->sender->db, &x->delivery, describe_court_refusal(a));
 }
 
-/* Stores that a delivery of loan records to the court has finished. The next delivery is scheduled
- * later, not here. If a damaged record could not be sent, later records still go out, but the
- * delivery counts as failing until the court has that record. */
+/* Stores that a delivery of loan records to the court has finished. If the court still lacks a
+ * record, for example a damaged one, the delivery stays marked as failing. */
 static enum gz_err mark_records_delivered(struct record_delivery_attempt *x)
 {
     struct progress_of_sending_records_to_court *d = &x->delivery;
@@ -346,9 +344,8 @@ static enum gz_err deliver_records_of_filing(struct filing_sender          *s,
 
 /* --- delivering records for a batch of suits -------------------------------------------------- */
 
-/* Returns GZ_BUSY if deliveries of records must wait, because filings have priority. After a batch
- * of filings, deliveries wait one second per filing, while the court verifies and registers those
- * suits. */
+/* Returns GZ_BUSY if sending loan records must wait, because filings have priority. After a batch
+ * of filings, the wait is one second per filing, to give the court time to register the suits. */
 static enum gz_err postpone_sending_records_if_filings_due(struct loan_record_sender *s)
 {
     const int64_t now_s = clock_now().s;

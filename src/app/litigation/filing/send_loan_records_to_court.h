@@ -5,8 +5,8 @@
 #include "app/litigation/filing/send_filings.h"
 
 struct loan_record_sender {
-    /* The connection to the court. Only its fields `bank`, `db`, `litigation_pool`, `client`,
-     * `limits` and `paused_until_ms` are used. */
+    /* The connection to the court, together with the database handle and the court's request
+     * limits. */
     struct filing_sender filing_sender;
     void                *ctx;
     void (*request_cosigning)(
@@ -20,9 +20,8 @@ struct loan_record_sender {
     int64_t waiting_since_s;
 };
 
-/* Returns true if the court's rules ask for deliveries of loan records, and the bank still accepts
- * new records. Otherwise repayments would be missing, and a delivery would present incomplete
- * records as complete. */
+/* Returns true if the court wants loan records and the bank still accepts new records. Once the
+ * bank stops recording, its records may lack repayments and must not be delivered as complete. */
 bool        record_delivery_is_enabled(const struct court_sync_state *sync_state);
 /* Delivers loan records to the court for the next batch of suits. The whole batch waits only once
  * for the courts' cosignatures. A failed delivery is retried later, and raises the alarm

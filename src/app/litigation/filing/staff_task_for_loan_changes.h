@@ -27,8 +27,8 @@ enum gz_err changed_loan_task_get(struct db *db, int64_t filing_id, struct chang
 enum gz_err changed_loan_task_store(struct db *db, const struct changed_loan_task *t);
 enum gz_err changed_loan_task_close(struct db *db, int64_t filing_id);
 
-/* Returns true if `who` is a reviewer, and somebody else has given a reason for continuing the suit
- * unchanged, which a reviewer must confirm. */
+/* Returns true if `who` may approve the reason that staff gave for leaving the suit unchanged. The
+ * approver must be a reviewer, and not the reason's author. */
 bool        changed_loan_task_user_may_approve_reason(const struct changed_loan_task *t,
                                                       const struct account           *who);
 /* Sets the task's display fields in the JSON object `to`: "words" (what to do), "due_on", "since"

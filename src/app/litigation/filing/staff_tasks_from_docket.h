@@ -4,9 +4,9 @@
 #include "litigation/case/court_case_progress.h"
 #include "store/db/db.h"
 
-/* Compares a case's progress `before` and `now`. Raises a staff task if the bank's absence or a
- * transfer ruling is new, and ends the task if that docket entry was corrected, struck out or
- * superseded. A task that a person has ended stays ended. Call this in a transaction. */
+/* Raises a staff task if the docket newly reports that the bank missed a hearing, or that the case
+ * is transferred to another court. Ends the task if that entry no longer applies. A task that staff
+ * have closed is not reopened. Call this in a transaction. */
 enum gz_err staff_tasks_update_from_docket(struct db *db, int64_t filing_id,
                                            const struct court_case_progress *before,
                                            const struct court_case_progress *now);

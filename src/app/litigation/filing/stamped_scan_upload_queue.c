@@ -34,8 +34,8 @@ struct scan_batch_sheet {
     /* The sheet's similarity to the printed pages that match it best. */
     unsigned                              best_similarity;
 };
-/* A scanned sheet that matches exactly one printed page. A sheet that matches several pages is
- * assigned to one by its distance from such a sheet. */
+/* A scanned sheet that matches exactly one printed page. It serves as a reference point for placing
+ * nearby sheets that match several pages. */
 struct scanned_sheet_with_known_page {
     unsigned sheet_number; /* the sheet's position in the scan batch; 0: no such sheet */
     size_t   page_index;

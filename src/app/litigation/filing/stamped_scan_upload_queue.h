@@ -49,10 +49,10 @@ bool        scan_batch_queue_has_suit(struct scan_batch_queue *p, int64_t suit_i
 json_t     *scan_batch_queue_progress_json(struct scan_batch_queue *p, int64_t account_id,
                                            int64_t suit_id);
 
-/* scan_batch_queue_has_work returns true if a scan batch is unfinished.
- * scan_batch_queue_process_next_step then does a few seconds of that work: it lists one suit's
- * pages or reads one scanned sheet. Without an `ocr_engine`, it assumes printing order, and a
- * person must check the sheets. Only the one thread that reads scans may call them. */
+/* scan_batch_queue_process_next_step does a few seconds of work on an unfinished batch, and
+ * scan_batch_queue_has_work says whether there is one. Without an OCR engine, the sheets are
+ * assumed to be in printing order and staff must check them. Call both only from the thread that
+ * reads scans. */
 bool scan_batch_queue_has_work(struct scan_batch_queue *p);
 void scan_batch_queue_process_next_step(struct scan_batch_queue   *p,
                                         struct recognition_engine *ocr_engine);

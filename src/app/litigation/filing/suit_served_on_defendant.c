@@ -167,9 +167,9 @@ static enum gz_err add_defendant_joined_by_amendment(
     return GZ_OK;
 }
 
-/* Finds the person's numbers in the court's list of participants. Returns false if the person is
- * not a defendant. The numbers come from the filings that the court has received, so a later draft
- * does not change them. */
+/* Finds the person's positions in the court's numbered list of participants. Returns false if the
+ * person is not a defendant. The positions come from the filings that the court has received, not
+ * from a later draft. */
 static bool find_person_participant_numbers(const struct suit_data_for_service_check    *candidate,
                                             const json_t                                *suit,
                                             struct participant_numbers_of_one_defendant *out)
@@ -187,8 +187,8 @@ static bool find_person_participant_numbers(const struct suit_data_for_service_c
     return is_against;
 }
 
-/* Completes *out, a defendant's view of a suit, with the case updates and the deadlines. The fields
- * `suit` and `defendant_case_status` of *out must already be set. */
+/* Adds the case updates and deadlines to *out, a defendant's view of a suit. The suit's JSON and
+ * the defendant's status must already be set there. */
 static enum gz_err fill_defendant_view_of_suit(struct suit_data_for_service_check *candidate,
                                                const struct suit *s, uint64_t defendant_bits,
                                                struct suit_served_on_defendant *out)
@@ -221,9 +221,9 @@ static bool is_any_defendant_served(const struct suit_data_for_service_check *ca
            (history != NULL && suit_last_event_of_kinds(history, s->reference, ON(SERVED)) != NULL);
 }
 
-/* Keeps the suit as the search result if it is the newest one that was served on the person. Called
- * for each of the loan's suits, newest first. For the next older suit that was served, it keeps
- * only the date of service and the person's stage in the proceedings. */
+/* A callback for each of the loan's suits, newest first. Stores the newest suit that was served on
+ * the person as the search result. For the served suit before that, stores only the date of service
+ * and the person's status. */
 static enum gz_err keep_newest_suit_served_on_person(void *ctx, const struct suit *s)
 {
     struct served_suit_search *x = ctx;

@@ -55,9 +55,8 @@ static json_t *documents_awaiting_response_json(const json_t *status, const stru
     return keys;
 }
 
-/* Removes from `document_keys` the defendants' documents that staff have already dealt with. Such a
- * document awaited a response in the filing's previous status, but is no longer listed in the
- * staff's task (`task_documents`). */
+/* Removes from `document_keys` the defendants' documents that staff have already dealt with: those
+ * that awaited a response earlier, but are no longer on the staff's task (`task_documents`). */
 static enum gz_err drop_documents_handled_by_staff(const struct filing *f,
                                                    const json_t        *task_documents,
                                                    json_t              *document_keys)

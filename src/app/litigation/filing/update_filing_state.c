@@ -180,8 +180,8 @@ static enum gz_err reject_invalid_court_status(struct db *db, const struct filin
     return raise_staff_task_for_filing(db, f, FILING_TASK_RECEIPT, NULL);
 }
 
-/* An entry about a party's evidence is not a defendant's document if the court's server created it
- * automatically. Such an entry only adds a certificate that arrived late. */
+/* Evidence entries that the court's server created automatically do not count. They only add a late
+ * certificate to evidence that was submitted earlier. */
 bool docket_entry_is_defendant_document(const json_t *status, const struct docket_entry *e)
 {
     const uint64_t codes = DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
@@ -242,7 +242,7 @@ static enum gz_err raise_staff_tasks_for_court_status_changes(struct db *db, con
     if (is_newer && f->context.version > 0 &&
         docket_has_lost_entries(held.stored, new_status->stored))
         TRY(filing_mark_lost_by_court(db, f));
-    /* A dismissal does not change the state that the court reports, so it must be detected
+    /* The court reports a dismissal without changing the filing's state, so check for it
      * separately. */
     if (is_newer && court_status_is_dismissed(new_status) && !court_status_is_dismissed(&held))
         TRY(raise_staff_task_for_filing(db, f, FILING_TASK_DISMISSED, NULL));
@@ -266,9 +266,8 @@ enum gz_err filing_apply_court_status(const struct court *court, struct db *db,
                                   &p, &act, NULL);
     *is_receipt_invalid = filing_verify_status_receipt(court, &f, status, &why) != GZ_OK;
     if (*is_receipt_invalid) return reject_invalid_court_status(db, &f, why);
-    /* Most statuses arrive twice: by the court's callback and in its list of filings. Ignore the
-     * second copy, because storing the filing again would needlessly repeat the legal checks on the
-     * loan. */
+    /* Most statuses arrive twice: by the court's callback and by polling. Ignore the second copy,
+     * because storing it would make the loan be screened again for nothing. */
     if (f.context.state == FILING_FILED && version <= f.context.version) return GZ_OK;
     DEFER(court_status_fini) struct court_status now = {0};
     TRY(court_status_decode((json_t *)(uintptr_t)status, NULL, &now));

@@ -40,7 +40,7 @@ enum gz_err filing_apply_status_and_commit(const struct court *court, struct db 
 enum gz_err filing_apply_event_and_commit(struct db *db, int64_t id, struct filing_event e,
                                           const json_t *detail);
 
-/* docket_entry_is_defendant_document, declared below, returns true if a docket entry passes on a
- * document that a defendant has submitted. */
+/* docket_entry_is_defendant_document returns true if the docket entry holds a document that a
+ * defendant has submitted. */
 struct docket_entry;
 bool docket_entry_is_defendant_document(const json_t *status, const struct docket_entry *e);

@@ -48,8 +48,8 @@ struct file_upload_batch {
         struct buf          content;
         struct court_answer answer;
         enum gz_err         error;
-        /* How many requests in a row the court has not answered. Each file has its own count, which
-         * starts at the count of the batch's shared connection. */
+        /* The number of consecutive unanswered requests for this file, continuing from the count of
+         * the main court client. */
         unsigned            unanswered_count;
         bool                is_started, is_accepted;
     } uploads[UPLOAD_GROUP];

@@ -6,7 +6,7 @@
 #include "store/litigation/suit_table.h"
 
 struct website_upload_file {
-    /* The website's upload field, such as 起诉状 (complaint); see flows/words.yaml. */
+    /* The label of the website's upload field for this file, such as 起诉状 (complaint). */
     const char *upload_field;
     char        name[64];
     struct buf  pdf;

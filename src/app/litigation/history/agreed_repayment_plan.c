@@ -184,10 +184,10 @@ static int32_t day_plan_notes_were_settled(const struct loan_history *h)
 
 /* --- evaluating whether a plan is running, fulfilled or breached ------------------------------ */
 
-/* Determines from the payments whether the repayment plan is running, fulfilled or breached. A
- * payment that the offer did not yet know of counts towards the plan. A payment that the offer
- * deducted but that was reversed later is added to the last instalment. Paying off the whole debt
- * fulfils the plan, even if the plan's total is higher. */
+/* Determines from the payments whether the repayment plan is running, fulfilled or breached.
+ * Payments that were unknown when the plan was offered count towards the plan. Earlier payments
+ * that were later reversed are added to the last instalment. Paying off the whole debt always
+ * fulfils the plan. */
 static void evaluate_repayment_plan(const struct loan_facts *f, const struct loan_calc_result *a,
                                     struct repayment_settlement *s, bool is_debt_paid_off,
                                     struct loan_history *h)
@@ -241,9 +241,8 @@ static void evaluate_applicable_repayment_plan(const struct loan_facts       *f,
     evaluate_repayment_plan(f, a, s, is_debt_paid_off, h);
 }
 
-/* Returns true if a mediated settlement (调解书) has replaced the repayment plan. `basis` tells
- * what the whole loan's debt is calculated from. The suits are checked one by one as well, because
- * a settlement may cover only some of the loan's notes. */
+/* Returns true if a mediated settlement (调解书) in any of the loan's suits has replaced the
+ * repayment plan. `basis` says what the whole loan's debt is calculated from. */
 static bool is_plan_replaced_by_mediation(const struct loan_history         *h,
                                           const struct repayment_settlement *s,
                                           enum debt_basis                    basis)

@@ -8,8 +8,8 @@ struct litigation_context;
 struct loan_history;
 struct operative_part;
 
-/* A loan's agreed repayment plan and how far it is fulfilled. If the loan's history was read from
- * the cache for list pages, only `notes`, `standing.state` and `standing.since` are set. */
+/* A loan's agreed repayment plan and how far it is fulfilled. A cached copy holds only the loan
+ * notes covered, the plan's state, and when that state began. */
 struct agreed_repayment_plan {
     /* How far the plan is fulfilled. The state is INSTALMENT_PLAN_NONE if no plan was agreed, or if
      * a mediated settlement (调解书) has replaced the plan. */
@@ -23,23 +23,22 @@ struct agreed_repayment_plan {
      * was offered. */
     bool                          has_waiver;
     struct identifier_list        notes; /* the loan notes that the plan covers */
-    /* The debt that the bank must waive because the core banking system still shows it after the
-     * plan is fulfilled. If a mediated settlement (调解书) replaced the plan, this is set once that
-     * is paid, and `standing.since` is the day of payment. */
+    /* The debt that the core banking system still shows after the plan, or the mediated settlement
+     * (调解书) that replaced it, is fully paid. The bank must waive this amount. */
     int64_t                       remainder_to_waive;
 
     /* A mediated settlement (调解书) based on this plan states the debt as of this day, and counts
      * only the payments made after it. */
     int32_t cut_off_day;
-    /* The amount, in fen, that was paid by cut_off_day and nevertheless counts as paying the plan's
-     * instalments. */
+    /* The fen paid towards the plan's instalments up to the date as of which the court settlement
+     * states the debt. */
     int64_t paid_before_cut_off;
     int64_t overdue_principal; /* the principal overdue on the settlement's cut-off day */
 };
 
 /* Returns the earliest due date, in days since 1970, that is not yet overdue on `day`. That is
- * normally `day` itself. If `day` is today and the core banking system's nightly payment files are
- * not due yet, it is yesterday. */
+ * normally `day` itself. If `day` is today, it is yesterday until the hour by which the core
+ * banking system reports yesterday's payments. */
 int32_t     earliest_due_day_not_overdue(const struct bank *bank, struct date day);
 /* Sets h->plan to the loan's repayment plan and its state. The rest of the history must be
  * complete. If the plan is fulfilled, adds EVENT_SETTLED for its loan notes. While the plan is
@@ -61,8 +60,8 @@ struct instalment_plan_status judgment_instalment_status(const struct loan_histo
                                                          const struct operative_part *part,
                                                          struct instalment_status *per_instalment);
 /* Returns the first day on which the repayment plan or a mediated settlement (调解书) is breached
- * if no further payment arrives; year 0 if there is none. On that day, the breach counts from the
- * hour by which the core banking system reports payments (the setting files_in_by). */
+ * if no further payment arrives; year 0 if there is none. The breach takes effect only after that
+ * day's payment report is due (setting files_in_by). */
 struct date                   agreed_plan_next_breach_day(const struct loan_history *h);
 
 /* Returns true if the repayment plan is running or fulfilled. Staff must then give a reason for

@@ -40,16 +40,15 @@ struct staff_entered_fee_payments {
 
 struct entered_court_fee_payment {
     struct date            on;
-    /* The accounting voucher's number; "" if an officer entered the payment. */
+    /* The number of the payment's accounting voucher, or "" if there is none. */
     const char            *voucher_no;
     /* The fee that the court was charging when staff entered the payment. */
     struct optional_amount fee_charged;
     struct money overpayment; /* if not 0, the entry only reports an overpayment of this amount */
 };
 /* Applies a court fee payment that staff have entered to the suit. Returns true if the payment
- * meets the fee's deadline, so that the caller must add it as an event. Otherwise it may be kept in
- * suit->fee_sent until the court confirms it. Call this in date order, once the history has all
- * events other than staff's later entries about fees. */
+ * satisfies the fee's deadline; the caller must then add it as an event. Call this for each payment
+ * in date order, after all other kinds of event are in the history. */
 bool fee_payment_apply_to_suit(const struct loan_history              *h,
                                const struct entered_court_fee_payment *p,
                                struct suit_in_history                 *suit);

@@ -88,8 +88,7 @@ static bool is_event_voided_by_docket(const struct loan_history *h, const struct
 
 struct step_contradicting_effective_date {
     struct date on;
-    /* The display text of the step in the court's docket; NULL if no step contradicts the effective
-     * date that staff have entered. */
+    /* The docket step's display text, or NULL if there is no contradicting step. */
     const char *label;
 };
 

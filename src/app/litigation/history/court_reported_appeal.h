@@ -1,7 +1,6 @@
-/* Applies what a court's docket says about an appeal to the events that the bank's staff have
- * entered. The docket takes precedence. An entered effective date of the judgment does not count
- * while an appeal is pending or the case is remanded, and is flagged for a person to verify
- * (CHECK_DATE_CONFLICT). A date in the year 0 is absent. */
+/* Applies the appeals in a court's docket to the events that staff have entered. While an appeal is
+ * pending or the case is remanded, the judgment's effective date as entered by staff is ignored and
+ * flagged for verification. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/suit_as_filed.h"

@@ -83,8 +83,8 @@ static json_t *json_true_or_omitted(bool flag)
     return flag ? json_true() : NULL;
 }
 
-/* Returns the date for which the debt was calculated. Contractual amounts are as of the history's
- * day, which can be yesterday for a list cached before midnight. */
+/* Returns the date as of which the debt was calculated. For a debt under the contract that is the
+ * day on which the loan's history was built, which may be yesterday if the history is cached. */
 static struct date debt_calculation_date(const struct loan_history *h, const struct loan_debt *d,
                                          struct date day)
 {

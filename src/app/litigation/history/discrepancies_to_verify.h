@@ -37,9 +37,8 @@ struct manual_date_override {
 struct discrepancies_to_verify {
     struct discrepancy_to_verify *all;
     size_t                        n;
-    /* date_overrides lists the manual entries that a reviewer has preferred to the court's docket,
-     * and verified_records those that a reviewer has verified. Neither list is stored in the
-     * history's cache. */
+    /* Reviewers' decisions: the manual entries that override the court's docket, and the records
+     * that were verified. Neither list is cached. */
     struct {
         struct manual_date_override *all;
         size_t                       n;

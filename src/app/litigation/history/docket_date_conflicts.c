@@ -58,9 +58,8 @@ static bool reviewer_prefers_staff_entry(const struct manual_vs_court_date_compa
     return false;
 }
 
-/* Asks a reviewer to check (CHECK_DATE_CONFLICT) a staff entry whose dates differ from the court's,
- * if any do. `reported` is the date of the court's event about the same procedural step, if there
- * is one. */
+/* Flags a staff entry for a reviewer if its dates differ from the court's. `reported` is the
+ * court's date for the same procedural step; year 0 if there is none. */
 static void flag_date_conflict_for_review(const struct manual_vs_court_date_comparison *x,
                                           struct date entered, struct date reported)
 {
@@ -90,9 +89,8 @@ static bool is_day_between_events(struct date day, const struct loan_event *a,
            (days_since_1970_or_zero(day) > loan_event_days_since_1970(b));
 }
 
-/* Returns true if the event `e` makes a procedural step, such as service, necessary again. The
- * step's dates before and after `e` then do not conflict. Dropping a defendant has this effect only
- * for that defendant, and a judgment only if it follows an appeal. */
+/* Returns true if the event `e` makes a procedural step, such as service of documents, necessary
+ * again. Two different dates for that step, one before and one after `e`, are then no conflict. */
 static bool does_event_restart_procedural_step(const struct loan_event_list *original_events,
                                                const struct loan_event *e, struct bytes party)
 {
@@ -294,9 +292,9 @@ static bool is_entered_decision_the_newest(const struct manual_vs_court_date_com
     return !suit_summarise_decision(x->history, x->suit->reference).is_decided_on_appeal;
 }
 
-/* Resolves the date conflicts between one manual entry and the court's docket. If both describe the
- * same procedural step, only the court's event is kept, and it receives any entered values that
- * take precedence. `original_events` is a copy of the history's events from before any change. */
+/* Resolves conflicting dates between an event that staff entered and the same event in the court's
+ * docket. Only the court's event is kept, updated with any entered values that take precedence.
+ * `original_events` holds the events before any such change. */
 static enum gz_err resolve_entry_date_conflicts(struct loan_history          *h,
                                                 const struct loan_event_list *original_events,
                                                 const struct procedural_step_comparison_rule *step,

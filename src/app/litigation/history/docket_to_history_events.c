@@ -28,10 +28,9 @@ static bool is_party_listed_as_defendant(const struct loan_history              
     return false;
 }
 
-/* Sets the key that identifies this defendant in the loan's history. The defendant is looked up by
- * identity number first. The number may have been corrected after filing, so the name is tried
- * next; a match that is another defendant does not count. An unknown defendant, such as an heir, is
- * added as a new party. */
+/* Matches the defendant to one of the loan's parties, and stores that party's identifier. The name
+ * is tried if the identity number does not match, since the number may have been corrected after
+ * filing. An unknown defendant, such as an heir, is added as a new party. */
 static void set_defendant_key(struct loan_history                    *history,
                               const struct participant_list_as_filed *participant_list,
                               struct party_as_filed                  *defendant)
@@ -54,8 +53,8 @@ static void set_defendant_key(struct loan_history                    *history,
     defendant->key = key;
 }
 
-/* Returns the keys of the loan notes that the suit claims. If the suit names none, the list's array
- * is NULL, which means all notes. */
+/* Returns the identifiers of the loan notes that the suit claims. If the suit names none, the
+ * result is a NULL list, which means all notes. */
 static struct identifier_list keys_of_loan_notes_claimed_in_suit(struct suit_as_filed *on_file)
 {
     if (on_file->loan_note_numbers.n == 0) return (struct identifier_list){0};
@@ -78,8 +77,8 @@ static bool is_asset_collateral_in_suit(const struct suit_as_filed      *on_file
     return false;
 }
 
-/* Returns the keys of the collateral that the suit claims. An empty list means that it claims none;
- * the list's array is never NULL, which would mean all. */
+/* Returns the identifiers of the collateral that the suit claims. If there is none, the list is
+ * empty but not NULL, because a NULL list means all collateral. */
 static struct identifier_list keys_of_collateral_claimed_in_suit(const struct loan_history *history,
                                                                  struct suit_as_filed      *on_file)
 {

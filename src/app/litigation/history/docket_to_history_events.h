@@ -5,17 +5,16 @@
 #include "app/litigation/history/court_reported_appeal.h"
 #include "app/litigation/suit/suit_as_filed.h"
 
-/* Adds the events of all the loan's filed suits to its history, which must already have its parties
- * and assets. Defendants who are in none of the loan's records are added to the parties, and assets
- * that a court has frozen are added to the assets. `already_loaded` is a loaded suit to reuse, or
- * NULL. *appeals receives the appeal dates of each suit. */
+/* Adds the events of the loan's filed suits to its history, which must already list the loan's
+ * parties and assets. Unknown defendants and frozen assets are added to those lists.
+ * `already_loaded` is a suit to reuse, or NULL. *appeals receives each suit's appeal dates. */
 enum gz_err docket_events_add_to_history(const struct litigation_context *l, int64_t matter_id,
                                          struct loaded_suit      *already_loaded,
                                          struct loan_history     *history,
                                          struct reported_appeals *appeals);
-/* Adds the events of one filed suit to the loan's history. The caller must first map the suit's
- * defendants, `loan_note_numbers` and `collateral` to the keys that the history uses for them. A
- * list whose array is NULL means all notes or all assets. */
+/* Adds the events of one filed suit to the loan's history. The suit's defendants, loan notes and
+ * collateral must already carry the identifiers that the history uses. A NULL list of notes or
+ * assets means all of them. */
 enum gz_err docket_events_add_for_suit(const struct suit_as_filed                 *on_file,
                                        enum side_that_deadlines_are_calculated_for viewpoint,
                                        struct loan_history                        *history);

@@ -22,8 +22,8 @@ static bool is_manually_entered_record(const struct voucher_record *r)
            bytes_eq(voucher_recorded(r, BYTES_LIT("source_system")), BYTES_LIT(ENTERED_SYSTEM));
 }
 
-/* Returns the newest manually entered record that determines this record's amounts or status. That
- * is either a correction or the record itself. Returns NULL if there is none. */
+/* Returns the newest manual correction of the record's amounts or status. Without such a
+ * correction, returns the record itself if it was entered by hand, and otherwise NULL. */
 static const struct voucher_record *find_manual_record_or_correction(
     const struct loan_facts *f, const struct voucher_record *record)
 {
@@ -44,9 +44,8 @@ static bool is_valid_note_repayment(const struct loan_entry *e)
            (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE);
 }
 
-/* If the loan entry `e` is a valid repayment or marks the loan as paid off (结清), returns the
- * newest manually entered record that created or corrected it. Returns NULL otherwise, or if
- * nothing was entered manually. */
+/* For a repayment or a paid-off status (结清), returns the newest hand-entered record that created
+ * or corrected it. Returns NULL if there is none, or if `e` is another kind of entry. */
 static const struct voucher_record *find_manual_payoff_record(const struct loan_facts *f,
                                                               const struct loan_entry *e)
 {
@@ -231,9 +230,8 @@ static bool is_final_repayment_of_note(const struct loan_calc_result *a,
     return left <= 0;
 }
 
-/* Sets *out to whether this repayment may have paid off a debt. That is so if it is the last
- * repayment on its loan note, or if the loan was in default on its day. An ordinary punctual
- * instalment needs no review. */
+/* Sets *out if this repayment may have paid off a debt: it is the last repayment on its loan note,
+ * or the loan was in default that day. */
 static enum gz_err could_repayment_have_paid_off_debt(const struct payment_verification_context *x,
                                                       const struct loan_entry *e, bool *out)
 {

@@ -4,8 +4,8 @@
 #pragma once
 #include "app/litigation/history/loan_history.h"
 
-/* Adds the payments that a person must verify to the loan's history, which must otherwise be
- * complete. `calculation` is the result of calculating the loan's debt from `input`. */
+/* Flags, in the loan's history, the payments that a person must verify. Call this after the rest of
+ * the history is built. `calculation` is the loan's debt as calculated from `input`. */
 enum gz_err flag_payments_for_verification(const struct loan_facts       *f,
                                            const struct loan_calc_input  *input,
                                            const struct loan_calc_result *calculation,

@@ -1,4 +1,5 @@
-/* The keys by which the events of a loan's history refer to loan notes, assets and parties. */
+/* The identifiers by which the events of a loan's history refer to loan notes, assets and
+ * parties. */
 #pragma once
 #include "base/bytes.h"
 

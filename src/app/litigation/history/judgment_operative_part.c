@@ -26,8 +26,9 @@ static struct judgment_debt_terms decode_debt_terms(const json_t                
     const int32_t made = days_since_1970_or_zero(json_member_date(stored, "day"));
     const bool    has_own_penalty =
         index_in_string_list(delay_labels, p->delay_liability) == DELAY_INTEREST_REPLACED;
-    /* A court settlement may state interest up to its last instalment, which lies in the future.
-     * Even so, its amounts can reflect only the payments made before the settlement's own date. */
+    /* Find the last day whose payments the awarded amounts already reflect. That day cannot be
+     * after the decision's date, even if a settlement calculates interest up to a future
+     * instalment. */
     const int32_t     deducted = counted > made ? made - 1 : counted;
     struct dated_sums plan = {0};
     POOL_EACH(named, p->instalments) {
@@ -67,8 +68,8 @@ static bool decode_annual_rate(const json_t *stored, const char *name, int64_t *
     return text.n == 0 || rate_parse_percent(text, out) == GZ_OK;
 }
 
-/* Parses the interest rates of a stored operative part, and returns false if one is malformed. If
- * the JSON has no list "accrues", the rate that the court named applies to the whole principal. */
+/* Parses the interest rates stored with a judgment's orders. Returns false if a rate is
+ * malformed. */
 static bool decode_interest_rates(const json_t *stored, struct memory_pool *pool,
                                   struct operative_part *p)
 {
@@ -162,8 +163,8 @@ static void store_weighted_annual_rate(const struct judgment_orders *p,
                             is_fixed ? rate_format_as_percent(rate.fixed_rate, text) : "");
 }
 
-/* Stores the operative part's interest rates in its JSON. Earlier releases cannot read the list of
- * rates in the field "accrues", so the weighted average rates are stored too. */
+/* Stores the judgment's interest rates in its JSON. Their weighted averages are stored too, for
+ * older releases that cannot read a list of rates. */
 static void store_interest_rates(const struct judgment_orders *p, json_t *stored)
 {
     const struct continuing_interest *single = find_sole_interest_accruing_on_whole_award(

@@ -1,6 +1,6 @@
-/* The operative part (判项) of a judgment or a court settlement (调解书), in the form from which
- * the bank calculates the debt. Sums are in fen, days count from 1970 with 0 for none, and an
- * absent text is "". The part is stored as a JSON object of texts (staff_judgment_entries.h). */
+/* The operative part (判项) is the section of a judgment or court settlement that says who must pay
+ * what. The bank calculates the debt from it. Sums are in fen, days count from 1970 with 0 for
+ * none, and an absent text is "". */
 #pragma once
 #include <jansson.h>
 
@@ -27,7 +27,7 @@ struct operative_part {
      * penalty. */
     bool                               has_damages, has_late_penalty;
     /* The last day whose repayments the court has already deducted from the awarded sums, as staff
-     * entered it; 0 if not entered. Calculations use terms.deducted_until, which has a default. */
+     * entered it; 0 if not entered. */
     int32_t                            entered_deducted_until;
     /* The number of days allowed for payment, or -1 to use the number in the court's docket. */
     int                                days_to_pay;
@@ -48,17 +48,15 @@ struct operative_part {
      * which depend on later events. */
     struct judgment_debt_terms terms;
     bool              is_unreadable; /* a rate cannot be parsed, so the debt cannot be calculated */
-    /* `recoveries` and `payers` describe the money received for the suit. They are set only in the
-     * suit's current operative part. */
+    /* The two fields below are set only for the orders that are currently in force in the suit. */
     /* The payments received, sorted by the day from which each reduces the debt. */
     struct dated_sums recoveries;
-    /* For each payment received, the key of the party who paid; empty if the payer is unknown. */
+    /* For each payment received, the payer's party identifier; empty if the payer is unknown. */
     struct identifier_list payers;
 };
 /* Decodes a stored operative part. Its texts are borrowed from `stored`, and its lists are
  * allocated in the pool. */
 struct operative_part operative_part_decode(const json_t *stored, struct memory_pool *pool);
-/* Converts, in place, staff's answers in the form for a judgment's orders to the JSON object that
- * is stored. `p` is the same form after parsing; each liable party in it must already have its
- * key. */
+/* Converts `answers`, the submitted form with a judgment's orders, in place to the JSON format for
+ * storage. `p` holds the parsed orders, with an identifier set for each liable party. */
 enum gz_err operative_part_encode_form_answers(const struct judgment_orders *p, json_t *answers);

@@ -1,6 +1,5 @@
-/* Finds the parties who are liable for a loan and the assets that secure it, as a suit would name
- * them: from records, settings, robots' results and corrections. A party or asset that staff leave
- * out of a suit stays in the history, because the bank keeps its right against it. */
+/* Finds the parties who are liable for a loan and the assets that secure it. A party or asset that
+ * staff leave out of a suit is still included, because the bank keeps its rights against it. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 

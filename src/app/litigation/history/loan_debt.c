@@ -158,8 +158,8 @@ static void apply_principal_liability_cap(const struct operative_part *part, str
     d->liability_cap = d->liability_cap_left = 0;
 }
 
-/* Reduces the debt to what one party is liable for. Payments that the court's decision has already
- * deducted do not reduce the party's limit again. */
+/* Reduces the debt to what one party is liable for. Payments that the judgment has already deducted
+ * do not count against the party's liability cap a second time. */
 static void limit_debt_to_party(const struct operative_part *part, const char *party,
                                 struct date day, struct loan_debt *d)
 {
@@ -200,8 +200,8 @@ static void mark_debt_cleared(struct loan_debt *d, int32_t paid_on)
 }
 
 /* Calculates the debt after the court has reported enforcement as complete (执行完毕). Interest
- * stops on that day, but the bank may not have all the money yet. The rest stays owed until it
- * arrives, or until a reviewer confirms that this much is missing. */
+ * stops on that day. Money that the bank has not received stays owed until it arrives or a reviewer
+ * confirms the shortfall. */
 static enum gz_err calculate_debt_after_enforcement(const struct loan_history        *h,
                                                     struct debt_suit_and_party_filter scope,
                                                     struct date day, struct loan_debt *d,
@@ -225,9 +225,9 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     }
     d->is_enforced_with_shortfall = true;
     d->shortfall = d->sums.total;
-    /* The debt counts as cleared if a reviewer has confirmed the amount that enforcement left
-     * unpaid. Staff must also have entered the judgment's orders. That condition is dropped for a
-     * suit drafted outside this program, for which they cannot be entered. */
+    /* The debt counts as cleared once a reviewer has confirmed the amount that enforcement left
+     * unpaid. For a suit drafted in this program, staff must also have entered the judgment's
+     * orders. */
     const bool is_confirmed = suit->difference.is_known && (part != NULL || suit->is_entered) &&
                               d->shortfall <= money_fen(suit->difference.sum);
     if (is_confirmed) mark_debt_cleared(d, days_since_1970_or_zero(ended_on));
@@ -368,10 +368,9 @@ const char *loan_newest_suit_reference(const struct loan_history *h)
     return decided != NULL ? decided : pending;
 }
 
-/* Returns whether the court's decision in `suit` counts towards the debt being calculated.
- * `scope_suit` names the suit whose debt is wanted, or is NULL for the whole loan. If that suit was
- * never decided (it was withdrawn, say), decisions in other suits about the same loan notes count
- * instead. */
+/* Returns whether the decision in `suit` counts towards the debt under `scope_suit` (NULL: the
+ * whole loan). If `scope_suit` has no decision of its own, decisions in other suits about the same
+ * loan notes count. */
 static bool decision_counts_towards_debt(const struct loan_history    *h,
                                          const struct suit_in_history *suit, const char *scope_suit)
 {
@@ -395,9 +394,9 @@ static void set_sold_and_written_off_flags(const struct loan_history *h, const c
     d->is_all_sold = d->is_sold && !has_own;
 }
 
-/* Adds to the debt what is overdue on the loan notes that no suit has decided. A pending suit's
- * costs count only while something is overdue, because no record says whether the costs were paid
- * with the arrears. */
+/* Adds to the debt the arrears of the loan notes that have no judgment. A pending suit's costs are
+ * included only while there are arrears, because no record shows whether the costs have been
+ * paid. */
 static void add_arrears_of_notes_without_judgment(const struct loan_history        *h,
                                                   struct debt_suit_and_party_filter scope,
                                                   struct date day, struct loan_debt *d,

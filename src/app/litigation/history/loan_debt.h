@@ -23,15 +23,14 @@ enum debt_basis {
 struct debt_suit_and_party_filter {
     /* If not NULL, only the loan notes claimed in the suit with this reference count. */
     const char *suit;
-    /* If not NULL, only what the party with this key owes counts (loan_history_find_party_key). */
+    /* If not NULL, only the debt of the party with this identifier counts. */
     const char *party;
 };
 
 struct loan_debt {
     enum debt_basis      basis;
-    /* The amounts owed, which are all 0 if the basis is DEBT_UNKNOWN. The daily interest and the
-     * dates `pay_by` and `paid_on` are calculated only after a court's decision. `paid_on` is set
-     * once all of the selected debt is paid. */
+    /* The amounts owed; all 0 if the debt is unknown. Their daily interest, payment deadline and
+     * payoff date are set only after a court's decision. */
     struct judgment_debt sums;
     /* True if the amounts are only an estimate.
      * - Before a court's decision: the history was built for another day than the one asked for, or
@@ -50,9 +49,9 @@ struct loan_debt {
     /* True if a fulfilled repayment plan has ended the debt on some of the selected loan notes. */
     bool                 is_plan_fulfilled;
 
-    /* This and the following fields describe the decided suit, or the last of several. effective_on
-     * is the day on which the decision takes effect, and pay_by is the deadline for payment. Future
-     * dates assume that nobody appeals. An unknown date has the year 0. */
+    /* The day on which the latest court decision takes effect, and its deadline for payment. Future
+     * dates assume that nobody appeals. An unknown date has the year 0. The fields below describe
+     * the same decision. */
     struct date    effective_on, pay_by;
     bool           is_in_force;
     /* True if payment was due yesterday, but the core banking system's nightly files may still

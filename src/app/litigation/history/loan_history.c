@@ -22,8 +22,8 @@
 
 enum {
     KEY_RUNES_MAX = 64,
-    /* A lookup key that is too long is shortened, and this many bytes of its hash are appended in
-     * hex. */
+    /* An identifier made from a long name is truncated, and this many bytes of the name's hash are
+     * appended in hex. */
     KEY_MARK_BYTES = 4,
 };
 
@@ -97,7 +97,7 @@ const char *loan_history_asset_name(const struct loan_history *h, const char *ke
     return "";
 }
 
-/* --- deriving lookup keys from names ---------------------------------------------------------- */
+/* --- deriving identifiers of parties, loan notes and assets from names ------------------------ */
 
 struct note_asset_or_party_key note_asset_or_party_key_from_name(struct bytes text)
 {
@@ -315,9 +315,9 @@ static bool were_records_awaiting_cosignature_omitted(const struct loan_facts *f
     return f->rows.unpublished > 0;
 }
 
-/* Builds the loan's history from its records `f`, which may lack the newest ones that the courts
- * have not cosigned yet. For a loan with a repayment plan, those newest records are loaded too,
- * because a missing payment would make the plan look breached. */
+/* Builds the loan's history from its records `f`. If the loan has a repayment plan and `f` omits
+ * records that are not cosigned yet, those are loaded too, because a missing payment would make the
+ * plan look breached. */
 enum gz_err loan_history_build_from_records(const struct litigation_context *l,
                                             const struct loan_facts *f, struct date today,
                                             struct loan_history **out)

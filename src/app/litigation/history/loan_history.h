@@ -38,7 +38,8 @@ struct suit_in_history {
      * cached. */
     const char           *settlement_signature_record;
     struct court_payment_period court_payment_period;
-    struct optional_amount      difference; /* reviewer-confirmed shortfall after enforcement */
+    /* The unpaid rest after enforcement, if a reviewer confirmed it */
+    struct optional_amount      difference;
 
     /* The remaining fields are set only for a decided suit that was drafted in this program. */
     json_t *judgment_json; /* owns the JSON of the entries that staff made about the judgment */
@@ -69,7 +70,7 @@ struct loan_history {
     struct agreed_repayment_plan plan;
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps;
-    struct loan_event_list remarks; /* events: inquiries to a court, unreviewed waivers */
+    struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
     struct discrepancies_to_verify checks;
     struct frozen_asset_label_list things;
     struct {

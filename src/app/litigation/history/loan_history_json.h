@@ -1,6 +1,4 @@
-/* Converts a loan's history to and from JSON, so that list pages can cache it. The JSON fields are
- * named like the C fields, and `suits` is an object keyed by suit reference. Events have the format
- * that the command `guzheng calc deadlines` reads. */
+/* Converts a loan's history to and from JSON, so that it can be cached for list pages. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 

@@ -1,6 +1,5 @@
-/* Looks up the parties in a loan's history. An identity number or a display label
- * (namesake_party_labels.h) identifies a party; a name does so only if exactly one party has it.
- * Each lookup returns the party's key, or NULL. */
+/* Looks up a loan's parties by identity number, display label or name. A name matches only if
+ * exactly one party has it. Each lookup returns the party's identifier, or NULL. */
 #pragma once
 #include "app/loan/loan_claim_calculation.h"
 #include "litigation/loan_event.h"
@@ -22,28 +21,28 @@ struct party_in_history {
     /* The party's aliases: other and former names and identity numbers. */
     struct identifier_list                known_as;
 };
-/* A record that names a party ambiguously, because several parties have that name. Such a record
- * restarts no limitation period or other time limit. */
+/* A record that names a party by a name that several parties share. Since it is unclear who is
+ * meant, the record does not restart any limitation period. */
 struct ambiguous_party_record {
     /* The record's evidence number, the display name of the record's kind, and the party's name
      * that is ambiguous. */
     const char *record_id, *kind_label, *name;
     struct date on;
-    /* The record is a money transfer that staff have entered, which cannot be corrected and must be
-     * entered again. */
+    /* True if the record is a money transfer entered by staff. Such a record cannot be corrected;
+     * it must be entered again. */
     bool        is_transfer;
 };
 
-/* Returns the key of the one party who has, or had, this identity number, display label or name.
- * Returns NULL if none or several do. */
+/* Returns the identifier of the party who has, or had, this identity number, display label or name.
+ * Returns NULL unless exactly one party matches. */
 const char *loan_history_find_party_key(const struct loan_history *h, struct bytes name_or_id);
-/* Returns the key of the party whose identity number or key is `number`, or else of the party with
- * this name, or NULL. */
+/* Finds a party by identifier or identity number (`number`), or else by name. Returns the party's
+ * identifier, or NULL. */
 const char *party_key_by_number_or_name(const struct loan_history *h, struct bytes number,
                                         struct bytes name);
-/* Returns the party key of the borrower whom the loan contract names. */
+/* Returns the identifier of the borrower whom the loan contract names. */
 const char *loan_history_borrower_key(const struct loan_history *h);
-/* Returns the key of the party that a notice, repayment or status record names. Returns "" if the
+/* Returns the identifier of the party that a notice, repayment or status record names, or "" if the
  * record names nobody. */
 const char *key_of_party_named_in_record(const struct loan_history *h, const struct loan_facts *f,
                                          const struct voucher_record *r);
@@ -51,8 +50,7 @@ const char *key_of_party_named_in_record(const struct loan_history *h, const str
 /* Sets each party's display label, which tells apart parties with the same name. Call this once all
  * parties are known. */
 void loan_history_label_parties(struct loan_history *h);
-/* Finds the loan's records whose party name fits several parties. Stores them in
- * h->ambiguous_party_records, and the earliest one's day in h->unclear_on. Call this after staff's
- * entries have been added to the suits. */
+/* Finds the loan's records that use a name shared by several parties, and stores them and their
+ * earliest date in `h`. Call this after staff's entries have been added to the suits. */
 void find_records_naming_party_ambiguously(struct loan_history *h, const struct loan_facts *f,
                                            const struct loan_calc_result *a);

@@ -191,7 +191,7 @@ bool manual_entry_form_next_field(struct bytes *rest, struct manual_form_field_s
     return true;
 }
 
-/* --- converting between display names and keys ------------------------------------------------ */
+/* --- converting between display names and identifiers of parties, loan notes and assets ------- */
 
 json_t *manual_entry_party_label(const struct loan_history *history, const char *key)
 {
@@ -242,8 +242,8 @@ json_t *list_party_note_or_asset_names(const struct loan_history   *history,
     return list;
 }
 
-/* Returns the key of the party, note or asset with this name as a new reference, or NULL if the
- * loan has none. */
+/* Returns the identifier of the party, loan note or asset with this name as a new JSON string, or
+ * NULL if the loan has none. */
 static json_t *find_party_note_or_asset_key_by_name(const struct loan_history   *history,
                                                     enum manual_entry_field_type type,
                                                     const json_t                *name)
@@ -322,8 +322,8 @@ static enum gz_err reject_name_not_in_loan(struct form_value                    
     return form_reject_value(v, "。漏记的，请先在贷款详情页补录");
 }
 
-/* Replaces the names of parties, notes or assets with their keys. A court may freeze any asset of a
- * debtor, so a field for a single asset also accepts an unknown name. */
+/* Replaces the names of parties, loan notes or assets with their identifiers. A field for a single
+ * asset also accepts an unknown name, because a court may freeze assets that are not collateral. */
 static enum gz_err replace_names_with_keys(struct form_value *v)
 {
     const struct manual_entry_field_parse_context *x = v->form->ctx;
@@ -359,7 +359,7 @@ static enum gz_err set_value_to_choice_label(struct form_value *v)
 static void read_form_field(struct form *form, const struct manual_form_field_spec *spec)
 {
     /* The most characters that a user may type into a field for names of parties, loan notes or
-     * assets. A name may be much longer than the key that is stored for it. */
+     * assets. */
     enum { NAMES_MAX = 20000 };
     static const struct form_field by_type[] = {
         [ENTERED_TEXT] = {.type = TYPED_TEXT, .max = ENTERED_TEXT_MAX},

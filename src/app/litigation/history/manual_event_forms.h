@@ -1,6 +1,6 @@
 /* Defines and parses the forms in which staff enter events that affect deadlines. An entry is a
- * JSON object of strings: `event`, the date `on`, the form's fields, and `reason`. It stores a
- * party or asset as its key in the loan's history, and a choice as its Chinese label. */
+ * JSON object of strings: `event`, the date `on`, the form's fields, and `reason`. Parties and
+ * assets are stored by identifier, and choices by their Chinese label. */
 #pragma once
 #include <jansson.h>
 #include <stdbool.h>
@@ -29,8 +29,8 @@ struct manual_entry_form {
 /* The forms, in the order in which their events occur in a suit. */
 extern const struct manual_entry_form entered_forms[];
 extern const size_t                   entered_forms_n;
-/* Returns the form for entering this kind of event, or NULL if there is none. The search covers all
- * forms, including those missing from the array entered_forms, such as the form for a waiver. */
+/* Returns the form for entering this kind of event, or NULL if there is none. This includes the
+ * special forms for waivers and reviews. */
 const struct manual_entry_form       *manual_entry_form_of_event(const char *event);
 /* Returns the form that asks a reviewer to confirm a sale or write-off, or NULL if this value of
  * loan.status needs no review. */
@@ -98,7 +98,7 @@ enum gz_err manual_entry_parse(const struct loan_history *history, const json_t 
 enum gz_err parse_stored_manual_entry(const struct loan_history *history, const json_t *stored,
                                       json_t **out, struct buf *why);
 /* Parses user input that has only the fields `party` and `reason` into a new entry. The party's
- * name is converted to its key. */
+ * name is converted to the party's identifier. */
 enum gz_err manual_entry_parse_party_and_reason(const struct loan_history *history,
                                                 const json_t *input, json_t **out, struct buf *why);
 /* Copies the optional field "reason" from the user's input to the manual entry. */

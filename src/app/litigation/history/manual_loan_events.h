@@ -1,10 +1,8 @@
-/* Reads the events that staff have entered manually for a loan (case.event records) and adds them
- * to its history.
+/* Adds the events that staff have entered by hand (case.event records) to a loan's history.
  *
- * A record can name an earlier one in its field "about". It then replaces that record, with these
- * exceptions: the event "taken_back" revokes it, "confirmed" and "sent_back" approve or return a
- * waiver, and a reviewer's answer about a discrepancy leaves it unchanged. Later corrections to
- * single fields of a record are ignored, because they were not validated. */
+ * A record can refer to an earlier record in its field "about", in order to replace, revoke,
+ * approve or send back that record. Later corrections to single fields of a record are ignored,
+ * because they were not validated. */
 #pragma once
 #include "app/litigation/history/manual_event_forms.h"
 
@@ -25,19 +23,18 @@ struct manual_entry {
     enum discrepancy_resolution_kind review;
     enum manual_entry_state          state;
     struct date                      on;
-    /* Evidence numbers of this entry and its uncorrected original */
+    /* The evidence numbers of this entry, and of its first version before any correction. */
     const char                      *record, *first_record;
     const char *scan_record; /* the evidence number of the record with the scanned proof */
     const char *entered_by, *reason, *suit, *code, *case_no;
     struct optional_amount
         court_fee_charged; /* the fee that the court was charging when this payment was entered */
     struct money  overpayment; /* the overpaid part of a fee payment (court_fee_payments.h) */
-    /* If this entry is a reviewer's decision on a record: that record's evidence number. */
+    /* The evidence number of the record that a reviewer decides on with this entry, if any. */
     const char   *related_record;
     /* The amount that enforcement left unpaid, if this entry is a reviewer's confirmation of it. */
     struct money  shortfall;
-    /* If a reviewer decides with this entry that dates reported by the court are wrong: those
-     * dates. */
+    /* The court's dates that a reviewer rejects with this entry, if any. */
     const char   *overruled_court_dates;
     /* For a payment of a court fee, the accounting voucher's number. Correcting the entry keeps the
      * number. */

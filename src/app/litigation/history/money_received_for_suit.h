@@ -1,5 +1,5 @@
-/* The money received for a decided suit: repayments of its notes, and the transfers that staff have
- * entered. Money that appears as both counts once (litigation/judged/duplicate_payment.h). */
+/* The money received for a decided suit: repayments in the bank's books, and transfers that staff
+ * have entered by hand. A payment that appears in both counts once. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 
@@ -18,11 +18,10 @@ struct received_payment {
     bool                         has_scan;
     /* The day on which the court seized the money or confirmed the auction. */
     struct date                  seized_on;
-    /* The repayments, or parts of repayments, with which the bank's books record the same money as
-     * this hand-entered transfer. */
+    /* The repayments in the bank's books that duplicate this hand-entered transfer, wholly or in
+     * part. */
     struct received_payment_list matching_repayments;
-    /* The fields `principal` and not_duplicate_record are set only for a repayment from the bank's
-     * books. */
+    /* The two fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
     int64_t                      principal;
     /* The evidence number of the record in which staff declared that this repayment is not the same
@@ -35,7 +34,7 @@ json_t *received_payment_list_encode(struct received_payment_list list);
 struct suit_repayment_filter {
     const struct loan_facts       *facts;
     const struct loan_calc_result *calculation;
-    /* The keys of the loan notes that the suit claims. An empty list means all notes. */
+    /* The identifiers of the loan notes that the suit claims. An empty list means all notes. */
     struct identifier_list         notes;
     /* Repayments count for the suit from this day on, in days since 1970. */
     int32_t                        since_day;

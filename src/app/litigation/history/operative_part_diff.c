@@ -59,9 +59,9 @@ static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const st
     return a_n == b_n;
 }
 
-/* Returns whether the judgment as the court sent it and as staff entered it award the same
- * interest. The principal balances that bear interest are compared only if the court lists them;
- * otherwise the bank derives them itself. */
+/* Returns whether the court's version of a judgment and the version that staff entered award the
+ * same interest. The balances that bear interest are compared only if the court's version lists
+ * them. */
 static bool awards_same_interest(const struct operative_part *court,
                                  const struct operative_part *entered)
 {
@@ -87,9 +87,8 @@ static enum gz_err describe_judgment_term_differences(const struct suit_in_histo
     } terms[] = {
         {"文书类型", court->document_kind == entered->document_kind},
         {"后续利息", awards_same_interest(court, entered)},
-        /* If the payment period in the court's docket has overridden the entered one, the
-         * difference is not reported here, because date_conflicts_resolve_days_to_pay reports
-         * it. */
+        /* Skip a payment period that the court's docket has overridden, because that conflict is
+         * reported separately. */
         {"履行天数", court->days_to_pay < 0 || entered->days_to_pay < 0 ||
                          court->days_to_pay == entered->days_to_pay || suit->are_days_overruled},
         {"分期",

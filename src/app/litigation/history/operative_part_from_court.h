@@ -34,21 +34,20 @@ struct court_operative_part {
     /* The court fee, in fen, that the defendants pay to the court instead of the bank. */
     int64_t               fee_payable_to_court;
     bool                  figures_match_pdf;
-    /* Why the judge confirmed the operative part although the PDF lacks some of its figures. */
+    /* The judge's reason for confirming the machine-readable orders although some of their figures
+     * are not in the judgment's PDF. */
     const char           *confirmation_reason;
     /* Sentences on how the operative part that staff entered differs from the court's. */
     const char           *differences;
 };
 
 /* Sets suit->court_part if the court has sent the decision's operative part in machine-readable
- * form. Each defendant in `on_file` must already have the key that identifies that party in the
- * loan's history. */
+ * form. The defendants in `on_file` must already be matched to the loan's parties. */
 enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file,
                                              struct loan_history *h, struct suit_in_history *suit);
-/* Compares the judgment's orders as staff entered them with those that the court sent. Sets
- * suit->part_due_on if staff must enter or recheck them. If staff knowingly deviated from the
- * court's data, a reviewer is asked to verify that instead. Call this after staff's entries are
- * added to the suit. */
+/* Compares the judgment's orders as staff entered them with those that the court sent. Flags the
+ * suit if staff must enter or recheck the orders. If staff knowingly deviated from the court's
+ * data, a reviewer must verify the entry. Call this after staff's entries are added to the suit. */
 enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
                                                     struct suit_in_history *suit);
 

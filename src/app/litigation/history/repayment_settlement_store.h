@@ -1,5 +1,5 @@
-/* Stores a loan's repayment offers, the consents to them, and a cached status of the agreed plan.
- * Code that has the loan's history should get that status from agreed_repayment_plan.h. */
+/* Stores a loan's offers of a repayment plan, the customer's acceptance, and a cached status of the
+ * agreed plan. agreed_repayment_plan.h calculates the current status. */
 #pragma once
 #include "app/bank.h"
 #include "litigation/judged/instalment_plan_status.h"
@@ -20,7 +20,7 @@ struct settlement_history_event {
 /* The loan notes and payments from which the debt in a settlement offer was calculated. */
 struct notes_and_payments_behind_offer {
     struct identifier_list
-            notes; /* the keys of the loan notes covered; older releases stored none */
+            notes; /* the covered loan notes; empty if an older release stored the offer */
     /* The fen known to be paid on the offer's loan notes: in total, and on the day of the offer.
      * Older releases did not store the total. */
     int64_t paid_fen, paid_on_offer_day;
@@ -30,7 +30,7 @@ struct notes_and_payments_behind_offer {
 /* The days (since 1970) during which the bank wrongly saw a plan as fulfilled or breached. */
 struct period_with_wrong_repayment_plan_state {
     enum instalment_plan_state
-            assumed_state; /* the wrongly assumed state; NONE if nothing is to acknowledge */
+            assumed_state; /* the wrongly assumed state, or NONE if no mistake is pending */
     int64_t from_day, until_day;
     bool    was_acted_on; /* a letter, suit, motion or waiver was issued in this period */
 };
@@ -42,8 +42,8 @@ struct repayment_settlement {
     struct settlement_offer agreed; /* the last agreed plan, even if fulfilled or breached */
     struct date             agreed_on;
     struct notes_and_payments_behind_offer newest_basis, agreed_basis;
-    /* The previous plan, if it was replaced before it was known to be fulfilled. If late records
-     * show that the previous plan was fulfilled, it becomes the agreed plan again. */
+    /* The plan that the current one replaced. It is kept because records that arrive late may show
+     * that it was already fulfilled, in which case it is restored. */
     struct replaced_repayment_plan {
         struct settlement_offer                offer;
         struct notes_and_payments_behind_offer basis;
@@ -60,10 +60,9 @@ struct repayment_settlement {
 
     /* The fields below are cached from the last comparison of the plan with the loan's records. */
     const char *handle, *borrower, *contract_no, *suit;
-    const char *claimed_payments_text; /* the payments that defendants say they have made */
-    /* Payment status, without dates of missed instalments */
-    struct instalment_plan_status progress;
-    int64_t remainder_to_waive;        /* the fen to waive once the plan is fulfilled */
+    const char *claimed_payments_text;      /* the payments that defendants say they have made */
+    struct instalment_plan_status progress; /* How far the plan's instalments are paid. */
+    int64_t remainder_to_waive;             /* the fen to waive once the plan is fulfilled */
     bool    needs_confirmation_motion; /* the bank has yet to ask the court to confirm the plan */
     bool    is_mediated; /* the terms of a court settlement (调解书) have replaced the plan */
     /* How often the agreed plan's state has changed, and the day of the last change. */

@@ -1,13 +1,12 @@
 /* What staff have entered about a decided suit: the loan's records of the kind case.judgment. An
- * entry is stored as a JSON object with the record's fields as texts, and these fields:
- *
+ * entry is stored as a JSON object with the record's fields as texts, and these fields: *
  * - event: "part" (the operative part), "transfer" (money received), "lead", or "apart" (the
- *   repayment that `about` names is not the same money as any transfer).
+ * repayment that `about` names is not the same money as any transfer).
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
  * - rate_text: a named rate in the decision's words; older entries lack it. `rate` has it as a
- *   yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
+ * yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
  * - accrues: how interest accrues (app/judgment_orders_json.h), unless `rate` says everything.
  * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
  * - record, by, at: the entry's evidence number, the account that entered it, and when.
@@ -42,8 +41,8 @@ struct judgment_entry {
                  *part;   /* the judgment's operative part; set for ENTRY_IS_OPERATIVE_PART only */
     const json_t *stored; /* the entry's JSON, to prefill the form for a correction */
 };
-/* Decodes an entry that staff have made about a decided suit. The result's texts point into
- * `stored`. Memory is allocated from the pool only if the entry is an operative part. */
+/* Decodes one stored staff entry about a decided suit, such as the judgment's orders or a payment
+ * received. The result's texts point into `stored`. */
 struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_pool *pool);
 static inline bool    judgment_entry_is_in_force(const struct judgment_entry *e,
                                                  enum judgment_entry_kind     kind)

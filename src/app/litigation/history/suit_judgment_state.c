@@ -29,17 +29,15 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
     if (first.year == 0)
         return (struct suit_decision_summary){
             .on = loan_event_date(suit_last_event_of_kinds(history, suit, ON(EFFECTIVE)))};
-    /* The current decision is the appeal court's only if that is not older than the first-instance
-     * judgment. An older appeal decision either concerned a ruling or remanded the case. */
+    /* The appeal court's decision is the current one unless the first-instance judgment is newer,
+     * as it is after a remand. */
     const bool is_second = days_since_1970_or_zero(second) >= days_since_1970_or_zero(first);
     return (struct suit_decision_summary){is_second ? second : first, DECIDED_BY_JUDGMENT,
                                           is_second, second.year != 0 && !is_second};
 }
 
-/* Returns true if the operative part that staff entered belongs to a decision that no longer
- * applies: a mediated settlement (调解书) that a first-instance judgment has replaced, or the
- * reverse. That happens if the earlier decision is struck from the docket, or a party backs out of
- * it. */
+/* Returns true if the orders that staff entered belong to a decision that has been replaced: a
+ * mediated settlement (调解书) by a first-instance judgment, or such a judgment by a settlement. */
 static bool belongs_to_replaced_decision(const struct judgment_entry *entry,
                                          struct suit_decision_summary decision)
 {
@@ -80,10 +78,9 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
 /* --- applying the money received to the operative part ---------------------------------------- */
 
 /* LAW 法释〔2014〕8号#3
- * Returns the day from which recovered money reduces the debt. That is normally the day of arrival.
- * Money from a seizure or an auction is backdated to the day of the court's ruling. It is never
- * backdated into the period whose payments the judgment has already deducted, which ends on
- * `deducted_until`. */
+ * Returns the day from which recovered money reduces the debt, normally the day of arrival. Money
+ * from a seizure or an auction counts from the court's ruling instead, but not before the day after
+ * the judgment's cutoff date for payments. */
 static int32_t day_payment_reduces_debt(const struct received_payment *m,
                                         const struct operative_part   *part)
 {
@@ -193,9 +190,9 @@ static bool is_enforcement_waived(const struct loan_history *history, const char
     return false;
 }
 
-/* Sets the day on which the judgment was paid (paid_on), or the day from which it can be enforced
- * (enforce_from). If it is paid, its loan notes are marked as settled, but not as of a day before
- * the judgment took effect. */
+/* Sets the day on which the judgment was paid, or else the day from which it can be enforced. A
+ * paid judgment's loan notes are marked as settled, at the earliest on the judgment's effective
+ * date. */
 static enum gz_err set_judgment_payment_dates(struct loan_history    *history,
                                               struct suit_in_history *suit)
 {

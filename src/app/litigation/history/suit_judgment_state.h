@@ -25,10 +25,9 @@ static inline bool suit_has_known_decision(const struct loan_history *history, c
  * events and parties. */
 void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
 
-/* judgment_last_entered_operative_part returns the newest operative part that staff have entered,
- * even if an appeal has replaced that decision. judgment_current_operative_part returns that entry
- * only if it still applies. Both return NULL if there is none, or if its judgment or settlement has
- * become void. */
+/* Both functions return staff's newest entry of what the court ordered, or NULL if there is none or
+ * its decision is void. They differ after an appeal has replaced the decision:
+ * judgment_current_operative_part then returns NULL. */
 const struct judgment_entry *judgment_last_entered_operative_part(
     const struct loan_history *history, const char *suit);
 const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
@@ -46,8 +45,7 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
                                                          const struct loan_calc_result *a,
                                                          const struct loan_history     *history,
                                                          const char                    *suit);
-/* Returns the index that a received payment has in the operative part's list `recoveries`, which is
- * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
- * index in suit->received_payments. */
+/* Converts a payment's index in suit->received_payments to its index in suit->part->recoveries.
+ * That second list is sorted differently, by the day from which each payment reduces the debt. */
 size_t                       index_of_payment_in_recoveries_list(const struct suit_in_history *suit,
                                                                  size_t                        payment_index);

@@ -111,8 +111,8 @@ static enum gz_err split_repayments_into_contract_debt_parts(struct recovered_pa
 
 /* --- assigning the payments to suits ---------------------------------------------------------- */
 
-/* Finds the money received for a suit that has no decision now. Transfers that staff entered under
- * a judgment still count if that judgment was set aside. */
+/* Finds the money received for a suit that currently has no judgment. This includes transfers that
+ * staff entered under a judgment that was later set aside. */
 static enum gz_err find_payments_for_suit_without_judgment(
     struct recovered_payments_builder *x, const char *reference,
     struct suit_payments_with_breakdowns *money)
@@ -155,9 +155,9 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
     if (m->amount > 0) POOL_APPEND(pool, x->history->suits.all[suit_index].receipts, &r);
 }
 
-/* Adds a transfer that staff entered by hand to the payments that a suit has recovered. If the
- * bank's books show the same money as repayments, those are marked as assigned. Money that is
- * already assigned to another suit is not counted again. */
+/* Adds a hand-entered transfer to the payments that a suit has recovered. Matching repayments in
+ * the bank's books are marked as assigned, so that the money is counted only once across all
+ * suits. */
 static void add_manual_transfer_to_recovered_payments(struct recovered_payments_builder *x,
                                                       size_t suit_index, size_t payment_index)
 {
@@ -191,8 +191,8 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
                                      const struct loan_entry           *e)
 {
     size_t  newest = SIZE_MAX;
-    /* The repayment goes to the suit that began claiming repayments last, and `since` is that day
-     * so far. Starting at 1 skips suits that were never filed, whose day is 0. */
+    /* Assign the repayment to the most recent suit that covers it. `since` is the first day covered
+     * by the best match so far. It starts at 1 to skip unfiled suits, whose day is 0. */
     int32_t since = 1;
     for (size_t i = 0; i < x->history->suits.n; i++) {
         const struct suit_repayment_filter *scope = &x->suits[i].scope;

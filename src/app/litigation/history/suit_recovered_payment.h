@@ -32,10 +32,8 @@ static inline int64_t payment_breakdown_total(struct payment_breakdown p)
 }
 
 struct loan_history;
-/* Assigns the money received to the suits in the loan's history, whether decided or not. A
- * repayment goes to the newest suit that claimed its loan note at that time. A payment that is both
- * in the bank's books and in a staff entry gets the entry's date. Call this after
- * judgments_add_to_history. */
+/* Assigns each payment received to one of the loan's suits. A repayment goes to the newest suit
+ * that was claiming its loan note at the time. Call this after judgments_add_to_history. */
 enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
                                               const struct loan_calc_input  *input,
                                               const struct loan_calc_result *calculation,

@@ -8,8 +8,8 @@ enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_cont
     DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
     struct settlement_instalment                                 room[OWED_INSTALMENTS_MAX];
     struct dated_sum                                             days[OWED_INSTALMENTS_MAX];
-    /* If the repayment plan was breached before the court settlement (调解书), the settlement has
-     * other terms, so the plan is not used to prefill its form. */
+    /* Do not prefill the court settlement (调解书) from a repayment plan that was breached earlier,
+     * because the settlement then has different terms. */
     if (history->plan.offer_number == 0 ||
         (history->plan.standing.state == INSTALMENT_PLAN_BREACHED &&
          history->plan.standing.since <= days_since_1970_or_zero(d->decided_on)))

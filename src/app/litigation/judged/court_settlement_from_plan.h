@@ -3,9 +3,9 @@
 #pragma once
 #include "app/litigation/judged/judgment_debt_summary.h"
 
-/* Sets d->plan_terms from the repayment plan, if any, that was in force on the day of the court's
- * decision. Under these terms no further interest accrues and only the borrower is liable. The
- * caller must first set the claim and the money received in `d`. */
+/* Converts the repayment plan that was in force on the decision date, if any, to default terms for
+ * a court settlement (d->plan_terms). Under these terms no further interest accrues and only the
+ * borrower is liable. The claim and the money received must already be set in `d`. */
 enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_context *l,
                                                     int64_t                          loan_id,
                                                     const struct loan_history       *history,

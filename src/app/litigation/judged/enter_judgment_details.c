@@ -40,8 +40,8 @@ static enum gz_err store_judgment_record(struct judgment_entry_request *x, const
     if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", labels.event, "title",
                                                  labels.title, "suit", x->suit.reference)) != 0)
         return GZ_MEMORY;
-    /* Code that reads a loan's records does not see their attached files. So the field "proof" is
-     * set to 有 (yes) to show that a scan is attached. */
+    /* Set the field "proof" to 有 (yes) if a scan is attached, because readers of the record load
+     * only its fields, not its files. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     labels.request = x;
     const struct manual_loan_record a = {.loan_id = x->loan_id,

@@ -18,13 +18,13 @@ struct judgment_entry_request {
     char record[ENTRY_ID_SIZE + 1]; /* output: the new record's evidence number */
 };
 
-/* Records what a judgment orders. To correct an earlier entry, the form's field "replaces" names
- * that entry's record and "reason" says why. The optional field "operative" is the digest of the
- * court's data that staff saw; it detects whether the court has sent newer data since. */
+/* Records what a judgment orders. To correct an earlier entry, the form gives that entry's evidence
+ * number in "replaces", and a "reason". The optional field "operative" is the digest of the court's
+ * data that staff saw, used to detect newer data. */
 enum gz_err enter_judgment(struct judgment_entry_request *x);
 enum gz_err enter_court_settlement(struct judgment_entry_request *x);
-/* These two functions record a judgment without staff filling in a form. Use the first if the court
- * granted the whole claim, and the second if an appeal court upheld the first judgment. */
+/* These two functions record a judgment without a form: one that grants the whole claim, and an
+ * appeal decision that upholds the first judgment. */
 enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x);
 enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x);
 bool        may_enter_judgment_granting_full_claim(const struct decided_suit_context *s);

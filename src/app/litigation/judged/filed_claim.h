@@ -37,7 +37,6 @@ struct filed_claim {
 enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
                              const struct loan_history *history, struct memory_pool *pool,
                              struct filed_claim *out);
-/* Returns the claim as a new JSON object, in the format of an operative part that grants the claim
- * in full (staff_judgment_entries.h). The parties' keys are left out, because they are identity
- * numbers. */
+/* Returns the claim as a new JSON object, in the format of a judgment that grants the claim in
+ * full. The parties' identifiers are left out, because they contain identity numbers. */
 json_t     *filed_claim_encode(const struct filed_claim *a);

@@ -119,8 +119,8 @@ static json_t *prefill_from_operative_part(const struct decided_suit_context *s,
     return known;
 }
 
-/* Returns the default answers for the form of a court settlement, taken from the agreed repayment
- * plan. Each liable party in the plan is matched by its key to a defendant in the form. */
+/* Returns the default answers for the court settlement form, taken from the agreed repayment
+ * plan. */
 static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
 {
     struct judgment_orders planned = *s->debt->plan_terms;
@@ -131,9 +131,8 @@ static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
     return known;
 }
 
-/* Returns the form's default answers from the bank's claim. They include the contract's rates only
- * if those are known: a suit that was fetched back from the court after a database restore may lack
- * them. */
+/* Returns the judgment form's default answers, taken from the bank's claim. The contract's interest
+ * rates are prefilled only if they are known. */
 static json_t *prefill_from_claim(const struct decided_suit_context *s,
                                   enum decision_document_kind        document_kind)
 {

@@ -17,10 +17,9 @@ struct decided_suit_context {
     struct date                         today;
 };
 
-/* Each function below defines the fields of one form (app/form/input_form.h). The form for an
- * operative part is prefilled from the first available source: the court's data, the operative part
- * in force, the agreed repayment plan, an earlier instance's operative part, or the bank's claim.
- * The fields for its parties are `liable.1`, `max.1` and so on. */
+/* Each function below defines the fields of one input form. The form for a judgment's orders is
+ * prefilled from the first available source: the court's data, the orders entered earlier, the
+ * agreed repayment plan, a lower court's orders, or the bank's claim. */
 void define_judgment_orders_form(struct form *form, const struct decided_suit_context *s);
 void define_court_settlement_form(struct form *form, const struct decided_suit_context *s);
 void define_money_received_form(struct form *form, const struct decided_suit_context *s);
@@ -38,8 +37,8 @@ enum gz_err judgment_form_read(judgment_form_builder             *define_fields,
                                const struct decided_suit_context *s, const json_t *submitted,
                                json_t *entry, struct buf *why);
 
-/* Defines the form's fields for what a judgment or settlement orders, and returns those orders as
- * filled in by staff. */
+/* Parses the form in which staff enter what a judgment or settlement orders, and returns those
+ * orders. Also adds the field definitions to `form`. */
 struct judgment_orders judgment_form_read_operative_part(struct form                       *form,
                                                          const struct decided_suit_context *s,
                                                          enum decision_document_kind document_kind,

@@ -27,9 +27,9 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
                    : refuse(why, GZ_MALFORMED, "“计息截止日”早于放款日：请对照文书核对日期");
 }
 
-/* Returns a new array of the principal balances that bore interest before each repayment that the
- * court has already deducted. They are found by adding those repayments back to the awarded
- * principal, up to the principal claimed. */
+/* Returns a new array with the principal balance before each repayment that the judgment has
+ * already deducted. Each balance is the awarded principal plus the repayments that followed, capped
+ * at the principal claimed. */
 static json_t *principal_balances_before_repayments(const struct judgment_debt_summary *d,
                                                     const struct judgment_orders       *p)
 {

@@ -10,7 +10,7 @@ struct loan_to_print_recovered_payments_for {
     int64_t                          loan_id;
     struct date                      today;
 };
-/* Returns the closing section for a repayment statement, which borrows `loan`. The section prints
- * nothing for a loan without a decided suit. */
+/* Returns the last section of a repayment statement, which lists the money recovered through suits.
+ * It is empty if the loan has no decided suit. `loan` must outlive the result. */
 struct voucher_closing make_recovered_payments_section(
     const struct loan_to_print_recovered_payments_for *loan);

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-/* Two sets of staff tasks that can delay a suit's filing, as bit masks. OF_PAPERS has the tasks for
- * preparing and submitting the documents, and OF_SENDING those for problems in sending them. */
+/* Bit masks of the staff tasks that can delay a suit's filing: first the tasks for preparing and
+ * submitting the documents, then the tasks for problems in sending them. */
 #define OF_PAPERS                                                                                  \
     (DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) | DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_REVISE) |    \
      DAY_BIT(DAY_COMPLETE))
@@ -14,9 +14,9 @@ static bool is_date_earlier(struct date a, struct date b)
     return b.year == 0 || date_to_days(a) < date_to_days(b);
 }
 
-/* Lets the deadline's to-do item stand for the suit's open tasks of the given kinds, so that staff
- * do not see the same work twice. Returns the next step of the most important of these tasks, or
- * NULL if there is none. */
+/* Merges the suit's open tasks of the given kinds into the deadline's to-do item, so that staff do
+ * not see the same work twice. Returns the action to offer for the most important task, or NULL if
+ * there is none. */
 static const struct todo_next_step *merge_suit_tasks_into_deadline_todo(
     struct deadline_todo_context *r, uint64_t kinds)
 {
@@ -185,8 +185,8 @@ static const struct todo_next_step *next_step_for_motion(struct deadline_todo_co
                                     : NEXT_WRITE_MOTION);
 }
 
-/* Returns the to-do item's next step for an unexpired deadline that the bank meets other than by
- * suing. */
+/* Returns the next step to offer staff for a deadline that needs no new suit, such as a court fee,
+ * a hearing or an appeal. */
 static const struct todo_next_step *next_step_for_deadline_other_than_suing(
     const struct todo_list *l, struct deadline_todo_context *r)
 {

@@ -19,16 +19,14 @@ struct deadline_todo_context {
     struct todo_item                  todo;
 };
 
-/* Returns the next step for a deadline's to-do item, r->todo. Side effects:
- * - the suit's tasks that the item covers are marked as shown, and get the deadline's date;
- * - the item becomes the viewer's own if the viewer must review the work;
- * - an item about a court fee gets the fee's amount. */
+/* Returns the action that a deadline's to-do item offers to staff. It also updates the item,
+ * r->todo: it merges in the suit's related tasks, assigns a pending review to the viewer if
+ * permitted, and adds any court fee's amount. */
 const struct todo_next_step *choose_next_step_for_deadline_todo(struct todo_list             *l,
                                                                 struct deadline_todo_context *r);
-/* Returns the to-do item's next step for a suit whose loan's records have changed. If a motion to
- * amend or withdraw is under way, the step is to finish it, and that motion is not listed
- * separately. The second function returns the next step for a task that arises from the court's
- * docket. */
+/* The two functions below return the action that a suit's to-do item offers to staff: after the
+ * loan's records have changed, and after a new entry in the court's docket. For changed records, an
+ * unfinished motion to amend or withdraw takes priority. */
 const struct todo_next_step *next_step_for_suit_whose_loan_changed(struct suit_todo_state *w);
 const struct todo_next_step *next_step_for_todo_arising_from_docket(
     struct deadline_todo_context *r);

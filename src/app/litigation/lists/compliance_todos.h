@@ -1,6 +1,5 @@
 /* Adds compliance deadlines to the to-do list: the next deadline of each open customer grievance,
- * compensation, personal-data request, incident or service shutdown. In such a to-do item, `code`
- * says which list the case is on, and `text.party` holds the case's number. */
+ * compensation, personal-data request, incident or service shutdown. */
 #pragma once
 #include "app/litigation/lists/todo_list.h"
 

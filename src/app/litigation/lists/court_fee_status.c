@@ -16,8 +16,8 @@ static enum court_fee_refund_cause find_refund_cause(const struct loan_history  
     const enum decision_document_kind paper =
         suit_summarise_decision(h, suit->reference).document_kind;
     const struct loan_event *end = suit_event_ending_without_judgment(h, suit->reference);
-    /* A suit still counts as withdrawn or dismissed after the court's later report that this ruling
-     * has become final. */
+    /* Also look for a withdrawal or dismissal that was followed by the court's report that the
+     * ruling is final. */
     if (end == NULL && paper == DECIDED_BY_UNKNOWN)
         end = suit_last_event_of_kinds(h, suit->reference,
                                        ON(WITHDRAWN) | ON(DEEMED_WITHDRAWN) | ON(DISMISSED));
@@ -31,10 +31,9 @@ static enum court_fee_refund_cause find_refund_cause(const struct loan_history  
 
 /* LAW 最高人民法院关于适用民事诉讼法的解释#199
  * LAW 最高人民法院关于适用民事诉讼法的解释#213
- * Sets the fee that the court keeps for a suit that is deemed withdrawn. If the cause was an unpaid
- * fee, the court keeps half of what it has received, which may be nothing. If the fee arrived in
- * time or a hearing date had come, the cause was another, and the fee is that of an ordinary
- * withdrawal. */
+ * Sets the fee that the court keeps for a suit that is deemed withdrawn. If that happened because
+ * the fee was not paid in time, the court keeps half of whatever it received. Otherwise the fee is
+ * the same as for an ordinary withdrawal. */
 static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history    *h,
                                                     const struct suit_in_history *suit,
                                                     struct date                   paid_on,

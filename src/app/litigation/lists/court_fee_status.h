@@ -42,9 +42,8 @@ struct court_fee_status {
     int64_t                     paid_toward_fee, unrefunded_overpayment;
     /* False if the amount paid is not available as data, but appears only in a document. */
     bool                        is_sum_known;
-    /* The part of the paid fee that the court will certainly not refund, because it keeps that part
-     * or the defendants must pay it to the bank. -1: unknown until staff enter the judgment's
-     * orders. */
+    /* The part of the paid fee that the court keeps, or that the defendants must reimburse to the
+     * bank. It is -1 until staff have entered the judgment's orders. */
     int64_t                     unrefunded;
     /* True if the court keeps at least half of the standard fee for the amount claimed. */
     bool                        is_halved;
@@ -56,6 +55,6 @@ struct court_fee_status court_fee_status_of_suit(const struct loan_history    *h
 /* Estimates the refund in fen; the court's ruling decides the real amount. `claimed_fen` is the sum
  * claimed, or negative if unknown. Returns -1 if the refund is unknown. */
 int64_t court_fee_expected_refund(const struct court_fee_status *fee, int64_t claimed_fen);
-/* Estimates the refund of the court fee, in fen, for a suit that the bank has lost and whose fee it
- * therefore bears. Returns -1 unless some refund is expected. */
+/* Estimates how many fen of the court fee are refunded after the bank has lost a suit. Returns -1
+ * if no refund is expected. */
 int64_t court_fee_refund_for_lost_suit(const struct court_fee_status *fee, int64_t claimed_fen);

@@ -36,8 +36,7 @@ struct cached_deadlines_for_day {
      * calendar. */
     struct deadline_rows todo_rows, calendar_rows;
 
-    /* True if a court owes the bank a refund of a court fee. The task of claiming the refund
-     * appears on the to-do list earlier than the refund's deadline does. */
+    /* True if a court owes the bank a refund of a court fee. */
     bool                   has_refund;
     struct optional_amount owed;
     /* The debts as JSON texts, keyed by suit reference, with the key "" for the whole loan. */
@@ -66,8 +65,8 @@ struct deadline_cache {
     pthread_mutex_t    lock; /* guards all fields below */
     struct db         *db;
 
-    /* How far the cache has read the database's logs of changed histories, changed loans, and
-     * records that may move a loan to another branch. */
+    /* The last positions read in the database's three change logs: for loan histories, for loans,
+     * and for records that may change a loan's branch. */
     int64_t history_log_position, loan_change_position, branch_record_position;
 
     uint64_t changes; /* counts changes to the cached loans */

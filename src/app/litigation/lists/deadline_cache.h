@@ -38,8 +38,8 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
 struct loan_deadlines_view {
     int64_t                    loan_id;
     const struct loan_history *history; /* The loan's history, whose list of events may be empty. */
-    /* The deadlines for the to-do list. These are the urgent ones, and the court's own deadlines
-     * that have stopped running. */
+    /* The deadlines for the to-do list: those that are urgent, and time limits for the court itself
+     * that are no longer running. */
     struct deadline_rows       todo_rows;
     const struct loan_branch  *lent_by;
     /* Additional deadlines that only the calendar shows */
@@ -89,9 +89,9 @@ enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
 struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct date today,
                                                 int64_t loan_id);
 
-/* Returns today's debt on each loan as {loan id: {"": text, suit reference: text}}. Each text is
- * the JSON of debt_brief_json, and the key "" means the whole loan. Just after start-up some loans
- * may be missing, so that lists need not wait for them. *out is a new reference. Thread-safe. */
+/* Returns today's debt summaries as a new JSON object, keyed by loan ID and then by suit reference
+ * ("" for the whole loan). Just after start-up, loans that are not loaded yet are missing.
+ * Thread-safe. */
 enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out);
 
 /* The facts that determine a filed suit's stage, copied from its loan's history. */
@@ -108,9 +108,9 @@ struct stage_facts_of_all_suits {
     struct date day;
     struct buf  all; /* array of struct facts_determining_suit_stage, sorted by loan */
 };
-/* Copies the facts that determine each suit's stage. `version` is the change counter of the
- * caller's copy for today, or 0; if nothing has changed since, *out stays empty. The caller frees
- * out->all. Just after start-up some loans may be missing. Thread-safe. */
+/* Copies the facts that determine each suit's stage. *out stays empty if `version` (from the
+ * caller's last copy today, or 0) is still current. The caller frees out->all. Just after start-up,
+ * some loans may be missing. Thread-safe. */
 enum gz_err deadline_cache_copy_suit_stage_facts(struct deadline_cache *b, struct date today,
                                                  uint64_t                         version,
                                                  struct stage_facts_of_all_suits *out);

@@ -52,8 +52,8 @@ static enum case_enforcement_state enforcement_state_of_suit(const struct loan_h
 static struct case_milestones completed_case_steps(const struct loan_history *h, const char *suit)
 {
     const struct suit_decision_summary j = suit_summarise_decision(h, suit);
-    /* A suit still counts as dismissed after the court's later report that the dismissal has become
-     * final. */
+    /* Find the suit's latest filing, acceptance or ending. A later report that a dismissal has
+     * become final is ignored, so the suit still shows as dismissed. */
     const struct loan_event           *latest =
         j.document_kind != DECIDED_BY_UNKNOWN
                       ? NULL

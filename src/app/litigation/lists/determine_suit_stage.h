@@ -15,9 +15,9 @@ enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
 enum gz_err add_suit_stage_to_page_json(struct loaded_suit *s, const struct loan_history *h,
                                         struct date day, json_t *page);
 
-/* Collects from the loan's history the facts that determine the suit's stage on `day`, for
- * suit_stage_from_facts. Leaves out->draft_state unset. This is a separate step so that list pages
- * can cache these facts, which change at other times than the suit's filings. */
+/* Collects from the loan's history the facts that determine the suit's stage on `day`. Leaves
+ * out->draft_state unset. This step is separate from suit_stage_from_facts so that list pages can
+ * cache its result. */
 enum gz_err suit_stage_facts_from_history(const struct loan_history *h, const char *reference,
                                           struct date day, struct case_status_known_to_bank *out);
 /* What the bank knows about a suit's stage before the court's docket shows it: that the bank has
@@ -33,8 +33,8 @@ struct case_status suit_stage_from_facts(struct case_status_known_to_bank      f
                                          struct filing_steps_not_yet_in_docket filing,
                                          struct date                           day);
 
-/* Returns {party's key: date of service, or "" if unserved} for the current defendants, as a new
- * reference. */
+/* Returns a new JSON object that maps each current defendant's identifier to the date of service,
+ * or to "" if not yet served. */
 json_t *defendant_service_dates_json(const struct loan_history *h, const char *suit_reference);
 /* Whether the suit is undecided, and its complaint has not been served on every defendant. */
 bool    suit_awaits_service_on_defendants(const struct loan_history *h, const char *reference);

@@ -18,9 +18,8 @@ struct waiting_draft {
     uint64_t     version, batch_number;
     unsigned     review_reasons;
     bool         is_opened;
-    /* True if the draft is still waiting, or if this reviewer opened it before it left the queue. A
-     * draft that was picked for a spot check but left unopened is replaced by another. The flag is
-     * set whenever the queue is refreshed. */
+    /* True if the draft is still waiting, or was opened before it left the queue. Otherwise a draft
+     * that was sampled for a spot check must be replaced. */
     bool         is_accounted_for;
     struct money total;
     /* The offset and length of this draft's JSON in the text buffer of the current queue update. */
@@ -108,9 +107,8 @@ static size_t random_below(size_t n)
     return read_be64(drawn) % n;
 }
 
-/* Groups the newly arrived drafts into a batch, and picks its sample for close review: the largest
- * claim, and a tenth of the ordinary drafts. The tenth is rounded up, so that even in a small batch
- * no draft is sure to escape review. Every ordinary draft is equally likely to be drawn (Knuth,
+/* Groups the newly arrived drafts into a batch, and picks those that the reviewer must check
+ * individually: the largest claim, and a random tenth of the unflagged drafts, rounded up (Knuth,
  * TAOCP 3.4.2, algorithm S). */
 static void sample_new_drafts_for_review(struct reviewer_drafts *drafts)
 {
@@ -136,8 +134,8 @@ static void sample_new_drafts_for_review(struct reviewer_drafts *drafts)
     }
 }
 
-/* Picks another draft suit of the same batch for a spot check. It replaces a sampled draft that
- * left the queue without this reviewer's decision. */
+/* Picks a replacement from the same batch when a draft that was sampled for a spot check leaves the
+ * queue unchecked. */
 static void pick_other_draft_for_spot_check(uint64_t                            batch_number,
                                             enum reason_to_review_draft_closely reason,
                                             struct waiting_draft *list, size_t n)
@@ -231,8 +229,8 @@ static enum gz_err add_waiting_draft(void *ctx, const struct cached_suit *s)
     return buf_add(&x->found, (struct bytes){(const uint8_t *)&d, sizeof d});
 }
 
-/* Rebuilds the reviewer's list with the drafts that await review now, and samples the new ones for
- * close review. */
+/* Rebuilds the reviewer's list of drafts that await review. Picks a random sample of the new
+ * drafts, which the reviewer must check individually. */
 static enum gz_err rebuild_review_queue(struct reviewer_queue_update_context *x)
 {
     struct review_queue     *q = x->by->queue;

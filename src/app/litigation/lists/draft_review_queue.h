@@ -1,10 +1,9 @@
-/* The queue of drafts that await a reviewer. It decides which drafts need close review: the unusual
- * ones, and a sample of the rest.
+/* The queue of draft suits that await a reviewer. Unusual drafts and a sample of the rest must be
+ * reviewed individually.
  *
- * The drafts that have arrived since the reviewer last read the queue form one batch. The
- * sample of a batch is its largest claim plus a random tenth of its ordinary drafts. Each
- * reviewer's batches and opened drafts are kept only in memory. After a restart, all waiting drafts
- * form one new batch and none counts as opened. */
+ * Drafts that arrive between two readings of the queue form a batch. The sample is the batch's
+ * largest claim plus a random tenth of its ordinary drafts. This state is kept only in memory, so
+ * after a restart all waiting drafts form one new, unopened batch. */
 #pragma once
 #include "app/litigation/lists/suit_list_cache.h"
 #include "app/litigation/litigation_context.h"
@@ -66,9 +65,9 @@ enum gz_err review_queue_mark_opened(const struct reviewer_accessing_queue *r, c
                                      struct buf *why);
 
 enum draft_approval_method { REVIEW_SINGLY, REVIEW_TOGETHER };
-/* Checks that the reviewer may approve the draft suit; otherwise returns GZ_CONFLICT with *why. A
- * single approval requires that the reviewer has opened the documents. Bulk approval is refused
- * while a draft of this batch or an earlier one still needs close review. */
+/* Checks that the reviewer may approve the draft suit; otherwise returns GZ_CONFLICT with *why. To
+ * approve one draft, the reviewer must have opened its documents. Bulk approval is refused until
+ * the drafts picked for individual review, in this batch and earlier ones, have been reviewed. */
 enum gz_err review_queue_check_may_approve_draft(const struct reviewer_accessing_queue *r,
                                                  struct bytes reference, uint64_t version,
                                                  enum draft_approval_method method,

@@ -1,5 +1,5 @@
-/* A suit's row in the list of cases in enforcement: `Enforcement` in
- * data/api/pages/bank/enforcement.json. The deadline cache keeps it as JSON text for each day. */
+/* Builds a suit's row for the web page that lists the cases in enforcement
+ * (data/api/pages/bank/enforcement.json). */
 #pragma once
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "litigation/case/case_status.h"

@@ -1,6 +1,5 @@
-/* Builds, encrypts and decrypts the summaries of loans and suits that list pages show
- * (store/litigation/loan_and_suit_list_cache.h). A loan's summary comes from screening its records,
- * and a suit's from the stored suit. Variables call such a summary `overview`. */
+/* Builds, encrypts and decrypts the summaries of loans and suits that list pages show. The code
+ * also calls such a summary an overview. */
 #pragma once
 #include "app/litigation/lists/suit_court_status.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"

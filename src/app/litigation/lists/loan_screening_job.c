@@ -111,8 +111,7 @@ struct loan_screening_outcome {
     struct buf           sealed_history; /* the encrypted history; empty: none is stored */
     bool                 should_store_history, has_history_failed;
     /* The earliest day of default among the loan notes that the bank could still sue on; 0 if there
-     * is none. It decides when the loan gets records that prove its evidence complete
-     * (prove_no_loan_record_is_missing.h). */
+     * is none. */
     int64_t              default_day;
 };
 
@@ -403,7 +402,8 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
 
 struct screening_batch {
     size_t                        n, screened_n;
-    /* True if the batch skips rebuilding the suits' list summaries, because many are waiting. */
+    /* True if too many loans await screening for this batch to also rebuild the suits' list
+     * summaries. */
     bool                          defers_suit_overviews;
     struct loan_due_for_screening due_loans[BATCH_LOANS];
     struct loan_screening_outcome outcomes[BATCH_LOANS];
@@ -428,9 +428,8 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
                                        &is_overtaken));
         if (is_overtaken) continue;
         if (x->should_store_overview) TRY(list_cache_put(db, &x->overview));
-        /* Reschedule when the bank next records a proof that the loan's evidence is complete
-         * (prove_no_loan_record_is_missing.h). If the loan's data is unreadable, keep the old
-         * schedule. */
+        /* A loan in default gets records which prove that none of its evidence is missing. Update
+         * their schedule from the day of default, unless the loan's data is unreadable. */
         if (x->needs_history && !x->has_history_failed)
             TRY(schedule_completeness_markers_for_loan(db, batch->due_loans[i].loan_id,
                                                        x->default_day));

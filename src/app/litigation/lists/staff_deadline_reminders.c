@@ -14,13 +14,13 @@
 
 enum {
     RETRY_MS_MAX = 15 * 60 * 1000,
-    /* The database notes since when each deadline has gone unseen by staff. Such a note is deleted
-     * after this many seconds, which is longer than any deadline stays at one urgency level. */
+    /* How long the database remembers when a deadline was first found unseen by staff. No deadline
+     * stays at one urgency level for that long. */
     UNSEEN_KEPT_S = 60 * 24 * 3600,
 };
 
-/* A deadline that may need a reminder. Deadlines of one loan whose lines in a message would be
- * identical get the same `name`, so that they are reported once. */
+/* A deadline that may need a reminder. Deadlines with the same `name` would produce identical lines
+ * in a message, and are reported once. */
 struct deadline_needing_reminder {
     int64_t                          loan_id;
     const char                      *suit;
@@ -291,9 +291,8 @@ static enum gz_err send_reminder_if_due(struct staff_reminder_run *x, size_t mai
     const enum gz_err e = send_reminder_digest(x, box, n, &why);
     if (e != GZ_OK && e != GZ_IO && e != GZ_DENIED && e != GZ_LIMIT) return e;
     const bool is_excused = reminder_failure_needs_no_alarm(retry, e);
-    /* Postpone the next attempt even after a success, until the database has stored that the
-     * message was sent. Otherwise a full disk would cause the same message to be sent again and
-     * again. */
+    /* Set the retry delay even after a success. If the database then fails to store that the
+     * message was sent, the message is at least not repeated at once. */
     reminder_retry_postpone(retry, w->every_ms, RETRY_MS_MAX);
     if (is_excused) {
         log_line(LOG_WARNING, "reminders", "put off to=%s why=%.*s", reader, (int)why.n,
@@ -327,8 +326,8 @@ enum gz_err staff_reminders_send_due(struct staff_reminder_context *r, struct ti
     if (x.lines == NULL) return GZ_MEMORY;
     TRY(read_mailbox_accounts(&x));
     TRY(read_todo_assignees(&x));
-    /* Send the reminders even if the database fails to store which deadlines nobody has looked at,
-     * and return that error afterwards. */
+    /* A failure to store which deadlines are still unseen must not stop the reminders, so the error
+     * is returned only at the end. */
     const enum gz_err marked = store_when_deadlines_became_unseen(&x);
     if (w->chat.connection.url[0] != 0) TRY(send_reminder_if_due(&x, w->mailboxes_n));
     for (size_t i = 0; i < w->mailboxes_n && !x.is_mail_server_down; i++)

@@ -45,9 +45,8 @@ static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_con
     return GZ_OK;
 }
 
-/* Checks cheaply for manual entries first, because most loans have none and this function runs
- * after every update from a court. An unreadable loan is not an error: the loan stays in the lists,
- * and the to-do page reports it. */
+/* This runs after every update from a court, so it first checks cheaply whether staff have entered
+ * anything. A damaged loan is ignored here, because the to-do page reports it. */
 enum gz_err copy_staff_entered_suit_outcome(const struct litigation_context *l,
                                             const struct suit *s, const struct matter *m,
                                             json_t *row_json)

@@ -26,8 +26,8 @@ static void suit_status_reader_fini(struct suit_status_reader *r)
 
 static_assert(FILING_TASK_LAST < 31, "a set of tasks is a uint32_t");
 
-/* The kinds of staff task that a suit's status ignores when they come from a motion's filing. Users
- * would otherwise take a motion's defects, fee or outcome for those of the suit itself. */
+/* Tasks that are left out of a suit's status when they belong to a motion. Otherwise users would
+ * mistake the motion's defects, fee or outcome for the suit's. */
 #define MOTIONS_OWN_TASKS                                                                          \
     (1u << FILING_TASK_DEFECTS | 1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |        \
      1u << FILING_TASK_RETURNED | 1u << FILING_TASK_WITHDRAWN |                                    \
@@ -84,8 +84,8 @@ static enum gz_err add_filing_to_suit_status(struct suit_status_reader  *r,
     return GZ_OK;
 }
 
-/* Whether a supplement was delivered after the court's last request. The court's status still says
- * "supplement_due" until its next change. */
+/* Whether the bank has delivered supplementary documents since the court last asked for them. The
+ * court's status alone cannot tell, because it may still say "supplement_due". */
 static bool is_supplement_request_answered(const struct suit_status_reader *r)
 {
     const struct docket_entry *asked =

@@ -38,8 +38,8 @@ struct suit_status {
     int64_t     motion_review_ms, motion_work_ms;
     struct latest_motion_states motions;
 };
-/* suit_status_of derives a suit's status from its filings, and its result borrows from them. The
- * court statuses of these kinds of filing must be decoded first. */
+/* The kinds of filing whose court statuses the caller must decode before calling suit_status_of.
+ * That function's result borrows from the filings. */
 enum { SUIT_STATUS_KINDS = 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL };
 enum gz_err suit_status_of(struct db *db, const struct suit_filings *filings,
                            struct suit_status *out);
@@ -52,8 +52,8 @@ void        override_suit_status_with_staff_entries(struct suit_status *s, const
 bool        suit_needs_corrected_documents(const struct suit_status *s);
 /* Returns true if the approved documents, or their seals, differ from those sent to the court. */
 bool suit_documents_changed_since_sent(const struct suit *s, const struct suit_status *status);
-/* Returns true if the suit has new approved documents that can answer the court's request. New
- * seals alone do not count if the court has asked for more than seals. */
+/* Whether the suit has newly approved documents that answer the court's request for corrections.
+ * Unchanged documents with new seals count only if the court asked for nothing but seals. */
 bool suit_has_requested_corrections(const struct suit *s, const struct suit_status *status);
 /* Returns true if the suit has documents that may still be approved or submitted. */
 bool suit_has_unsent_documents(const struct suit *s, const struct suit_status *status);

@@ -55,8 +55,7 @@ struct suit_list_cache {
     pthread_mutex_t    lock; /* guards all fields below */
     struct db         *db;
 
-    /* Whether the initial load is done. The positions below say how far the cache has read the
-     * database's change logs. */
+    /* Whether the initial load from the database is done. */
     bool       is_loaded;
     uint64_t   overview_log_position; /* The position reached in the log of changed loan and suit
                                          summaries. */
@@ -137,8 +136,8 @@ static void unlock_list_cache(pthread_mutex_t **lock)
 
 /* --- caching loans ---------------------------------------------------------------------------- */
 
-/* Appends a loan's row; sort_and_deduplicate_loans later removes its older version. A NULL row
- * takes the loan off the list. */
+/* Appends a loan's row to the cached list, or marks the loan as removed if `row` is NULL.
+ * sort_and_deduplicate_loans later drops the loan's previous row. */
 static enum gz_err append_listed_loan(struct suit_list_cache *b, const struct cached_list_entry *o,
                                       const json_t *row)
 {
@@ -288,8 +287,8 @@ static enum gz_err mark_loan_and_suits_stale(void *ctx, int64_t matter_id)
     return suit_list_metadata_of_loan(b->db, matter_id, update_suit_metadata, b);
 }
 
-/* Marks loans as stale if a new record may have moved them to another sub-branch. Access rights
- * then follow the move at once, even before the loans' list summaries are rebuilt. */
+/* Marks a cached loan for reloading if a new contract or correction may have moved it to another
+ * sub-branch, so that access rights change at once. */
 static enum gz_err mark_loans_stale_on_branch_change(struct suit_list_cache *b)
 {
     struct branch_record branch_records[LOAN_BRANCH_BATCH];
@@ -369,9 +368,8 @@ static bool refresh_suit_stage(const struct suit_list_cache *b, struct cached_su
     return cached_suit_update_stage(s, NULL, b->stage_inputs.day);
 }
 
-/* Rebuilds a stale cached suit. If the suit has moved to another branch, all clients must reload
- * the full list. Telling clients to remove just that suit would reveal its reference to users who
- * never had access to it. */
+/* Rebuilds a stale cached suit. If the suit has moved to another branch, all clients are told to
+ * reload the full list, because a removal notice would reveal the suit to users without access. */
 static enum gz_err rebuild_listed_suit(struct suit_list_cache *b, struct suit_list_row *s)
 {
     struct owner_branch_of_list_row owner;
@@ -413,9 +411,9 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
     return GZ_OK;
 }
 
-/* Loads all changes from the database into the cache. List summaries are read before the suits'
- * database rows, so that every suit with a summary also has its row. After an error, the next call
- * resumes where this one stopped. */
+/* Loads all changes from the database into the cache. Each suit's summary is read before the suit
+ * itself, so that no summary is cached without its suit. After an error, the next call resumes
+ * where this call stopped. */
 static enum gz_err load_changes_into_cache(struct suit_list_cache *b)
 {
     TRY(load_changed_list_summaries(b));
@@ -441,9 +439,8 @@ static uint64_t change_counter_of_cached_stage_facts(struct suit_list_cache *b, 
     return memcmp(&b->stage_inputs.day, &today, sizeof today) == 0 ? b->stage_inputs.version : 0;
 }
 
-/* This function does not hold the suit list's lock while the deadline cache calculates the suits'
- * stages. So if two threads race, the older stages may be stored last; the next call then replaces
- * them. */
+/* The suits' stages are calculated without holding the cache's lock. If two threads race, outdated
+ * stages may be stored, and the next call corrects them. */
 enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
                                                struct deadline_cache *deadlines, struct date today)
 {
@@ -519,8 +516,8 @@ struct suit_list_json_writer {
     struct buf   *out;
 };
 
-/* Appends the field "owed" and closes the row's JSON object. A suit that no court has received is
- * not in the loan's history, so it gets the debt of the whole loan. */
+/* Appends the debt as the field "owed" and closes the row's JSON object. A suit that no court has
+ * received yet shows the debt of the whole loan. */
 static enum gz_err append_debt_and_end_json_row(const struct suit_list_json_writer *x,
                                                 int64_t loan_id, const char *suit)
 {

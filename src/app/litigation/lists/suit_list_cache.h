@@ -1,7 +1,6 @@
 /* An in-memory cache of the lists of suits and of loans in default, so that hundreds of users can
- * view ten thousand rows. Each query first loads only what has changed in the database. Staff
- * actions and court responses therefore appear at once. The effect of a new record or draft appears
- * once the list summary of its loan or suit has been rebuilt. */
+ * view ten thousand rows. Each query first loads the changes from the database. New records and
+ * drafts appear with a delay, after the stored summary of their loan or suit has been rebuilt. */
 #pragma once
 #include "app/bank.h"
 #include "app/litigation/lists/deadline_cache.h"
@@ -21,13 +20,13 @@ size_t      suit_list_cache_unscreened_count(const struct suit_list_cache *b);
 /* Loads changes from the database, so that the next query does not have to. Thread-safe. */
 enum gz_err suit_list_cache_refresh(struct suit_list_cache *b);
 
-/* Updates each suit's "progress" from the deadline cache, because a stage can also change with the
- * date. Call this before writing a list. Thread-safe. */
+/* Updates each suit's stage of litigation, which can change merely because time passes. Call this
+ * before writing a list of suits. Thread-safe. */
 enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
                                                struct deadline_cache *deadlines, struct date today);
 
-/* Two counters that reveal whether the cache has changed. suit_list_cache_version first loads
- * changes from the database, and then returns the counters. Thread-safe. */
+/* Two counters that reveal whether the cached list of suits has changed. suit_list_cache_version
+ * refreshes the cache and returns both counters; it is thread-safe. */
 struct suit_list_change_counters {
     uint64_t load_count; /* grows whenever the cache loads a change to a loan or a suit */
     /* Grows when a listed suit changes. Clients send it back to fetch only later changes. */
@@ -36,13 +35,11 @@ struct suit_list_change_counters {
 enum gz_err suit_list_cache_version(struct suit_list_cache           *b,
                                     struct suit_list_change_counters *out);
 
-/* The functions below are thread-safe, and return only loans in the access scope of `who`.
- *
- * suit_list_cache_write_json appends a JSON object: "loans" (soonest to expire first), "suits"
- * (newest first), the number of loans in "total", their "counts" by screening verdict, and in
- * "left" the number not yet screened. A row has the fields of list_summary_decrypt, and "owed" from
- * `debts` (deadline_cache_debts_json; may be NULL). A suit's row adds "reference", "state",
- * "label", "drafted_by" and "progress". */
+/* The functions below are thread-safe, and return only loans that the user `who` may access.
+ * suit_list_cache_write_json appends both lists as one JSON object: "loans" (earliest deadline
+ * first) and "suits" (newest first). The object also counts the loans: "total", "counts" per
+ * screening verdict, and "left" for those not yet screened. Each row's debt comes from `debts`
+ * (deadline_cache_debts_json), which may be NULL. */
 enum gz_err suit_list_cache_write_json(struct suit_list_cache          *b,
                                        const struct permission_request *who, const json_t *debts,
                                        struct buf *out);
@@ -69,9 +66,9 @@ void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t su
 
 /* A cursor for clients that fetch only what has changed since their last request. */
 struct list_cache_cursor {
-    /* The change counter from the client's last request; only suits that changed later are sent. It
-     * is reset to 0 if the client needs the full list: after a server restart, or when some user
-     * has lost access to a suit. */
+    /* The change counter from the client's last request, so that only suits changed since then are
+     * sent. The cache resets it to 0 when the client needs the full list, for example after a
+     * server restart. */
     uint64_t last_seen_change;
     uint64_t
         current_change; /* Output: the current change counter, for the client's next request. */

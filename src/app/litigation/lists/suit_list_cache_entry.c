@@ -155,8 +155,8 @@ static void set_event_date_in_json(json_t *dates, const char *code, int64_t at_s
         json_object_set_new(dates, code, json_of_date_or_null(beijing_date_or_none(at_s)));
 }
 
-/* Adds the dates of the suit's main events to its list row, as the JSON field "news". When a user
- * clicks a count of recent events on the to-do page, the list is filtered by these dates. */
+/* Adds the dates of the suit's main events to its list row (JSON field "news"), so that the web UI
+ * can filter suits by recent events. */
 static void add_event_dates_to_list_row(const struct cached_suit       *s,
                                         const struct cached_suit_state *c, json_t *row)
 {
@@ -184,8 +184,7 @@ static enum gz_err derive_suit_state_and_list_row(const struct cached_suit *s, s
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     DEFER(json_unref) json_t *brief = cached_suit_list_summary(s);
     if (brief == NULL) return GZ_MEMORY;
-    /* A suit that was filed on paper has no online filing, so nothing more is derived here. Its
-     * deadlines come from the deadline cache. */
+    /* A suit filed on paper has no online filing from which to derive a state. */
     out->is_filed_on_paper = json_member_bool(brief, "is_at_counter");
     if (out->is_filed_on_paper) return GZ_OK;
     const struct filing_steps_not_yet_in_docket filing =

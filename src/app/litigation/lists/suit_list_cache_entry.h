@@ -1,5 +1,5 @@
-/* A suit as the lists cache it: rows as JSON text, and data for the to-do page. Its three sources
- * change independently: the suit's database row, its list summary and its filings. */
+/* One suit in the cache behind the list pages and the to-do page. The entry is built from the
+ * suit's database row, its stored summary and its filings. */
 #pragma once
 #include <jansson.h>
 
@@ -35,11 +35,11 @@ extern const char *const notable_court_event_codes[CASE_NEWS_N];
 struct cached_suit_state {
     /* False if the suit is unreadable, or was abandoned before any court received it */
     bool                       is_included_in_lists;
-    /* The facts from which the suit's to-do items are derived. The viewer-specific flags and the
-     * deadlines are not set. */
+    /* The input for deriving the suit's to-do items, without the deadlines and without anything
+     * that depends on the current user. */
     struct suit_todo_input     task_facts;
-    /* The user who has asked to continue the suit despite changed loan records, until a reviewer
-     * confirms that; otherwise 0. This and the following fields apply only to a filed suit. */
+    /* The user whose request to continue the suit despite changed loan records awaits a reviewer,
+     * or 0. The fields from here on apply only to a filed suit. */
     int64_t                    continue_requested_by;
     struct filed_suit_progress progress;
     int64_t                    submitted_s;
@@ -56,7 +56,8 @@ struct cached_suit_state {
 /* The data for reviewing a draft suit, taken from the suit's list summary. */
 struct cached_data_for_reviewing_draft {
     uint64_t    version; /* The version of the draft to review; 0 if the suit is not a draft. */
-    unsigned    review_reasons;  /* why close review is needed, as a bit mask */
+    unsigned    review_reasons;  /* a bit mask of the reasons why a reviewer must examine this draft
+                                    closely */
     struct date first_expiry_on; /* first limitation or guarantee deadline; year 0: unknown */
 };
 
@@ -70,8 +71,8 @@ struct cached_suit {
     /* The JSON fields for the suit list that come from the database row, such as state and
      * officer. */
     char                  *state_json;
-    /* The JSON fields for the suit list that come from the suit's summary; NULL: nothing to
-     * list. */
+    /* The suit's summary as JSON fields for its row in the suit list; NULL if the suit is not
+     * listed. */
     char                  *overview_json;
     bool                   is_changed, lacks_facts;
     json_t                *court, *borrower, *officer; /* the names as JSON strings; NULL: none */
@@ -83,27 +84,26 @@ struct cached_suit {
     /* The JSON fields of the suit's row on the page of filings. NULL: the suit is neither filed nor
      * approved. */
     char                                  *filings_row_json;
-    /* The suit's stage as a ready-made piece of JSON: a comma and the field "progress". The text is
-     * static, and "" while the stage is unknown. */
+    /* A static JSON fragment with the suit's stage, of the form ,"progress":{...}. It is "" while
+     * the stage is unknown. */
     const char                            *progress;
     enum suit_stage                        stage;
-    /* The suit list cache counts all changes. This is the count when this suit last changed (its
-     * row, stage or batch). */
+    /* The value of the cache's change counter when this suit last changed. */
     uint64_t                               last_change_count;
 };
 void        cached_suit_fini(struct cached_suit *s);
 enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_metadata *metadata);
-/* Caches `overview`, the suit's summary for list pages, which may be NULL. Its fields "lacks_facts"
- * and "review" are moved out of the JSON into the struct. */
+/* Caches `overview`, the suit's summary for list pages, which may be NULL. Removes the fields
+ * "lacks_facts" and "review" from `overview` and keeps their values in *s. */
 enum gz_err cached_suit_set_list_summary(struct cached_suit *s, json_t *overview);
 /* Rebuilds the cached suit's derived state and its row for the page of filings. Call this after
  * cached_suit_set_metadata or cached_suit_set_list_summary, and when the suit's filings or the
  * courts' rules have changed. *has_changed is set if the row has changed. */
 enum gz_err cached_suit_rebuild(struct cached_suit *s, struct db *db, const json_t *rules,
                                 bool *has_changed);
-/* Updates s->progress, and returns whether the stage has changed. Call this after
- * cached_suit_rebuild, and when the loan's history has changed. `facts` is NULL if the history does
- * not know the suit. */
+/* Updates the suit's cached stage of litigation, and returns whether it changed. Call this after
+ * cached_suit_rebuild and whenever the loan's history changes. `facts` is NULL if that history has
+ * no entry for the suit. */
 bool cached_suit_update_stage(struct cached_suit *s, const struct case_status_known_to_bank *facts,
                               struct date day);
 /* Returns the suit's present officer, whose name is borrowed from the cached suit. */

@@ -145,10 +145,9 @@ static void avoid_counting_debt_of_two_suits_twice(bool                 is_later
         smaller->open_debt = smaller->open_principal = 0;
 }
 
-/* Returns the index of the newest earlier suit that claims the same debt as the suit at
- * `suit_index`, or `suit_index` if there is none. Withdrawn, rejected and lost suits are normally
- * skipped. They do count if the later suit was only entered by hand, because its amount is then
- * unknown. */
+/* Returns the index of the newest earlier suit about the same debt, or `suit_index` if there is
+ * none. Withdrawn, rejected and lost suits count only if the suit at `suit_index` was entered by
+ * hand and so has no known amount. */
 static size_t find_earlier_suit_covering_debt(const struct loan_history *h,
                                               const struct suit_figures *all, size_t suit_index)
 {

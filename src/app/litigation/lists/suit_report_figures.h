@@ -66,8 +66,8 @@ struct suit_figures {
      * it, and the other has 0. */
     int64_t                 open_debt, open_principal;
 };
-/* Calculates the suit's figures as of `day`. `facts` comes from suit_stage_facts_from_history for
- * that day. The caller must already have set out->fee. */
+/* Calculates the suit's figures for reports as of `day`. `facts` is the case's status on that day.
+ * The caller must already have set out->fee. */
 enum gz_err suit_figures_calculate(const struct loan_history *h, const struct suit_in_history *suit,
                                    const struct case_status_known_to_bank *facts, struct date day,
                                    struct suit_figures *out);
@@ -76,8 +76,7 @@ int64_t     suit_recovered_fen(const struct suit_in_history *suit);
 /* Marks the suits that are about the same debt, so that reports count the debt once. `all` has the
  * figures of each suit in the history `h`. */
 void        mark_suits_about_same_debt(const struct loan_history *h, struct suit_figures *all);
-/* Fills in the figures that depend on the sum claimed, which the loan's history does not
- * contain. */
+/* Fills in the suit's report figures that depend on the sum claimed. */
 void        suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed);
 /* Returns the outstanding fee refund in fen: 0 if there is none, and -1 if its amount is unknown.
  * Pass a negative `claimed` if the sum claimed is unknown. */

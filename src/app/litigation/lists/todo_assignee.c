@@ -8,8 +8,8 @@
 #include "store/litigation/suit_table.h"
 #include "store/litigation/suit_handover.h"
 
-/* Returns the permission that a to-do item requires. Reviewers as well as officers may attend
- * hearings, chase the court and enter its replies. */
+/* Returns the permission needed to handle a to-do item. Items such as attending a hearing need a
+ * permission that reviewers also have; all others need the permission to draft suits. */
 static enum act permission_for_todo(const char *code)
 {
     static const char *const of_all_staff[] = {"hearing",  "accept",       "service", "trial",

@@ -23,10 +23,10 @@ struct todo_assignee {
      * unassigned item, true if anybody has seen it. */
     bool    has_seen;
 };
-/* Finds the assignee of the to-do item that `item` identifies; item.account is ignored. `suit` is a
- * suit's reference, or "". The function reads the database, and the caller must not hold the lock
- * on the encryption keys (key_gate.h), so do not call it from a cache's visitor. GZ_MISSING: the
- * loan was destroyed. */
+/* Finds the assignee of a to-do item. `suit` is the reference of the item's suit, or "".
+ * item.account is ignored. GZ_MISSING: the loan was destroyed.
+ * Do not call this from a cache's callback, or while holding the lock against encryption key
+ * changes. */
 enum gz_err todo_assignee_get(const struct assignee_lookup_context *context,
                               struct todo_item_seen_by_account item, const char *suit,
                               struct todo_assignee *out);
@@ -38,6 +38,6 @@ enum gz_err todo_staff_absences_read(struct db *db, struct staff_absences *out);
  * branch. */
 bool              account_may_take_todo(const char *code, const struct loan_branch *lent_by,
                                         const struct account *a, struct bytes bank_name);
-/* Maps a deadline's warning level to a to-do urgency. An expired deadline gets an urgency of its
- * own, TODO_OVERDUE, so that it counts as unseen again even if staff saw it earlier. */
+/* Maps a deadline's warning level to a to-do urgency. Expiry has a separate urgency, TODO_OVERDUE,
+ * so that staff who already saw the deadline are alerted again. */
 enum todo_urgency todo_urgency_of(const struct deadline *row);

@@ -40,8 +40,8 @@ struct todo_item {
     enum todo_group                       group;
     enum todo_urgency                     urgency;
     const struct motion_to_meet_deadline *motion; /* the motion that meets the deadline, or NULL */
-    /* The kind of task, if the item is not a deadline. DAY_TASK_KINDS means that the task has no
-     * kind, and only its next step describes it. */
+    /* The kind of task, if the item is not a deadline. The enum's count, DAY_TASK_KINDS, stands for
+     * "no specific kind". */
     enum daily_todo_kind                  task;
     bool                                  is_pending_task;
     bool                                  is_doubtful, is_held;

@@ -96,9 +96,7 @@ static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_s
     return todo_list_add(l, &d);
 }
 
-/* Returns a bit mask of a suit's open tasks, both its officer's and the reviewers'. Once staff have
- * asked to continue a suit despite changed loan records, that task passes from the officer to the
- * reviewers. */
+/* Returns a bit mask of the suit's open tasks, for both the officer in charge and the reviewers. */
 static uint64_t open_suit_tasks_for_officer_and_reviewer(const struct cached_suit_state *c,
                                                          struct date                     today)
 {
@@ -239,9 +237,9 @@ static const char *guarantor_or_asset_name_of_deadline(const struct deadline *ro
     return is_guarantor_deadline(row) ? row->party_label : row->asset_name;
 }
 
-/* Stores the Chinese text that names the party of a to-do item, such as "A, guarantor of B". An
- * item may cover several parties: `existing_text` is then the text so far, and this deadline's
- * party is put before it. Otherwise `existing_text` is NULL. */
+/* Stores the text that names a to-do item's party, such as "A, guarantor of B" in Chinese. If
+ * `existing_text` is not NULL, the item already names other parties, and this party is added in
+ * front. */
 static enum gz_err store_party_text(struct todo_list *l, const struct deadline_todo_context *r,
                                     const char *existing_text, size_t *offset)
 {
@@ -265,9 +263,8 @@ static const char *suit_reference_for_todo_url(const struct deadline_todo_contex
     return r->has_suit_page ? (const char *)r->suit_state->task_facts.reference.p : "";
 }
 
-/* Appends to the to-do list's texts who attends the hearing, and any other hearing of that person
- * that clashes with it. If the to-do item shows no due date, the text also gives the hearing's
- * date. */
+/* Appends a hearing's details to l->texts: its date if the to-do item shows none, who attends, and
+ * any clash with another hearing of that person. */
 static enum gz_err store_hearing_details_text(struct todo_list                   *l,
                                               const struct deadline_todo_context *r)
 {
@@ -316,9 +313,9 @@ static enum gz_err assign_and_append_deadline_todo(struct todo_list             
     return todo_list_add(l, d);
 }
 
-/* Adds a deadline to the to-do list. Deadlines for two loan notes or guarantors that need the same
- * action on the same day are merged into one item. `item_indexes` maps each of the loan's deadlines
- * to the index of its item, and is filled in for this deadline. */
+/* Adds a deadline to the to-do list. Deadlines that need the same action on the same day share one
+ * item. The item's index is stored in `item_indexes`, which has one element per deadline of the
+ * loan. */
 static enum gz_err add_deadline_todo(struct todo_list *l, struct deadline_todo_context *r,
                                      size_t *item_indexes)
 {
@@ -361,8 +358,8 @@ static enum gz_err add_todo_for_hearing_attendance(struct todo_list             
     return assign_and_append_deadline_todo(l, r);
 }
 
-/* Adds to the calendar a deadline that is too far away for the to-do list. If the suit has a task
- * for this deadline, such as paying the fee, that task gets the date too. */
+/* Adds a deadline that is still too far away for the to-do list to the calendar. A matching task of
+ * the suit, such as paying the fee, gets the deadline as its due date. */
 static enum gz_err add_distant_deadline_to_calendar(struct todo_list             *l,
                                                     struct deadline_todo_context *r)
 {
@@ -411,8 +408,8 @@ static enum gz_err add_sale_or_write_off_review_todo(struct todo_list           
     return todo_list_add(l, &r.todo);
 }
 
-/* Adds a to-do item about a judgment, unless the task has no start date. The item always links to
- * the suit's page, which exists even for a suit that was filed at the counter. */
+/* Adds a to-do item about a judgment, with a link to the suit's page. Does nothing if the task has
+ * no start date. */
 static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
                                            const struct loan_deadlines_view *loan,
                                            const char *reference, struct daily_todo_group t)
@@ -427,9 +424,8 @@ static const enum daily_todo_kind task_of_check[] = {
     [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY, [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW,
     [CHECK_SETTLED] = DAY_SETTLED_REVIEW,       [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW};
 
-/* Adds a to-do item for a discrepancy or manual entry that a person must verify
- * (discrepancies_to_verify.h). A loan's discrepancies that lead to the same kind of task share one
- * item. If a reviewer is needed, any reviewer with access to the loan may handle it. */
+/* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data.
+ * Similar discrepancies of one loan share one item. */
 static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                         const struct discrepancy_to_verify *discrepancy)
 {
@@ -476,9 +472,9 @@ static enum gz_err add_todos_about_judgment(struct todo_list                 *l,
                                    is_unpaid && part.waiting_since.year == 0 ? unpaid : part);
 }
 
-/* Adds the to-do item for requesting a refund of the court fee, since a court refunds only on
- * request. After the refund's deadline, that deadline's own item takes over. A judgment alone adds
- * no item, because it does not show that a refund is due. */
+/* Adds a to-do item for requesting a refund of the court fee, since courts refund only on request.
+ * No item is added after the refund's deadline, or if a judgment leaves it unclear whether any
+ * refund is due. */
 static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                        const char *reference)
 {
@@ -523,9 +519,8 @@ static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_de
                                 &todo_list_at(l, todo_list_size(l) - 1)->text.suit);
 }
 
-/* Adds a to-do item for each unpaid instalment of a court settlement (调解书) until its due date;
- * after that, the task of applying for enforcement covers the instalment. None is added once a
- * missed instalment has made them all due. */
+/* Adds a to-do item for each unpaid instalment of a court settlement (调解书) that is not yet
+ * overdue. Adds nothing if a missed instalment has made the whole debt due. */
 static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_deadlines_view *loan,
                                         const struct suit_in_history *suit)
 {
@@ -579,9 +574,8 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
 
 enum { RANKS = 6 };
 
-/* Compares to-do items for display. The order is by group; then tasks before deadlines; then the
- * most urgent (red) first; then by date. Items due today come before overdue ones, because those
- * may be too many to display. */
+/* Orders to-do items by group, then tasks before deadlines, then by urgency and date. Today's items
+ * come before overdue items, so that a long backlog cannot hide them. */
 static int compare_todo_display_rank(const struct todo_item *a, const struct todo_item *b,
                                      struct date today)
 {
@@ -691,9 +685,8 @@ enum gz_err todo_list_sort_and_finish(struct todo_list *l)
         &(struct daily_todo_group){.kind = DAY_SUE, .tasks_n = rest.loans_n, .amount = rest.total});
 }
 
-/* Makes each of a suit's tasks show today's debt, because the sum claimed in the suit is outdated
- * by now. Two exceptions: tasks about the suit's documents show the sum claimed, and the task of
- * paying the court fee shows the fee. */
+/* Sets the amount shown on a suit's to-do items to today's debt. Items about the suit's documents
+ * or the court fee keep their own amounts. */
 static void set_todo_amounts_to_current_debt(struct todo_list *l, struct deadline_cache *deadlines)
 {
     const uint64_t own_sum = DAY_BIT(DAY_FEE) | DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) |

@@ -12,21 +12,24 @@
 /* The state and the open tasks of one suit. */
 struct suit_todo_state {
     int64_t                     loan_id, suit_id, officer;
-    /* The facts that determine the suit's tasks for this viewer, with the suit's deadlines. */
+    /* The input for deriving the suit's tasks for the current user, including the suit's
+     * deadlines. */
     struct suit_todo_input      task_facts;
     struct filed_suit_progress  progress;
     struct latest_motion_states motions;
-    /* Bit masks of task kinds (DAY_BIT): all the suit's open tasks, and those that the viewer has
-     * as a reviewer. */
+    /* Bit masks of task kinds: all of the suit's open tasks, and the tasks that the current user
+     * has as a reviewer. */
     uint64_t                    tasks, viewer_review_tasks;
     size_t                      first_todo; /* index of the suit's first task in the list */
-    uint64_t tasks_shown_by_deadline; /* the tasks that a deadline's to-do item already shows */
+    /* A bit mask of the tasks that are not listed separately, because a deadline's item covers
+     * them */
+    uint64_t                    tasks_shown_by_deadline;
 };
 
 struct todo_list {
     const struct account      *viewer;
-    /* Collects the accounts whose owners would see a different list than other users, who can share
-     * one. May be NULL. */
+    /* Receives the accounts that need a personal to-do list. All other users can share the same
+     * list. May be NULL. */
     struct account_id_filter  *dependent_accounts;
     struct date                today;
     struct todo_assignee_cache assignees;
@@ -38,8 +41,7 @@ struct todo_list {
     struct buf suits_filed_in_person;
     struct buf
         calendar_items; /* Array of struct todo_item: deadlines that only the calendar shows. */
-    /* The loans in default without a suit, as an array of struct unsued_loan. `is_ready_to_sue` is
-     * cleared for a loan that already has a to-do item telling the user to sue. */
+    /* An array of struct unsued_loan: the loans in default that have no suit yet. */
     struct buf unsued_loans;
     struct loans_ready_to_sue_summary
          suable_summary; /* totals of the loans that could be sued today */
@@ -49,14 +51,14 @@ struct todo_list {
  * zeroes the rest. */
 enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
                            struct deadline_cache *deadlines, const struct permission_request *who);
-/* Builds a to-do list of only the deadlines of compliance procedures, such as grievances
- * (compliance_todos.h). These deadlines need no cache. */
+/* Builds a to-do list that has only the deadlines of compliance procedures, such as customers'
+ * grievances. */
 enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
                                            const struct permission_request *who);
 void        todo_list_fini(struct todo_list *l); /* Wipes and frees the list. Use with DEFER. */
 
-/* Starts an empty to-do list; the caller then fills l->hearings. To build a list step by step
- * instead of with todo_list_read, call this function and the next three in order. */
+/* Starts an empty to-do list that is built step by step. The caller then fills l->hearings and
+ * calls the next three functions in order. */
 enum gz_err todo_list_begin(struct todo_list *l);
 enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s);
 enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan);
@@ -84,9 +86,9 @@ size_t todo_list_count_due(const struct todo_list *l, bool of_everybody);
  * list. */
 bool   todos_share_display_row(const struct todo_item *a, const struct todo_item *b);
 
-/* Returns true if the account is the viewer's. Always use this function, because it also notes the
- * account in l->dependent_accounts as one for which the list would look different. Other users with
- * equal permissions can share one list. */
+/* Returns true if the account is the current user's. Never compare the IDs directly: this function
+ * also notes in l->dependent_accounts that the account needs a personal list and cannot use a
+ * shared list. */
 static inline bool todo_list_is_viewer_account(const struct todo_list *l, int64_t account)
 {
     if (l->dependent_accounts != NULL) account_id_filter_add(l->dependent_accounts, account);

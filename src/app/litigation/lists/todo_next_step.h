@@ -1,6 +1,5 @@
-/* The next step that the to-do page offers for an item: a sentence on the state of the bank's work,
- * one action, and the page for that action. Drafts and approvals change the next step, but not the
- * item or its deadline. */
+/* The next step that the to-do page suggests for an item: a sentence on the current status, one
+ * action, and a link to the page for that action. */
 #pragma once
 #include "litigation/daily_todo_list.h"
 
@@ -10,7 +9,7 @@ enum todo_link_target {
     PLACE_SUIT,  /* the suit's page, or the loan's if there is no suit */
     /* The suit's page, or the loan's if there is no suit, scrolled to this deadline. */
     PLACE_DAYS,
-    PLACE_PROGRESS, /* the suit's page, at the case's progress */
+    PLACE_PROGRESS, /* the progress section of the suit's page */
     PLACE_MOTION,   /* the suit's page, at the form for the motion that is due */
     PLACE_CASE,     /* the case's row on the web page that lists filings */
     PLACE_REVIEW,   /* the draft suit in the reviewer's queue */
@@ -30,8 +29,7 @@ struct todo_next_step {
     const char           *title; /* the title shown on the to-do page for a task */
 };
 
-/* The predefined next steps that the to-do page can offer to staff for a deadline. A to-do item
- * that is not a deadline gets its next step from its kind of task. */
+/* The next steps that the to-do page can suggest for meeting a deadline. */
 enum todo_next_step_id {
     NEXT_SUE,
     NEXT_EDIT,

@@ -29,10 +29,10 @@ static enum gz_err check_no_open_motion(const struct motion_action_context *w,
     return GZ_OK;
 }
 
-/* Gives a new motion the first unused reference (SUIT-M1, SUIT-M2, ...). Filings' references count
- * as used too, because a database restore can leave a filing without its motion. Call this before
- * checking for open motions: two concurrent drafts then get the same reference, and one is
- * refused. */
+/* Gives a new motion the first reference (SUIT-M1, SUIT-M2, ...) that no motion or filing uses. A
+ * filing can outlive its motion after a database restore.
+ * Call this before checking for open motions, so that two concurrent drafts get the same reference
+ * and the second draft is refused. */
 static enum gz_err start_motion_with_unused_reference(struct motion_action_context *w,
                                                       enum motion_kind              kind)
 {

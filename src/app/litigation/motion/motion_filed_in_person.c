@@ -46,9 +46,8 @@ static enum gz_err enter_filing_of_motion_as_loan_event(const struct motion_acti
     return e;
 }
 
-/* Stores the court's receipt for a motion as an evidence record of the kind case.exhibit, which
- * appears in no evidence list. This is used for a motion that has no filing deadline to mark as
- * met. */
+/* Stores the court's receipt for a motion as an evidence record (kind case.exhibit). Used only for
+ * motions without a filing deadline. The receipt appears in no evidence list. */
 static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_context *w,
                                                    struct deadline_action_request     *x,
                                                    struct bytes                        day)
@@ -80,8 +79,8 @@ static enum gz_err record_receipt_of_in_person_filing(const struct motion_action
     return record_court_receipt_as_exhibit(w, x, day);
 }
 
-/* Stores that the motion was filed in person. It does so even if an earlier attempt to file online
- * may still arrive, because the court already has the document. */
+/* Stores that the motion was filed in person, and cancels any online filing of it. An online filing
+ * that is already in transit is not an error. */
 static enum gz_err store_in_person_filing(struct motion_action_context       *w,
                                           const struct motion_transition     *transition,
                                           struct changes_covered_by_amendment covered)

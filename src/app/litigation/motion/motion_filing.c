@@ -185,8 +185,8 @@ enum gz_err motion_check_before_sending(const struct litigation_context *l, int6
     return motion_read_loan_and_check_up_to_date(&w, &basis);
 }
 
-/* Stops an unsent motion from being sent if it has become outdated. Appeals, evidence and responses
- * are never stopped: no payment makes them untrue, and they must not be late. */
+/* Holds back an unsent motion that has become outdated. Appeals, evidence and responses are never
+ * held back, because they have deadlines and do not depend on the amount owed. */
 enum gz_err motion_hold_filing_if_outdated(const struct litigation_context *l,
                                            const struct filing             *f)
 {
@@ -247,8 +247,8 @@ enum gz_err motion_queue_filing(struct motion_action_context *w)
     const enum gz_err e = filing_encrypt(w->l->bank, w->l->db, &f, &p);
     if (e == GZ_LIMIT) return refuse(w->why, e, "内容超过法院在线收件的上限：请到窗口提交");
     TRY(e);
-    /* If the loan's records have changed since the suit was drafted, staff get a task to react.
-     * Filing an amendment closes that task, so make sure first that the task has been created. */
+    /* Check for changed loan records now, so that the resulting staff task exists before this
+     * amendment closes it. */
     if (w->motion.kind == MOTION_AMENDMENT) TRY(suit_check_loan_changes(w->l, w->suit));
     const struct website_filing_channel channel = {bytes_str(target.website_filing.website), w,
                                                    order_robot_to_file_motion};

@@ -140,8 +140,7 @@ static const char *find_fact_changed_since_draft(const struct motion_builder *d,
                : NULL;
 }
 
-/* A draft motion becomes outdated when a fact that it depends on changes. Returns the display text
- * for such a fact's key. Most keys are shown as they are. */
+/* Returns the label shown to users for a fact whose change has made a draft motion outdated. */
 static const char *display_label_of_changed_fact(const char *key)
 {
     if (strcmp(key, "判项或者收回的钱") == 0) return "判项或回款";

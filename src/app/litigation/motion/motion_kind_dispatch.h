@@ -33,7 +33,7 @@ struct motion_suit_context {
     const struct suit               *suit;
     /* The same suit, with its filings and decrypted content */
     struct loaded_suit              *loaded;
-    const struct loan_facts         *facts; /* the records from which the history was built */
+    const struct loan_facts         *facts; /* the loan's records */
     const struct loan_history       *history;
     struct date                      today;
     const json_t *previous_answers; /* a previous draft's answers, to prefill the form; or NULL */
@@ -44,9 +44,8 @@ struct motion_suit_context {
  * reason. */
 enum gz_err motion_build_form(const struct motion_suit_context *m, enum motion_kind kind,
                               json_t **out, struct buf *why);
-/* Builds a motion's form like motion_build_form, but faster when several forms are needed. The
- * first call reads what the court has on file into *file, and later calls reuse that. The caller
- * passes *file zeroed, and frees it. */
+/* Like motion_build_form, but caches the court's case file in *file, which speeds up building
+ * several forms. The caller zeroes *file before the first call and frees it afterwards. */
 struct court_case_file;
 enum gz_err motion_build_form_reusing_case_file(const struct motion_suit_context *m,
                                                 enum motion_kind kind, struct court_case_file *file,

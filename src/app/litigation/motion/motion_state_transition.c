@@ -56,11 +56,10 @@ enum gz_err motion_read_loan_and_check_up_to_date(const struct motion_action_con
     return motion_check_up_to_date(&out->suit, w->motion.kind, w->motion.text, w->why);
 }
 
-/* Returns which changes in the loan's records count as reported to the court by this amendment:
- * - always: changed amounts, and new blocking screening results (the reviewer saw them as
- * warnings);
- * - only if the amendment lists the participants again: changes of parties;
- * - never: a bankruptcy, or a sale of the debt. */
+/* Returns which changes to the loan the court learns of through this amendment of the claim.
+ * Changed amounts always count, and so do newly failed checks, which the reviewer saw as warnings.
+ * Changed parties count only if the amendment lists the parties. A bankruptcy or a sale of the debt
+ * never counts. */
 struct changes_covered_by_amendment loan_changes_reported_by_amendment(const struct motion *m)
 {
     const unsigned of_people = CHANGE_PARTY | CHANGE_DOCUMENTS | CHANGE_PARTY_CEASED;

@@ -15,7 +15,8 @@ struct motion_loan_snapshot {
     struct loaded_suit         loaded;
     struct loan_facts          facts;
     struct loan_history       *history;
-    uint64_t newest_record_seq; /* the loan's newest record number, read before the other fields */
+    /* The sequence number of the loan's newest record, read before the data above */
+    uint64_t                   newest_record_seq;
 };
 /* Frees its contents. Use with DEFER. */
 void        motion_loan_snapshot_fini(struct motion_loan_snapshot *b);
@@ -33,8 +34,8 @@ struct motion_transition {
     struct bytes      reason; /* the reason for the action; may be empty */
     /* Further fields for the action's item in the motion's history; borrowed, or NULL. */
     json_t           *extra_fields;
-    /* The transition fails if the loan has a record after this sequence number; 0 skips the
-     * check. */
+    /* The sequence number of the last loan record that was checked. The transition fails if a newer
+     * record has arrived. 0 skips this test. */
     uint64_t          checked_record_seq;
     /* True if motion_transition_commit is to abandon the motion's online filing first. */
     bool              abandons_filing;
@@ -43,9 +44,9 @@ struct motion_transition {
  * transaction. */
 enum gz_err motion_transition_prepare(struct motion_action_context   *w,
                                       const struct motion_transition *t);
-/* Cancels the motion's online filing, if any. Call this inside a transaction. A filing in transit
- * can only be kept from being resent; *is_abandoned is then false and w->why explains. GZ_CONFLICT:
- * the court has already received the filing. */
+/* Cancels the motion's online filing, if any. Call this inside a transaction. If the filing is
+ * already on its way to the court, only retries are stopped: *is_abandoned is false and w->why
+ * explains. GZ_CONFLICT: the court has already received the filing. */
 enum gz_err motion_abandon_filing(const struct motion_action_context *w, bool *is_abandoned);
 /* Stores the motion and an audit entry. Call this inside the transaction. */
 enum gz_err motion_transition_store(struct motion_action_context   *w,

@@ -17,8 +17,7 @@ struct motion {
      * defaults. "seen_seq" is the sequence number of the loan's newest record when the draft was
      * made. */
     json_t             *drafted;
-    /* All that the motion's documents and filing say, as JSON. It points into the field
-     * `drafted`. */
+    /* The content of the motion's documents and filing, as JSON borrowed from `drafted`. */
     const json_t       *text;
     /* The actions taken, oldest first: [{"act", "at_ms", "by": the person, "version", "says"?,
      * "on"?}]. */

@@ -18,9 +18,8 @@
 #include "host/json_ref.h"
 #include "litigation/lenient_text_compare.h"
 
-/* Each letter stores the state of the loan's repayment plan as a number, to detect later changes.
- * This special value means that the debtor was paying instalments under a court settlement
- * (调解书). */
+/* The repayment plan state stored with a letter when the debtor is paying instalments under a court
+ * settlement (调解书). */
 enum { LETTER_UNDER_MEDIATION = -1 };
 
 static struct bytes text_at_path(const json_t *root, const char *path)

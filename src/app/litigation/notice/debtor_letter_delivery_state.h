@@ -17,9 +17,8 @@ struct letter_delivery {
     const struct voucher_record *sending; /* the first record with the letter's number */
     /* The record that reports the letter delivered, refused or returned; NULL while in transit. */
     const struct voucher_record *outcome;
-    /* A delivery report with this letter's number but another addressee or kind of letter. The
-     * deadline and debt calculations do not count it for this letter, so staff have to enter the
-     * delivery by hand. */
+    /* A delivery report that has this letter's number but names another addressee or kind of
+     * letter. It is ignored, so staff must enter the delivery by hand. */
     const struct voucher_record *unmatched_report;
 };
 struct letter_delivery letter_delivery_of(const struct loan_facts *f, const json_t *letter);

@@ -22,7 +22,7 @@ struct debtor_letters_request {
      * be NULL or "". */
     const char             *reason;
 };
-/* Writes one letter per person. Nobody gets a second letter while one of this kind is unsent or in
+/* Drafts one letter per debtor, unless a letter of this kind to that debtor is still unsent or in
  * transit.
  * *out: {"letters":[{"number","loan","to","is_new"}],
  * "skipped":[{"loan","borrower","why","needs_reason"?}]}. */

@@ -18,9 +18,8 @@ bool find_letter_kind_to_meet_deadline(const struct loan_history *history,
  * affects. */
 bool letter_affects_deadline(const json_t *letter, const struct deadline *deadline);
 
-/* Appends an explanation of what delivering the letter would do to the loan's deadlines. *due is
- * the day by which the letter must arrive, or has year 0 if no deadline depends on the letter.
- * describe_effect_of_delivered_letter explains a letter that has been delivered. */
+/* Appends an explanation of how delivering the letter today would affect the loan's deadlines. Sets
+ * *due to the day by which the letter must arrive, or to year 0 if no deadline depends on it. */
 enum gz_err describe_effect_if_letter_delivered(const struct loan_history *history,
                                                 const json_t *letter, struct date today,
                                                 struct date *due, struct buf *out);

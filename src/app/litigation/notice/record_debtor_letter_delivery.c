@@ -51,9 +51,9 @@ static enum debtor_letter_part choose_letter_or_text_message_version(const json_
     return is_sent_by_text_message(fields) ? NOTICE_ROW_MESSAGE : NOTICE_ROW_LETTER;
 }
 
-/* Sets the fields of a sent letter's evidence record: number, kind, content hash and addressee. The
- * addressee is left out if the borrower's name has changed since the contract, because the debt
- * calculation would not recognise the new name as the borrower's. */
+/* Sets the fields of a sent letter's evidence record: number, kind, content hash and addressee. A
+ * borrower who has changed his name is not named, because the debt calculation recognises only the
+ * name in the contract. */
 static void set_letter_record_fields(const json_t *letter, json_t *fields)
 {
     const struct bytes to = json_member_bytes(letter, "to");

@@ -1,10 +1,8 @@
-/* Records that a letter to a debtor was sent, and later whether it was delivered. Each step adds a
- * loan.notice evidence record with the letter's number, which the caller has put on the chain. The
- * first has the status "pending" (待回执). Debt calculations and complaints count only deliveries,
- * so no letter counts twice.
- *
- * On refusal, *why has a message. GZ_CONFLICT: the report is a repeat, or comes too early. For
- * other errors see stored_debtor_letters.h and enter_record_by_hand.h. */
+/* Records that a letter to a debtor was sent, and later whether it was delivered. Each step adds an
+ * evidence record (kind loan.notice), which the caller must then have put on the chain. Only the
+ * record of the delivery counts in debt calculations and complaints.
+ * On refusal, *why has a message. GZ_CONFLICT: the step was already recorded, or is out of order.
+ * For other errors see stored_debtor_letters.h and enter_record_by_hand.h. */
 #pragma once
 #include "app/litigation/notice/stored_debtor_letters.h"
 
@@ -26,9 +24,9 @@ enum gz_err debtor_letter_record_dispatch(const struct debtor_letter_action_cont
 struct letter_delivery_outcome {
     enum letter_delivery_status state; /* arrived, refused or returned */
     struct date                 on;
-    /* The delivery receipt as PDF, JPEG or PNG. It is required unless a delivery service has
-     * reported the delivery electronically. It is stored twice: alone, and appended to the letter,
-     * because courts get only a record's first file. */
+    /* The delivery receipt as PDF, JPEG or PNG; required unless a delivery service reported the
+     * delivery electronically. A copy is appended to the letter's PDF, which is the only file that
+     * courts receive. */
     struct bytes                receipt;
 };
 enum gz_err debtor_letter_record_outcome(const struct debtor_letter_action_context *d,

@@ -27,8 +27,8 @@ struct check_if_queued_reminder_still_due {
 
 struct person_to_remind {
     const struct litigation_context           *l;
-    /* If not NULL, this is a dry run that queues no reminders. It only checks whether
-     * search->wanted, a message queued earlier, is still among the reminders that are due. */
+    /* If not NULL, no reminders are queued. The run only checks whether the queued message
+     * search->wanted is still due. */
     struct check_if_queued_reminder_still_due *search;
     const struct loan_facts                   *facts;
     struct person_role_in_loan                 person;
@@ -126,9 +126,8 @@ static enum gz_err notify_offer_refused_or_lapsed(const struct person_to_remind 
                                               p->facts->matter, until, m->offer_number});
 }
 
-/* Notifies the borrower once whenever the repayment plan becomes fulfilled or breached. It waits
- * until the stored settlement `s` agrees with `current_state`. If the state changes back before the
- * message is sent, the message is dropped. */
+/* Notifies the borrower once when the repayment plan becomes fulfilled or breached. Nothing is
+ * queued until the stored settlement `s` has reached `current_state` too. */
 static enum gz_err notify_plan_fulfilled_or_breached(const struct person_to_remind     *p,
                                                      const struct repayment_settlement *s,
                                                      enum instalment_plan_state current_state)
@@ -143,9 +142,9 @@ static enum gz_err notify_plan_fulfilled_or_breached(const struct person_to_remi
                                        s->agreed.number + (s->state_change_count << 32)});
 }
 
-/* Whether the person has died, or he or his firm is deregistered or bankrupt. A report that may be
- * about somebody else of the same name counts too until staff clarify it, since omitting a reminder
- * does less harm than sending a wrong one. */
+/* Whether the person has died, or the person or his firm is deregistered or bankrupt. A status
+ * record that may concern a namesake also counts, because omitting a reminder does less harm than
+ * sending a wrong reminder. */
 static bool is_defunct_or_bankrupt(const struct person_to_remind *p)
 {
     const struct loan_facts *f = p->facts;
@@ -164,8 +163,7 @@ static bool is_defunct_or_bankrupt(const struct person_to_remind *p)
     return false;
 }
 
-/* Reminds the person of the one payment that the customer app shows as due under a repayment plan
- * or a court decision. */
+/* Reminds the person of the payment that is due under a repayment plan or a court decision. */
 static enum gz_err remind_of_plan_or_judgment_payment(const struct person_to_remind         *p,
                                                       const struct suit_served_on_defendant *suit)
 {

@@ -23,8 +23,9 @@ static struct report_group_key_and_name report_group_for_suit_stage(enum suit_st
     return (struct report_group_key_and_name){w.code, w.label};
 }
 
-/* Each column of the report covers one date range: the reporting period, all time up to its end, or
- * today. Returns a bit mask of the ranges that include the day `on`. */
+/* The report has columns for the reporting period, for all time up to the period's end, and for
+ * today. Returns a bit mask of the columns in which an event dated `on` counts. An undated event
+ * counts only for today. */
 static unsigned column_date_ranges_containing_day(struct date on, struct report_period period)
 {
     if (on.year == 0) return 1u << SPAN_TODAY;

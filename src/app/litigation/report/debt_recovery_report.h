@@ -12,8 +12,8 @@ enum recovery_report_grouping {
     RECOVERY_GROUPINGS_N
 };
 
-/* One row of the debt recovery report, for example for one month or one stage of litigation. The
- * row's group key is then a month such as "2026-01", or the code of the stage or sub-stage. */
+/* One row of the debt recovery report, such as the figures for one month or one stage of
+ * litigation. */
 struct recovery_report_line {
     struct report_group_key_and_name    group;
     struct debt_recovery_report_figures figures;
@@ -26,8 +26,7 @@ struct recovery_report {
     struct debt_recovery_report_figures total;
     /* The totals since the first day of the month, and of the year, in which the period ends. */
     struct debt_recovery_report_figures month_so_far, year_so_far;
-    /* The report's lines for each grouping. Months and suit stages are in their natural order, and
-     * no month is skipped. A month's recovery rate is as of the month's end. Officers have no
+    /* The report's rows, grouped by month, stage, officer and so on. Rows for officers have no
      * recovery rate, because a suit may change hands between filing and payment. */
     struct recovery_report_lines        lines[RECOVERY_GROUPINGS_N];
 };
@@ -36,8 +35,8 @@ struct recovery_report {
 enum gz_err recovery_report_build(struct recovery_report_input from, struct report_period period,
                                   struct recovery_report *out);
 
-/* Identifies one cell of the recovery report, so that the events behind its sum can be listed. The
- * figure must not be a cumulative one (SPAN_UNTIL). */
+/* Identifies one cell of the debt recovery report, so that the events behind its sum can be listed.
+ * Columns with cumulative totals are not supported. */
 struct recovery_report_cell {
     struct report_period             period;
     enum debt_recovery_report_column figure;

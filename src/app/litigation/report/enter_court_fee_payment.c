@@ -8,9 +8,9 @@
 #include "host/json_type_conversions.h"
 #include "store/evidence/search.h"
 
-/* Checks an entry of a paid or refunded court fee. A date before the period for paying or refunding
- * began is refused, because the deadline would then stay open. A payment is accepted even after the
- * suit has ended, since accounting staff may not have known of the end. */
+/* Validates a court fee payment or refund that staff enter. Its date must not precede the period
+ * for paying or refunding, or that deadline would not count as met. A payment is accepted even
+ * after the suit has ended, since accounting staff may not know of the end. */
 static enum gz_err validate_court_fee_payment_or_refund(
     const struct loan_deadlines *loan, const struct court_fee_payment_or_refund *entry,
     struct buf *why)

@@ -4,9 +4,12 @@
 #pragma once
 #include "app/litigation/report/suit_snapshot_for_reports.h"
 
-/* Lists the report's figures as X(constant, name in the API, unit, span). The span says which
- * events count: PERIOD those in the reporting period, TODAY all, and UNTIL all up to the period's
- * end. data/api/pages/bank/reports.json explains each figure. */
+/* Lists the report's figures as X(constant, name in the API, unit, span). The span selects the
+ * events that count:
+ * - PERIOD: events in the reporting period
+ * - UNTIL: all events up to the period's end
+ * - TODAY: all events so far
+ * data/api/pages/bank/reports.json explains each figure. */
 #define RECOVERY_FIGURES(X)                                                                        \
     X(RECEIPTS, "receipts", SUITS, PERIOD)                                                         \
     X(CASH, "cash", FEN, PERIOD)                                                                   \
@@ -56,7 +59,8 @@ enum debt_recovery_event_kind {
 struct debt_recovery_event {
     enum debt_recovery_event_kind    kind;
     const struct suit_report_entry  *suit;
-    struct date                      on; /* year 0: an open suit, or a fee whose day is unknown */
+    /* The event's date; year 0 for a debt still outstanding, or for a fee paid on an unknown day */
+    struct date                      on;
     struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
     const struct suit_recovered_payment
            *receipt; /* the money received; only for RECOVERY_OF_RECEIPT */

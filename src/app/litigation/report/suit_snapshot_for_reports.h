@@ -26,9 +26,10 @@ struct suit_report_entry {
     const char *reference, *loan, *borrower, *contract_no, *case_number, *payment_code;
     /* The voucher number of a fee payment that the court has not confirmed. */
     const char *voucher;
-    /* The state of enforcement as JSON text (enforcement_list_row.h). */
+    /* The progress of enforcing the suit's judgment, as JSON text. */
     const char *enforcement;
-    /* The suit is known only from events that staff have entered, so it has no web page. */
+    /* The suit was not drafted in this system, and is known only from events that staff have
+     * entered. */
     bool        is_manually_entered;
     struct report_group_key_and_name groups[REPORT_GROUPINGS_N];
     struct suit_figures              figures;

@@ -61,9 +61,9 @@ static json_t *find_or_add_branch_or_contract_template(
     return json_array_append_new(entries, place) == 0 ? place : NULL;
 }
 
-/* Adds `loans` to the loan counts of the sub-branch and the contract template that `label` names.
- * If `loans` is 0, they are instead flagged ("is_asked") as those of the loan that the user is
- * viewing. */
+/* Adds `loans` to the loan counts of the sub-branch and the contract template in `label`. The
+ * special value 0 instead marks both as belonging to the loan that the user is viewing
+ * ("is_asked"). */
 static enum gz_err count_loans_per_branch_and_template(void *entries,
                                                        const struct loan_lender_and_template *label,
                                                        uint64_t                               loans)
@@ -157,8 +157,8 @@ static json_t *lender_and_sub_branch_json(const struct settings_change_request *
                      "sub_branch", sub_branch);
 }
 
-/* Returns a new array with the identifying names of each settings row that the change affects,
- * beginning with the sub-branch or contract template that the user edited. */
+/* Returns a new array that names each sub-branch or contract template affected by a change of
+ * settings. The entry that the user edited comes first. */
 static json_t *list_branches_or_templates_hit_by_change(const struct litigation_context      *l,
                                                         const struct settings_change_request *c)
 {
@@ -269,8 +269,8 @@ enum gz_err settings_apply_change(const struct litigation_context      *l,
     if (e == GZ_MALFORMED) return refuse(why, e, "与当前设置相同，无需保存");
     if (e == GZ_CONFLICT) return refuse(why, e, "设置刚被他人修改：请重新提交");
     TRY(e);
-    /* The cached overviews of open suits are dropped only after the change is stored. Otherwise
-     * they could be rebuilt from the old settings. */
+    /* Invalidate the cached summaries of unfiled suits only after the new settings are stored, so
+     * that they are not rebuilt from the old settings. */
     DB_BEGIN(l->db);
     TRY(list_cache_invalidate_suits_awaiting_filing(l->db));
     return db_commit(l->db);

@@ -14,8 +14,8 @@
 
 enum { PLACE_SIZE = 256, OWN_MAX = 4, NAME_SHOWN_MAX = 40 };
 
-/* Lists the fields that one JSON object of the settings file may have. These are the fields in
- * `settings_only`, plus those of the matching object in a suit's JSON, which `group` describes. */
+/* The fields allowed in one object of the settings file: the names in `settings_only`, plus the
+ * suit fields defined by the schema `group`. */
 struct allowed_settings_fields {
     const char                      *settings_only[OWN_MAX];
     const struct suit_object_schema *group;

@@ -93,8 +93,7 @@ bool suit_settings_decode_loan_prime_rate(const json_t *row, struct prime_rate_a
 }
 
 /* Checks that the loan prime rates (LPR) in the settings are valid, in date order, and not dated in
- * the future. With a mistyped future date, interest up to that date would look exact although it is
- * an estimate. */
+ * the future. A future date would make estimated interest look final. */
 static enum gz_err check_loan_prime_rates(const char *path, const json_t *settings, struct buf *why)
 {
     const int64_t                  today = date_to_days(date_in_beijing(clock_now()));
@@ -198,9 +197,9 @@ static json_t *all_branch_interest_rules(const json_t *settings)
     return list;
 }
 
-/* A loan uses the first settings entry that matches its sub-branch. So an entry without interest
- * rules ("terms") matters only if it can hide a later entry that has some. All other such entries
- * are left out. */
+/* Lists the interest rules ("terms") of each branch entry in the settings, last entry first.
+ * Trailing entries without rules are left out. Earlier entries without rules stay, because a loan
+ * uses the first entry that matches. */
 json_t *suit_settings_list_branch_interest_rules(const json_t *settings)
 {
     const json_t *rows = json_object_get(settings, "branches");
@@ -252,7 +251,7 @@ static enum gz_err is_same_contract_number(struct bytes normalised, struct bytes
 {
     DEFER(buf_fini) struct buf other = {0};
     *is_same = bytes_eq(normalised, typed);
-    /* In the usual case the typed contract number needs no normalising, which saves time. */
+    /* Skip the slow normalisation if it cannot change the result. */
     if (*is_same || loan_number_is_normalised(typed)) return GZ_OK;
     TRY(folded_number_add(typed, &other));
     *is_same = other.n > 0 && bytes_eq(normalised, buf_bytes(&other));

@@ -22,22 +22,21 @@ json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts
 /* Returns the interest rules, such as grace days, that are set for the loan's sub-branch, or NULL.
  * The rules apply where the contract's record is silent. */
 json_t *suit_settings_interest_rules(const json_t *settings, const struct loan_facts *f);
-/* Returns the repayment account and the telephone number of the loan's sub-branch. If the account
- * has no name, its number is empty too. */
+/* The bank account into which debtors of a sub-branch repay, and the sub-branch's telephone number.
+ * `number` is empty if the account has no name. */
 struct branch_repayment_account {
     struct bytes name, number, bank, phone;
 } suit_settings_repayment_account(const json_t *settings, const struct loan_facts *f);
 /* Returns a new array of [lender, sub-branch, interest rules], one for each sub-branch entry in the
  * settings that can affect a loan's interest rules. */
 json_t     *suit_settings_list_branch_interest_rules(const json_t *settings);
-/* `claim_snapshot` is the calculation stored with a draft suit. The first function saves the
- * current interest rules and settings revision in it. The second removes those rules again, and
- * returns true if they have not changed since. */
+/* The first function saves the current interest rules and settings version in `claim_snapshot`, the
+ * claim stored with a draft suit. The second function removes the saved rules, and returns true if
+ * they still match the settings. */
 enum gz_err save_interest_rules_with_draft_claim(const json_t *settings, json_t *claim_snapshot);
 bool        take_saved_interest_rules_and_compare(const json_t *settings, json_t *claim_snapshot);
-/* `claim_snapshot` is the calculation stored with a draft suit, and notes which revision of the
- * settings was used. This function removes that number and returns it. 0 means that the settings
- * had never been changed. */
+/* Removes the settings' version number from the claim saved with a draft suit, and returns that
+ * number. It is 0 if the settings had never been changed. */
 size_t      take_settings_version_from_saved_claim(json_t *claim_snapshot);
 /* Returns the title and clauses of the contract template that was signed, or NULL. */
 json_t     *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f);

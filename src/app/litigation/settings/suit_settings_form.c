@@ -179,8 +179,8 @@ struct setting_validation_context {
     struct time                                  now;
 };
 
-/* Normalises and validates a text as intake does a record's field, so that names, identity numbers
- * and credit codes are written alike in settings and records. */
+/* Normalises and validates a setting by the same rules as a field of an incoming record, so that
+ * names and identity numbers are written alike in both. */
 static enum gz_err validate_entered_setting_text(struct form_value *v)
 {
     const struct setting_validation_context *r = v->form->ctx;

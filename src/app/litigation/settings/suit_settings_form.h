@@ -1,7 +1,6 @@
 /* The web forms in which staff view and change the settings for suits. Each form field is
- * identified by its JSON path within the settings of one sub-branch or contract template. A suit's
- * JSON has the value under the same path, except for interest rules ("terms") and the bank account
- * ("account"). */
+ * identified by its JSON path within the settings of one sub-branch or contract template. Most
+ * values have the same path in a suit's JSON. */
 #pragma once
 #include <jansson.h>
 

@@ -22,9 +22,9 @@ enum gz_err alleged_payments_read(const struct litigation_context *l, const stru
                                   const struct loan_calc_result *calculation,
                                   struct memory_pool *pool, struct alleged_payments *out);
 
-/* Appends one sentence for staff on each payment that a defendant claims to have made.
- * alleged_payments_text_for_customer words the sentences for a customer, and covers only the
- * defendants whose positions in the court's list of parties are set in `party_mask`. */
+/* Both functions append one sentence for each payment that a defendant claims to have made. The
+ * version for customers covers only the defendants in `party_mask`, a bit mask of positions in the
+ * court's list of parties. */
 enum gz_err alleged_payments_text_for_staff(struct alleged_payments claims, struct buf *out);
 enum gz_err alleged_payments_text_for_customer(struct alleged_payments claims, uint64_t party_mask,
                                                struct buf *out);

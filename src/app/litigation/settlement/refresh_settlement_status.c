@@ -163,8 +163,7 @@ static void start_agreed_repayment_plan(struct settlement_being_updated *c)
     c->must_record_agreement = true;
 }
 
-/* Carries out one action that the settlement's state machine asks for. Some actions set a flag that
- * gives the officer a to-do item until he acknowledges it or makes a new offer. */
+/* Carries out one side effect that the settlement's state machine requests. */
 static void perform_settlement_side_effect(struct settlement_being_updated *c,
                                            enum settlement_side_effect      effect)
 {
@@ -173,20 +172,20 @@ static void perform_settlement_side_effect(struct settlement_being_updated *c,
     case DO_DROP_SUIT: c->must_drop_suit = true; break;
     case DO_TELL_OFFICER_REFUSED:
     case DO_TELL_OFFICER_LAPSED: c->settlement.has_unacknowledged_outcome = true; break;
-    /* The borrower's messages about an offer, a refusal or a lapse are sent by
-     * remind_customers.c. */
+    /* The borrower is not notified here: remind_customers.c sends the messages about new, refused
+     * and lapsed offers. */
     case DO_TELL_CUSTOMER_OFFER: c->settlement.has_unacknowledged_outcome = false; break;
     case DO_TELL_CUSTOMER_REFUSED:
     case DO_TELL_CUSTOMER_LAPSED:
-    /* An offer that awaits review, and a motion still to be filed with the court, need no action in
-     * this function, because settlement_todos.c lists both as to-do items. */
+    /* Nothing to do for these two effects: the to-do list already shows offers that await review
+     * and motions that must be filed (settlement_todos.c). */
     case DO_TELL_REVIEWER_OFFER:
     case DO_ASK_COURT:
     /* This effect means "do not sue on the loan". Nothing needs doing here, because drafting and
      * filing already refuse a suit while a repayment plan runs. */
     case DO_CLOSE_LOAN:
-    /* The server never produces the remaining effects. Only the command-line tool `guzheng calc
-     * people` does, when it runs the same state machine. */
+    /* These effects occur only when the settlement state machine runs in the command-line test
+     * tool, never in the server. */
     case DO_TELL_CUSTOMER_KEPT:
     case DO_TELL_OFFICER_BROKEN:
     case DO_OPEN_LOAN: break;
@@ -210,8 +209,8 @@ enum event_refusal settlement_apply_event(struct settlement_being_updated *c,
     return STEP_ACCEPTED;
 }
 
-/* Marks the newest settlement offer as lapsed if it has expired. The "lapse" event is always sent,
- * because the state machine ignores it for an offer that is still valid. */
+/* Marks the newest settlement offer as lapsed if it has expired. The state machine itself checks
+ * the expiry. */
 static void expire_offer_if_overdue(struct settlement_being_updated *c)
 {
     const struct settlement_offer *o = &c->settlement.state_machine.newest_offer;
@@ -255,8 +254,8 @@ static enum gz_err update_settlement_from_loan_history(struct settlement_being_u
     return GZ_OK;
 }
 
-/* Calculates the data that only a new or open settlement offer needs: the loan notes and payments
- * on which its amount is based, and the payments that defendants claim to have made. */
+/* Calculates the loan notes and payments on which a settlement offer is based. If a suit is filed,
+ * also reads the payments that defendants claim to have made. */
 static enum gz_err calculate_debt_details_for_offer(struct settlement_being_updated *c,
                                                     const struct loan_facts         *f,
                                                     const struct loan_history       *history,
@@ -374,9 +373,8 @@ static bool is_stored_settlement_current(const struct litigation_context *l, int
            settlements_have_same_status_and_progress(&stored, &c.settlement);
 }
 
-/* Compares the stored settlement with the loan's `history`, and refreshes the settlement if they
- * differ. The history may be older than the stored settlement, so the refresh reads the loan
- * again. */
+/* Refreshes the loan's stored settlement if it disagrees with `history`. The refresh reads the loan
+ * again, because `history` may itself be out of date. */
 enum gz_err settlement_refresh_if_stale(const struct litigation_context *l, int64_t loan_id,
                                         const struct loan_history *history)
 {

@@ -29,22 +29,21 @@ struct settlement_being_updated {
 /* Frees its contents. Use with DEFER. */
 void settlement_being_updated_fini(struct settlement_being_updated *c);
 
-/* Whether no new settlement may be offered, because a repayment plan was already fulfilled. A new
- * offer is possible only if that plan's remaining debt has been waived and other loan notes are
- * overdue. */
+/* Whether a fulfilled repayment plan rules out a new settlement offer. A new offer is allowed only
+ * after the plan's remaining debt was waived, and only for other overdue loan notes. */
 bool settlement_allows_no_more_offers(const struct settlement_being_updated *c);
 
 /* Reads the settlement and brings it up to date in memory. Stores nothing. */
 enum gz_err        settlement_load_and_update(const struct litigation_context *l, int64_t loan_id,
                                               struct settlement_being_updated *out);
-/* Runs an event through the settlement's state machine. If the event is accepted, appends
- * `history_entry`, in which the caller has set the actor and text, to the settlement's history. */
+/* Runs an event through the settlement's state machine. If the event is accepted, `history_entry`
+ * is appended to the settlement's history. The caller sets that entry's actor and text. */
 enum event_refusal settlement_apply_event(struct settlement_being_updated *c,
                                           const struct settlement_event   *e,
                                           struct settlement_history_event  history_entry);
-/* Both functions store the settlement, and write a user's new actions to the audit log under the
- * name `account`. For settlement_store_in_transaction the caller must have begun a transaction and
- * hold the lock against encryption key changes; settlement_store does both itself. */
+/* Both functions store the settlement and audit its new events under the name `account`. The first
+ * requires an open transaction and the lock against encryption key changes. settlement_store takes
+ * care of both. */
 enum gz_err        settlement_store_in_transaction(const struct settlement_being_updated *c,
                                                    const char                            *account);
 enum gz_err        settlement_store(const struct settlement_being_updated *c, const char *account);

@@ -118,8 +118,8 @@ static enum gz_err propose_settlement(struct settlement_action_context *x)
     TRY(settlement_plan_describe(&o, &description));
     const struct settlement_event e = {SETTLEMENT_PROPOSE, .plan = o.plan, .plan_n = o.plan_n,
                                        .owed = o.owed};
-    /* The state machine allows no offer after a fulfilled repayment plan. This offer is about other
-     * loan notes, so the state is reset to one that allows an offer. */
+    /* Reset the state, because the state machine would refuse an offer after a fulfilled repayment
+     * plan, even an offer about other loan notes. */
     if (c->settlement.state_machine.state == SETTLEMENT_KEPT)
         c->settlement.state_machine.state = SETTLEMENT_REFUSED;
     TRY(apply_settlement_event(x, e, buf_bytes(&description)));
@@ -206,8 +206,8 @@ static enum gz_err record_agreement_as_evidence(struct settlement_action_context
     TRY(enter_loan_record_by_hand(&by, &record, id, x->why));
     x->why->n = 0;
     l->on_new_records(l->ctx);
-    /* The agreement stays valid if refreshing the settlement fails. The background check of
-     * settlements then repeats the refresh. */
+    /* Errors are ignored, because the agreement is already stored and a background job repeats the
+     * refresh. */
     (void)!settlement_refresh(l, c->settlement.loan_id);
     return GZ_OK;
 }

@@ -7,8 +7,8 @@
 #include "base/time.h"
 #include "store/people/user_account.h"
 
-/* Staff's answers to a draft's problems are stored under keys. An answer under this key means that
- * the loan will not be sued on through this system. */
+/* The key of the staff decision not to sue on the loan through this system. It is stored among
+ * staff's answers to the draft suit's problems. */
 #define OPEN_ITEM_END "end"
 
 /* Reads what staff have answered to the problems that hold up the loan's draft suit, such as a

@@ -27,9 +27,9 @@ static bool is_record_of_defendant(const struct loan_facts *f, const struct vouc
            defendant_has_id_number(defendant, "id_number", number);
 }
 
-/* Whether a manual edit set the field at the JSON pointer `json_pointer`, or its parent object,
- * after the correction with the sequence number `correction_seq`. `edit_seqs` maps edited fields to
- * sequence numbers. */
+/* Whether staff edited this field of the suit, or its parent object, after the correction numbered
+ * `correction_seq`. `edit_seqs` maps each edited field's JSON pointer to the edit's sequence
+ * number. */
 static bool is_field_edited_after_correction(const json_t *edit_seqs, const char *json_pointer,
                                              uint64_t correction_seq)
 {
@@ -79,8 +79,8 @@ static struct voucher_text latest_recorded_defendant_value(const struct loan_fac
     return last;
 }
 
-/* Writes the corrected values of a defendant's records back into the suit's defendant. A sole
- * trader's home address is skipped, because the record has the shop's address. */
+/* Applies the corrections of a defendant's records to that defendant in the suit. A sole trader's
+ * home address is left alone, because the recorded address is the shop's. */
 static enum gz_err reapply_defendant_corrections(const struct loan_facts *f, const json_t *recorded,
                                                  const json_t *edit_seqs, size_t index,
                                                  json_t *defendant)
@@ -166,9 +166,9 @@ static enum gz_err add_provenance_of_corrected_robot_value(const struct loan_fac
     return GZ_OK;
 }
 
-/* Adds an entry to `sources` for each correction of a value that RPA robots have collected, to show
- * where the suit's value came from. Each entry has two temporary fields: "member" holds the value
- * in the suit's wording, and "seq" the correction's sequence number. */
+/* Adds an entry to `sources` for each corrected value that an RPA robot originally collected, to
+ * show where the value came from. An entry's temporary fields are "member" (the value as the suit
+ * words it) and "seq" (the correction's sequence number). */
 static enum gz_err add_provenance_of_corrected_robot_data(const struct loan_facts *f,
                                                           const json_t            *collected,
                                                           const json_t *suit, json_t *sources)

@@ -6,9 +6,10 @@
 
 #include "app/loan/loan_facts_from_records.h"
 
-/* Writes the values of corrected records back into `suit`. `recorded` is the suit as built from the
- * records alone; `suit` starts with the same defendants. `collected` has the RPA robots' results,
- * or is NULL. `edit_seqs` maps each manually edited field to the edit's sequence number. */
+/* Applies corrections of the loan's records to `suit`, except where staff edited the field later.
+ * `recorded` is the suit built from the records alone, with its defendants in the same order.
+ * `collected` is the data from RPA robots, or NULL. `edit_seqs` maps each edited field to the
+ * edit's sequence number. */
 enum gz_err suit_reapply_record_corrections(const struct loan_facts *f, const json_t *recorded,
                                             const json_t *collected, const json_t *edit_seqs,
                                             json_t *suit);

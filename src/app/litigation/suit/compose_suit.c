@@ -101,9 +101,9 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
 
 /* --- adding the loan notes to the suit -------------------------------------------------------- */
 
-/* Appends a loan note to the suit's list, with the principal and interest paid on it. The principal
- * paid is normally taken from the bank's books. The claim calculation's figure is used instead if
- * it differs only by rounding, or if the last repayment states a balance to check it against. */
+/* Appends a loan note to the suit's list, with the principal and interest paid so far. The
+ * calculated principal is used if the last repayment states a balance, or if the bank's books agree
+ * apart from rounding. Otherwise the booked principal is used. */
 static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
 {
     struct loan_sums paid = {0};
@@ -194,9 +194,9 @@ static void remove_unsued_defendants(json_t *defendants)
     }
 }
 
-/* Tidies the defendants after manual edits. Moves the first borrower to the front, because lists
- * name a suit by its first defendant. Also removes the field "as_printed", a copy of an identity
- * number or credit code, if that number has been corrected since. */
+/* Moves the first borrower to the front, because lists name a suit after its first defendant. Also
+ * drops a defendant's "as_printed" copy of an identity number or credit code that has since been
+ * corrected. */
 static void normalise_edited_defendants(json_t *defendants)
 {
     static const char *const numbers[] = {"credit_code", "id_number", "operator/id_number",

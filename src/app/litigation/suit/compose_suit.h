@@ -1,7 +1,9 @@
-/* Builds a loan's suit as JSON (docs/dev/documents.md), without its evidence. It starts from the
- * records and the branch's settings, and fills gaps from data collected by RPA robots. Values
- * entered by staff override those. Manual edits (suit_manual_edits.h) and corrections of records
- * (apply_record_corrections.h) override everything, and of these two the later one wins. */
+/* Builds a loan's suit as JSON (docs/dev/documents.md), without its evidence. Its sources, from
+ * lowest to highest priority, are:
+ * 1. data collected by RPA robots;
+ * 2. the loan's records and the branch's settings;
+ * 3. values entered by staff;
+ * 4. manual edits of the suit and corrections of records, where the later change wins. */
 #pragma once
 #include "app/loan/loan_claim_calculation.h"
 

@@ -33,7 +33,8 @@ void court_name_of_appellate_court(const struct court_sync_state *f, struct byte
     JSON_EACH(court, courts)
         if (bytes_eq(json_member_bytes(court, "name"), lower_court_name))
             code = json_member_bytes(court, "code");
-    /* Appeals from a basic-level court never go to the provincial high court. */
+    /* A basic-level court has a longer code than an intermediate court, and its appeals go only to
+     * an intermediate court. */
     const bool is_basic = code.n > strlen("鲁99");
     JSON_EACH(court, courts) {
         const struct bytes its = json_member_bytes(court, "code");

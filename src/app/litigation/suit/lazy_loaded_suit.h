@@ -80,7 +80,7 @@ enum gz_err loaded_suit_read_claim_calculation(struct loaded_suit *s, json_t **o
 /* The manual edits that staff made to a draft suit, and their replies to a court's requests. Drafts
  * of older releases have neither. */
 struct suit_manual_edits_and_court_replies {
-    /* Owns the JSON that the other members point to; NULL in older drafts */
+    /* Owns the JSON that the other members point to. NULL if an older release made the draft. */
     json_t *stored;
     int64_t last_edit_id; /* the ID of the newest manual edit in the draft */
     json_t *history;      /* the history of the edits (correction_history.h), or NULL */

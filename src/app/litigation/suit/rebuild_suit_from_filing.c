@@ -109,9 +109,8 @@ static void fill_missing_claim_amounts(json_t *result)
     json_object_set_new(result, "steps", json_array());
 }
 
-/* Sets the claim's cutoff date and penalty rate, from which a defendant is shown how much each
- * further day adds. The rate is left out if the loan notes have different rates, because the filing
- * has too little data for that case. */
+/* Sets the claim's cutoff date and penalty rate, which are needed to show a defendant the daily
+ * interest. The rate is omitted if the loan notes have different rates. */
 static void add_cutoff_date_and_penalty_rate(json_t *suit, const json_t *elements)
 {
     const char *until = json_string_value(json_object_get(elements, "interest_until"));
@@ -130,8 +129,8 @@ static void add_cutoff_date_and_penalty_rate(json_t *suit, const json_t *element
                                       json_object_get(result, "principal"), "penalty_rate", rate));
 }
 
-/* Adds each loan note of the filing to the suit, with the amount drawn. The principal repaid on all
- * notes together is put on the first note. */
+/* Adds each loan note of the filing to the suit, with the amount drawn. The filing states only the
+ * total principal repaid, so all of it is assigned to the first note. */
 static void add_loan_notes_from_filing(json_t *suit, const json_t *filing_data)
 {
     const json_t *elements = json_object_get(filing_data, "elements");

@@ -59,8 +59,8 @@ static enum gz_err insert_docket_entry_by_time(json_t *docket, json_t *entry)
     return json_array_insert(docket, place, entry) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Merges in the docket entries that the court reported earlier and has since lost. A deadline that
- * a court has set keeps running even if its platform has forgotten it. */
+/* Adds back the docket entries that the court reported earlier but no longer returns, because the
+ * deadlines that those entries set still apply. */
 static enum gz_err restore_docket_entries_lost_by_court(struct db *db, int64_t filing_id,
                                                         json_t *status)
 {
@@ -74,8 +74,8 @@ static enum gz_err restore_docket_entries_lost_by_court(struct db *db, int64_t f
     return kept == NULL || json_object_update_missing(status, kept) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Returns the date of the court's first receipt for the filing, which proves the filing date. A
- * court that lost the filing may have issued a later receipt. */
+/* Returns the date of the court's first receipt for the filing, which proves the filing date.
+ * Returns `newest` if no valid receipt is stored. */
 static struct date first_court_receipt_date(const struct filing *f, struct date newest)
 {
     struct filing_receipt r;
@@ -251,8 +251,8 @@ static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_file
     return application == NULL ? GZ_OK : load_notes_and_collateral_from_bank_copy(h, f);
 }
 
-/* Applies an amendment of the claim from the time when the court granted it. The participants keep
- * the positions that they have in the court's list. */
+/* Applies a granted amendment of the claim, with effect from the time of the court's approval. The
+ * order of the participants is preserved. */
 static enum gz_err apply_granted_amendment(const struct suit_as_filed_reader *h,
                                            const struct loaded_filing        *amendment)
 {

@@ -31,8 +31,8 @@ struct suit_as_filed {
     const char         *reference;
     const char         *court;       /* the court's code, or its name for a website filing */
     struct date         received_on; /* the day on which the court first received the suit */
-    /* The newest status. Its docket includes entries that the court reported and later lost, and
-     * omits those that the court has struck. */
+    /* The court's latest status of the suit. Docket entries that the court has struck out are
+     * omitted, and entries that its system has lost are restored. */
     struct court_status status;
     /* The participants as filed, and after each supplement or granted amendment. */
     struct {

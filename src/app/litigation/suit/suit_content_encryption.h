@@ -36,8 +36,7 @@ enum gz_err  suit_content_decrypt_all_parts(const struct bank *bank, struct db *
                                             const struct suit *s, struct buf *all);
 /* Returns one part of a suit's decrypted content, or an empty value if that part is absent. */
 struct bytes suit_content_get_part(struct bytes all_parts, enum suit_content_part part);
-/* Decrypts a stored suit and appends its JSON to `text`. A caller that also needs the other stored
- * parts uses lazy_loaded_suit.h. */
+/* Decrypts a stored suit and appends its JSON to `text`. */
 enum gz_err  suit_content_decrypt_suit_json(const struct bank *bank, struct db *db,
                                             const struct suit *s, struct buf *text);
 

@@ -10,8 +10,8 @@ json_t     *suit_evidence_list_items(const json_t *suit);
 /* Stores the items in the suit: annexes in its JSON field "annexes", the others in "evidence". */
 enum gz_err suit_evidence_store_items(json_t *suit, const json_t *items);
 
-/* Returns the recorded file that an evidence item presents. Items from earlier releases always
- * present their record's first file. */
+/* Returns the record ID and file number of an evidence item. An item without a file number refers
+ * to its record's first file. */
 struct evidence_file suit_evidence_item_file(const json_t *item);
 /* Whether the item of evidence harms the bank's case. Staff can neither omit nor replace it. */
 bool                 suit_evidence_is_adverse_to_bank(const json_t *item);

@@ -134,8 +134,8 @@ bool defendant_matches_name(const json_t *defendant, struct bytes text)
            party_label_matches(text, name, bytes_str(defendant_id_number_or_name(defendant)));
 }
 
-/* Whether the text is the defendant's name, or an identity number or credit code that he had before
- * a correction. A stored edit identifies a defendant by name if he had no number at the time. */
+/* Whether the text is the defendant's name, or a former identity number or credit code that has
+ * since been corrected. Stored edits may identify a defendant by any of these. */
 static bool defendant_had_id_number_or_name(const struct loan_facts *f, const json_t *defendant,
                                             struct bytes id_number_or_name)
 {
@@ -257,9 +257,8 @@ static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const json
     return apply_set_field_step(suit, party, step);
 }
 
-/* Applies one step of a manual edit, and then updates the names by which collateral and evidence
- * refer to defendants. Such a name changes if the step changes a defendant's name or number, or
- * adds somebody of the same name. */
+/* Applies one step of a manual edit. If that changes a defendant's display name, the collateral and
+ * evidence that refer to the defendant are updated too. */
 static enum gz_err apply_edit_step_and_update_party_names(const struct loan_facts *f,
                                                           const json_t *step, json_t *seq,
                                                           json_t *suit, json_t *edit_seqs)

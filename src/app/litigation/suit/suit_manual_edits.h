@@ -50,9 +50,9 @@ const char *defendant_name(const json_t *defendant);
  * before a record was corrected. Returns the list's size if there is none. */
 size_t      defendant_find_index(const struct loan_facts *f, const json_t *defendants,
                                  const char *id_number_or_name);
-/* defendant_disambiguating_suffix returns the suffix that tells a defendant from others of the same
- * name. defendant_unique_display_name returns a new JSON string of the name with that suffix, by
- * which evidence, collateral and successors refer to the defendant. */
+/* Defendants with the same name are told apart by a suffix. The first function returns that suffix.
+ * The second returns the name with the suffix as a new JSON string, which the rest of the suit uses
+ * to refer to the defendant. */
 struct party_namesake_suffix defendant_disambiguating_suffix(const json_t *defendants,
                                                              const json_t *defendant);
 json_t *defendant_unique_display_name(const json_t *defendants, const json_t *defendant);

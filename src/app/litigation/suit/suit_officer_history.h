@@ -19,8 +19,8 @@ struct suit_officer {
 struct former_officers_of_suits {
     struct buf tenures, names;
 };
-/* Reads the former officers of all suits in one query. Results may be cached until
- * suit_list_cache_version changes, since every hand-over changes it. */
+/* Reads the officers who were formerly in charge of each suit, in one query. The result stays valid
+ * until suit_list_cache_version changes. */
 enum gz_err former_officers_read(struct db *db, struct former_officers_of_suits *out);
 /* Frees its contents. Use with DEFER. */
 void        former_officers_fini(struct former_officers_of_suits *f);

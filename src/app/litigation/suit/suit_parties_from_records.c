@@ -156,8 +156,8 @@ json_t *suit_defendants_from_records(const struct loan_facts *f)
     return list;
 }
 
-/* Whether another defendant in the list is this defendant's legal successor. If a successor
- * identifies the predecessor only by a name that two defendants share, it counts for neither. */
+/* Whether another defendant in the list is this defendant's legal successor. A reference by name
+ * alone is ignored if two defendants have that name. */
 static bool defendant_has_legal_successor(const json_t *defendants, const json_t *defendant)
 {
     const struct bytes name = bytes_str(defendant_name(defendant));

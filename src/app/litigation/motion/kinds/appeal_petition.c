@@ -46,9 +46,9 @@ static const struct loan_event *last_event_concerning_bank(const struct motion_b
     return last;
 }
 
-/* Returns whether the bank can appeal a ruling on jurisdiction. It cannot if the docket's ruling
- * rejects a defendant's challenge. The exception is when staff have also entered a ruling served on
- * the bank, which may be a newer one. */
+/* Returns whether the bank can appeal a ruling on jurisdiction. A ruling that rejects a defendant's
+ * challenge is in the bank's favour and does not count, unless staff have also entered a ruling
+ * served on the bank. */
 static bool has_appealable_ruling(const struct motion_builder *d)
 {
     const struct docket_summary *summary =
@@ -105,9 +105,8 @@ static enum gz_err check_appealable(struct motion_builder *d, const struct appea
     return GZ_OK;
 }
 
-/* Finds the bank's deadline for appealing. Deadlines are calculated as of the day of service,
- * because a calculation as of today would omit an expired one. Leaves *last unchanged if the bank
- * has not been served. */
+/* Sets *last to the last day on which the bank can appeal, even if that day has passed. Leaves
+ * *last unchanged if the decision has not been served on the bank. */
 static enum gz_err find_appeal_deadline(const struct motion_builder      *d,
                                         const struct appealable_decision *a, struct date *last)
 {

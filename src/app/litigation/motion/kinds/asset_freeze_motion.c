@@ -50,8 +50,8 @@ static const struct loan_event *latest_freeze_of_asset(const struct motion_build
                : NULL;
 }
 
-/* Returns the asset's number from a key such as "S20260302-0001/2", or 0 if staff have entered the
- * asset by name. */
+/* Returns the asset's number from a key of the form SUIT/NUMBER, such as "S20260302-0001/2".
+ * Returns 0 for any other key, such as a name typed by staff. */
 static json_int_t asset_number_of_key(const struct motion_builder *d, const char *key)
 {
     const size_t n = strlen(d->context->suit->reference);
@@ -75,8 +75,8 @@ static json_t *frozen_asset_json(const struct motion_builder *d, const struct de
         PUT("until", json_of_date_or_null(deadline->latest)));
 }
 
-/* Lists the suit's frozen assets as a new array [{"number", "has_ended", "name", "kind", "ask_by",
- * "until"}]. */
+/* Sets *out to a new JSON array of the suit's frozen assets, each with its number, name, kind, and
+ * the deadline for renewing its freeze. */
 static enum gz_err list_frozen_assets(const struct motion_builder *d, json_t **out)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
@@ -173,8 +173,8 @@ static void assets_to_freeze_fini(struct assets_to_freeze *t)
     json_decref(t->renewal_lines);
 }
 
-/* Adds an asset to the filing data; the number 0 means a new asset. Returns the asset's line of
- * text for the motion, which includes the number because the court identifies assets by it. */
+/* Adds an asset to the filing data, and returns its numbered line of text for the motion. `number`
+ * is the court's number for an asset whose freeze is renewed, or 0 for a new asset. */
 static json_t *add_asset_to_freeze(struct assets_to_freeze *assets, json_int_t number,
                                    const char *name, const char *kind)
 {
@@ -267,8 +267,8 @@ static enum gz_err check_amount_to_freeze(struct motion_builder *d, struct money
     return GZ_OK;
 }
 
-/* Returns a new object with the amount to freeze and the template fields that describe the debt
- * (used by the section OWED of motion-texts.txt). */
+/* Returns a new object with the values for the motion's template: the amount to freeze, the total
+ * debt, and the date up to which the debt is calculated. */
 static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
                                                 const json_t                *freeze_amount)
 {

@@ -35,8 +35,8 @@ static bool is_claim_fully_paid(const struct recalculated_suit *r)
            money_fen(json_member_money(json_object_get(r->suit, "result"), "total")) == 0;
 }
 
-/* Removes the collateral and all defendants but the borrowers. When nothing is owed, only the court
- * fee is left to claim. */
+/* Removes the collateral and every defendant who is not a borrower. Used when the debt is paid and
+ * only the court fee is still claimed. */
 static void drop_collateral_and_guarantors(json_t *suit)
 {
     json_t *defendants = json_object_get(suit, "defendants");
@@ -117,8 +117,8 @@ static int64_t principal_and_interest_paid_fen(const json_t *elements)
            money_fen(json_member_money(elements, "interest_paid"));
 }
 
-/* Returns a code for how two claims differ, or NULL if they do not. Amounts within one yuan count
- * as equal, as everywhere in a draft. */
+/* Returns a code for how two claims differ, or NULL if they do not. Amounts that differ by at most
+ * one yuan count as equal. */
 static const char *claim_difference_code(const json_t *before, const json_t *after)
 {
     static const char *const text_fields[] = {"security_claim", "other_claims"};
@@ -172,9 +172,8 @@ static enum gz_err find_amendment_reason(struct motion_builder          *d,
     return GZ_OK;
 }
 
-/* Returns true if the motion changes only contact details. This is never so while an earlier
- * amendment is pending: the court then has two versions of the claim, so the motion must restate
- * the claim in full. */
+/* Returns true if the motion needs to state only changed contact details. While an earlier
+ * amendment is pending, the result is false, because the whole claim must then be restated. */
 static bool amendment_changes_only_contacts(const struct motion_builder *d)
 {
     return json_member_is(d->kind_data, "reason", "contact") &&
@@ -273,8 +272,8 @@ static bool does_deadline_concern_party(const struct motion_builder *d, const js
     return key != NULL && strcmp(key, deadline->party) == 0;
 }
 
-/* Warns the reviewer of the deadlines for claims against newly joined defendants. The suit has not
- * yet stopped those periods, because it did not name these parties. */
+/* Warns the reviewer of the deadlines for claims against newly added defendants. Those deadlines
+ * are still running, because the original suit did not name these parties. */
 static enum gz_err warn_of_new_defendant_deadlines(struct motion_builder *d, const json_t *joined)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};

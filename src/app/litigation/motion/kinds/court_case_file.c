@@ -133,8 +133,8 @@ static bool is_filed_complaint_or_supplement(const struct filing *f)
     return f->context.state == FILING_FILED && filing_is_suit_or_supplement(f);
 }
 
-/* Returns whether the motion's filing was dropped or never sent. The numbers that it gave to
- * evidence and assets are then free again, for example for the motion's next draft. */
+/* Returns whether a motion's filing was dropped, or is held back unsent. The evidence and asset
+ * numbers in such a filing can be reused. */
 static bool was_dropped_or_unsent(const struct filing *f)
 {
     return f->context.state == FILING_DROPPED ||
@@ -170,9 +170,9 @@ static enum gz_err add_filing_to_court_case_file(struct court_case_file_builder 
     return filing_list_evidence_numbers(l->db, f->id, mark_evidence_filed, x->file->filed_evidence);
 }
 
-/* Updates the bank's copy of the court's case file with a motion that was filed in person. The bank
- * never learns whether such a motion was granted. Online motions were already applied, but a later
- * online amendment is applied again here, so that the newest claim wins. */
+/* Applies a motion that was filed in person to the bank's copy of the court's case file. Online
+ * motions have been applied already. An online amendment that follows an amendment filed in person
+ * is applied again, so that the newest claim wins. */
 static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion *m)
 {
     struct court_case_file_builder *x = ctx;
@@ -183,8 +183,8 @@ static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion 
         motion_state_is_at_court(m->state))
         update_claim_in_court_case_file(
             x, line, m->state == MOTION_RECEIVED ? FILING_AWAITS_RULING : FILING_IN_EFFECT);
-    /* An evidence record may have several files, but a stored online filing lists only the first.
-     * So mark the evidence as filed from the motion's own data too. */
+    /* Mark the evidence listed in the motion as filed, because the stored online filing lists only
+     * each record's first file. */
     if (m->state == MOTION_RECEIVED || m->state == MOTION_ACCEPTED)
         TRY(mark_evidence_items_filed(x->file, json_object_get(line, "evidence")));
     if (!is_filed_at_counter) return GZ_OK;
@@ -216,9 +216,8 @@ static enum gz_err load_filed_suit_version(struct court_case_file_builder *x)
     return loaded_suit_get_last_record_seq(sent, &x->file->seen_seq);
 }
 
-/* Completes the bank's picture of the court's case file from the bank's own stored suit. This is
- * needed because a suit filed on a website or in person has only documents, and no structured
- * filing data. */
+/* Fills gaps in the bank's copy of the court's case file from the stored suit. A suit filed on a
+ * website or in person has no structured filing data to read them from. */
 static enum gz_err complete_case_file_from_stored_suit(struct court_case_file_builder *x)
 {
     struct court_case_file   *file = x->file;

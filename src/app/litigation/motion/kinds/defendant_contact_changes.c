@@ -65,8 +65,8 @@ static void add_service_address_change(json_t *list, const struct court_case_fil
             strcmp(defendant_id_number_or_name(sent), defendant_id_number_or_name(defendant)) == 0)
             before = json_member_bytes(sent, "service_address");
     const struct bytes after = json_member_bytes(defendant, "service_address");
-    /* If the suit was rebuilt from the court's data after a database restore, it lacks the field
-     * for the address for service. So look for that address in the complaint's remarks. */
+    /* A suit rebuilt from the court's data has no "service_address" field. The address counts as
+     * unchanged if the filed complaint's remarks contain it. */
     if (before.n == 0 && strstr(remarks_field_of_filed_complaint(file),
                                 json_member_str(defendant, "service_address")))
         before = after;

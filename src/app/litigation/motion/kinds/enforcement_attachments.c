@@ -97,9 +97,9 @@ static json_t *find_files_of_latest_docket_entry(const struct enforcement_attach
     return sources;
 }
 
-/* Returns a new array of the files that contain the court's decision in this instance, newest
- * first. A replaced decision is left out. Scans from staff's older entries are included, because a
- * corrected entry may not repeat the scan. */
+/* Returns a new array of the files that contain the decision of the first-instance or appeal court,
+ * newest first. Scans that staff uploaded with earlier entries are included, because a corrected
+ * entry may have no scan. */
 static json_t *find_files_of_court_decision(const struct enforcement_attachment_search *x,
                                             enum deciding_court_instance                instance)
 {

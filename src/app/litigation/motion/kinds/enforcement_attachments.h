@@ -12,8 +12,8 @@ struct enforcement_attachments {
 /* Frees its contents. Use with DEFER. */
 void enforcement_attachments_fini(struct enforcement_attachments *c);
 
-/* Finds the documents to attach to an application for enforcement. A file that is unreadable, or
- * too large for the court, counts as lacking. If `is_resumed`, the ruling that ended the last
- * enforcement is wanted too. *out must be zeroed. */
+/* Finds the documents to attach to an application for enforcement. An unreadable or oversized file
+ * is listed as missing. If enforcement is being resumed, the ruling that ended the previous
+ * enforcement is attached too. *out must be zeroed. */
 enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
                                          struct enforcement_attachments *out);

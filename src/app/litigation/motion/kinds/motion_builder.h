@@ -59,9 +59,8 @@ enum gz_err motion_check_suit_not_ended(struct motion_builder *d);
  * d->values or its error into d->why. `default_value` may be NULL. */
 enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_field *f,
                                   const char *default_value);
-/* Records a fact that the draft depends on, so that the draft becomes outdated when `value`
- * changes. Stored drafts contain `key`, so it must never be reworded; motion_kind_dispatch.c maps
- * it to display text. */
+/* Records a fact that the draft depends on: the draft becomes outdated when `value` changes. Never
+ * change an existing `key`, because stored drafts contain it. */
 void        motion_watch_fact_for_changes(struct motion_builder *d, const char *key, json_t *value);
 /* motion_read_payments loads the loan's repayments into d->payments, if not done yet.
  * motion_watch_repayments_for_changes also notes them in the draft, which is outdated if they

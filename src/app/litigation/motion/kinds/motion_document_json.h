@@ -24,10 +24,9 @@ void        suit_parsed_for_printing_fini(
  * GZ_MALFORMED: the suit is incomplete. */
 enum gz_err motion_document_from_suit(const json_t *suit, enum court_document_kind kind,
                                       json_t **out);
-/* Fills in a motion's template with `facts`, and returns the document as a new reference. `facts`
- * has the fields of struct motion_template_values, plus "court", "plaintiff" and "defendants".
- * Parties are in the JSON format of the courts' API; a sole trader may also have an "operator", who
- * is its owner. Items of lists are strings or objects. */
+/* Fills in a motion's document template and returns the document as a new reference. `facts` holds
+ * the fields of struct motion_template_values, plus "court", "plaintiff" and "defendants". Parties
+ * use the JSON format of the courts' API. */
 enum gz_err motion_document_from_template(const char *template_name, const json_t *facts,
                                           json_t **out);
 /* Appends the document as a PDF. */

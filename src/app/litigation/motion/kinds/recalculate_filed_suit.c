@@ -105,9 +105,8 @@ static enum gz_err drop_parties_not_sued_in_filed_suit(const struct motion_build
     return GZ_OK;
 }
 
-/* Copies the details of each defendant in the filed suit into the recalculated list of defendants.
- * A defendant whom the loan's records lack was added by hand to the filed suit, and is added
- * again. */
+/* Fills gaps in the recalculated defendants from the filed suit. Also restores the defendants that
+ * staff had added by hand, who appear in no record of the loan. */
 static void restore_filed_defendants(const struct loan_facts *f, const json_t *filed,
                                      const json_t *liable, json_t *defendants)
 {
@@ -129,8 +128,8 @@ static void restore_fields_from_filed_suit(const json_t *filed, json_t *suit)
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (json_object_get(suit, members[i]) == NULL && json_object_get(filed, members[i]) != NULL)
             json_object_set(suit, members[i], json_object_get(filed, members[i]));
-    /* The field "form" names the complaint's template. It is missing if the bank lost the suit in a
-     * database restore and rebuilt it from the court's data. */
+    /* A suit that was rebuilt from the court's data lacks "form", the name of the complaint's
+     * template. Its plaintiff is then not copied either. */
     if (json_object_get(filed, "form") == NULL) return;
     json_object_set(suit, "form", json_object_get(filed, "form"));
     json_object_set(suit, "plaintiff", json_object_get(filed, "plaintiff"));

@@ -8,15 +8,15 @@
 struct recalculated_suit {
     struct loan_facts facts; /* includes records that are not yet cosigned */
     struct loan_claim claim;
-    /* The suit's JSON. Its evidence list is incomplete: it holds only staff's manual choices, from
-     * which the full list is built later. */
+    /* The suit's JSON. At this point its evidence list holds only the items that staff chose by
+     * hand. */
     json_t           *suit;
     bool              only_costs_remain; /* principal and interest are paid; only costs remain */
 };
 void recalculated_suit_fini(struct recalculated_suit *r); /* Frees its contents. Use with DEFER. */
 
-/* Recalculates the suit's claim up to the day before the motion's draft, or including the draft's
- * day if something was repaid on it. GZ_CONFLICT: the records do not allow a suit; d->why has the
+/* Recalculates the suit's claim up to the day before the motion was drafted. The day of drafting is
+ * included if it has a repayment. GZ_CONFLICT: the records do not allow a suit; d->why has the
  * reason. */
 enum gz_err suit_recalculate(struct motion_builder *d, struct recalculated_suit *out);
 /* Recalculates the suit's claim, with interest and repayments up to the day before `cutoff`. */

@@ -41,8 +41,8 @@ static bool is_exhibit_name_printable(const struct motion_builder *d, const json
            strstr(json_member_str(content, "name"), SEAL_MARK) == NULL;
 }
 
-/* Sets *out to a new string with the title of a defendant's document. The title includes the
- * court's file name, to tell exhibits of the same name apart. */
+/* Sets *out to a new string with the title of a defendant's document. The title includes the file
+ * name under which the court stores the document, because two exhibits can have the same name. */
 static enum gz_err make_defendant_document_title(const struct motion_builder           *d,
                                                  const struct filing                   *suit,
                                                  struct defendant_document_docket_entry f,
@@ -222,8 +222,8 @@ static json_t *format_response_to_defendant_document(const json_t *document)
     return lines;
 }
 
-/* Returns a new item for the list "responses" in the filing data. A reply on jurisdiction has no
- * structured answers, so its text includes the bank's request. */
+/* Encodes the bank's response to one defendant's document for the filing data. Comments on an
+ * exhibit have separate answer fields, while a reply on jurisdiction is only text. */
 static json_t *encode_response_for_court_filing(enum plaintiff_response_kind kind,
                                                 const json_t *document, const json_t *statement)
 {

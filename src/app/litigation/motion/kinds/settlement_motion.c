@@ -67,9 +67,8 @@ static int defendant_position_in_court_list(
     return 0;
 }
 
-/* Reads the repayment plan and the suit's defendants. If the suit was filed on paper, the court's
- * numbering of the parties is unknown, so the defendants get numbers that only the motion's form
- * uses. */
+/* Reads the repayment plan and the suit's defendants. For a suit filed on paper the court's party
+ * numbers are unknown, so the defendants are numbered locally, for the form only. */
 static enum gz_err read_settlement_motion_data(const struct motion_suit_context *m,
                                                struct settlement_motion_data    *x)
 {

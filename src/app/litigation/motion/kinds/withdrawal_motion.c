@@ -16,8 +16,8 @@ static const struct form_field wording_field = {
     "words", "理由表述", TYPED_LINES, .is_optional = true,
     .hint = "接在“因”字之后，最多 1000 个字。选择“其他原因”时必填。"};
 
-/* Whether every defaulted loan note has since been paid off. The function reads the loan's events,
- * because the history's total does not yet reflect a note that was paid off today. */
+/* Whether every defaulted loan note has since been paid off. This is decided from the loan's
+ * events, because the calculated debt does not yet include today's payments. */
 static bool are_defaulted_notes_settled(const struct loan_history *history)
 {
     DEFER(json_unref) json_t *open = json_object();
@@ -81,7 +81,8 @@ static enum gz_err describe_withdrawal_consequences(const struct motion_builder 
 }
 
 /* Returns the parties on whom the complaint was served. Service decides which rights against
- * guarantors survive a withdrawal of the suit (担保解释31). */
+ * guarantors survive a withdrawal of the suit (Supreme People's Court interpretation on guarantees,
+ * 担保解释31). */
 static json_t *list_served_parties(const struct motion_builder *d)
 {
     json_t *served = json_array();
@@ -91,9 +92,9 @@ static json_t *list_served_parties(const struct motion_builder *d)
     return served;
 }
 
-/* Whether a motion to withdraw the suit is pending. The bank is never told the outcome of a motion
- * handed in at the court's counter. Such a motion counts as pending until the court continues the
- * suit, or a later payment gives a new reason to withdraw. */
+/* Whether a motion to withdraw the suit is pending. The court's decision on a motion filed in
+ * person is never reported to this system. Such a motion therefore counts as pending until the
+ * court continues the suit or a new payment arrives. */
 static bool is_withdrawal_pending(const struct motion_builder *d)
 {
     const struct date asked_on = d->file.motion_received_on[MOTION_WITHDRAWAL];
