@@ -27,7 +27,8 @@ enum defendant_document_kind {
     PARTY_PAPER_EVIDENCE,
     PARTY_PAPER_OFFER,
     PARTY_PAPER_REQUEST,
-    PARTY_PAPER_ADDRESS, /* Confirms an address for service; never sent to the plaintiff. */
+    /* The defendant's address for receiving court documents. It is never sent to the plaintiff. */
+    PARTY_PAPER_ADDRESS,
     /* A reply to a request for a court-mediated settlement; sent to the plaintiff at once. */
     PARTY_PAPER_SETTLEMENT,
     /* An appeal (上诉状); sent to the plaintiff at once or, if late, once the judge admits it. */

@@ -119,9 +119,8 @@ static enum gz_err precompute_clerk_suit_lists(const struct court *c, struct db 
     return e == GZ_MISSING ? saved_filing_texts_update(c, db) : e;
 }
 
-/* Runs one step of the court's background work on filings. Each call checks at most one suit
- * against its evidence, so that a large batch of suits does not delay rechecking the evidence that
- * still awaits confirmation on the chain. */
+/* Runs one step of the court's background work on filings. Only one suit is compared with its
+ * evidence per call, so that a large batch of suits does not hold up the job's other checks. */
 static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
 {
     const struct filing_upkeep_job_options *o = job->options;
@@ -152,8 +151,8 @@ enum { QUIET_MS = 400, HOLD_MS = 60 * 1000 };
 struct case_file_list_job_state {
     uint64_t
         change_number; /* The sequence number of the latest filing change that the job has seen. */
-    /* When the job saw the latest change to a filing, and the first change since the job was last
-     * idle (0 if there was none). */
+    /* When the job last saw a filing change, and when it first saw one after being idle (0: not
+     * yet). */
     int64_t last_change_ms, first_change_ms;
 };
 

@@ -65,8 +65,8 @@ enum loan_event_kind {
     EVENT_IN_FORCE = EVENT_KINDS, /* a judgment takes effect; derived from other events */
     /* Staff sent the court an inquiry about a deadline. The event changes no deadline. */
     EVENT_ASKED,
-    /* This event and the next two only inform, and change no deadline: an enforcement got its case
-     * number, or the court took or lifted an enforcement measure. */
+    /* An enforcement got its case number. This event and the two enforcement events below change no
+     * deadline. */
     EVENT_ENFORCEMENT_NUMBERED,
     EVENT_MEASURE,
     EVENT_MEASURE_LIFTED,

@@ -1,5 +1,6 @@
-/* Splits the scanned pages of a file into documents. Each document on a sheet gets an editable copy
- * of its OCR lines, in which the printed labels are normalised. */
+/* Splits a scanned file into the separate documents that it contains, such as an identity card and
+ * a licence. Each document gets its own copy of its OCR lines, with the printed labels
+ * normalised. */
 #pragma once
 #include "document/recognition/multi_page_ocr.h"
 #include "document/recognition/ocr_rules.h"

@@ -167,7 +167,8 @@ enum gz_err defendant_tasks_precache(const struct court_staff_context *d,
 
 typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct suit_change_counters *row);
 
-/* A merge join of the suits with their defendants' change counts. Both are sorted by suit ID. */
+/* Walks the suits together with a list that counts the changes to each suit's defendants. Both are
+ * sorted by suit ID. */
 struct suit_change_counter_iterator {
     const struct defendant_change_count *changes;
     size_t                               next_index, n;

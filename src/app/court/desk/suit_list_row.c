@@ -60,8 +60,7 @@ static void decrypted_suit_fini(struct decrypted_suit *s)
 }
 
 /* Loads the suit's database row and the filer's encryption key. The row may be newer than the
- * in-memory index of suits. That is harmless: whatever is cached from it is rebuilt once the index
- * catches up. */
+ * in-memory index of suits; data cached from the row is then rebuilt when the index catches up. */
 static enum gz_err load_suit_row_and_filer_key(struct suit_list_context *l, int64_t id,
                                                struct decrypted_suit *s)
 {
@@ -362,8 +361,8 @@ static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struc
     return write_task_row_for_joint_hearing(c, head, out);
 }
 
-/* Writes the case's next steps. The defendants' data is loaded only if one of them has acted,
- * because he may then have confirmed an address that affects the steps. */
+/* Writes the case's next steps. An address that a defendant has confirmed can affect them, so the
+ * defendants' data is loaded too if any defendant has acted. */
 static enum gz_err load_case_and_write_next_steps(struct suit_list_context *l,
                                                   const struct filing_row *suit, struct buf *out,
                                                   int64_t *last_valid_day)

@@ -9,9 +9,9 @@
 struct next_draft_preview {
     struct loan_facts facts;
     struct date       today;
-    json_t           *corrections, *collected /* may be NULL */, *costs;
-    /* The suit as it would be drafted now, or NULL if it cannot be composed. It lists only the
-     * evidence that staff have named. */
+    json_t           *corrections, *collected, *costs;
+    /* The suit as it would be drafted now, without the automatically selected evidence; NULL if it
+     * cannot be composed. */
     json_t           *suit;
     json_t           *last_draft; /* the last drafted suit, or NULL */
 };
@@ -23,7 +23,8 @@ enum gz_err next_draft_preview_open(const struct litigation_context *l, const ch
                                     struct loaded_suit *loaded, struct date today,
                                     struct next_draft_preview *out);
 
-/* Finds a defendant by defendant_id_number_or_name or by name. Borrowed; NULL if there is none. */
+/* Finds a defendant by identity number or name. Returns a borrowed reference, or NULL if there is
+ * none. */
 json_t *next_draft_find_defendant(const struct next_draft_preview *m, const char *key);
 /* Returns a JSON field of the defendant, or of the suit if `defendant` is NULL. A missing field is
  * taken from the previous draft, where staff may have typed it in. The result is borrowed, or

@@ -1,5 +1,6 @@
-/* Packs the certificates of a loan's records into ZIP files for a court. It includes only the
- * records that the court lacks, plus one that states that the loan has no later records so far. */
+/* Packs the certificates of a loan's records into ZIP files for a court. Only records that the
+ * court lacks are included, plus a final record which states that the loan has no later records so
+ * far. */
 #pragma once
 #include <jansson.h>
 

@@ -1,5 +1,5 @@
-/* Stores a loan's repayment offers, the consents to them, and a cached status of the agreed plan.
- * Code that has the loan's history should get that status from agreed_repayment_plan.h. */
+/* Stores a loan's offers of a repayment plan, the customer's acceptance, and a cached status of the
+ * agreed plan. agreed_repayment_plan.h calculates the current status. */
 #pragma once
 #include "app/bank.h"
 #include "litigation/judged/instalment_plan_status.h"
@@ -40,8 +40,8 @@ struct repayment_settlement {
     struct settlement_offer agreed; /* the last agreed plan, even if fulfilled or breached */
     struct date             agreed_on;
     struct notes_and_payments_behind_offer newest_basis, agreed_basis;
-    /* The previous plan, if it was replaced before it was known to be fulfilled. If late records
-     * show that the previous plan was fulfilled, it becomes the agreed plan again. */
+    /* The plan that the current one replaced. It is kept because records that arrive late may show
+     * that it was already fulfilled, in which case it is restored. */
     struct replaced_repayment_plan {
         struct settlement_offer                offer;
         struct notes_and_payments_behind_offer basis;

@@ -25,10 +25,9 @@ static inline bool suit_has_known_decision(const struct loan_history *history, c
  * events and parties. */
 void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
 
-/* judgment_last_entered_operative_part returns the newest operative part that staff have entered,
- * even if an appeal has replaced that decision. judgment_current_operative_part returns that entry
- * only if it still applies. Both return NULL if there is none, or if its judgment or settlement has
- * become void. */
+/* Both functions return staff's newest entry of what the court ordered, or NULL if there is none or
+ * its decision is void. They differ after an appeal has replaced the decision:
+ * judgment_current_operative_part then returns NULL. */
 const struct judgment_entry *judgment_last_entered_operative_part(
     const struct loan_history *history, const char *suit);
 const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
