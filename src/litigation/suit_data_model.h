@@ -35,8 +35,7 @@ struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
         credit_code, registered, type, ownership, service_address, e_service,
         label /* name as documents print it */,
-        /* An ID number whose check digit is wrong on the ID document itself; validation accepts
-         * it. */
+        /* An accepted ID number whose check digit is wrong on the ID document itself. */
         as_printed;
     bool is_contact_corrected; /* the phone or service address differs from the recorded one */
     const struct suit_person    *head, *shop_operator; /* who heads the firm, or runs the shop */

@@ -105,8 +105,7 @@ void                note_find_default(struct loan_calculation *c, struct loan_no
 struct note_arrears note_arrears_on_day(const struct loan_note *n, int32_t accelerated_on,
                                         int32_t day);
 /* Returns the first day after today on which the note may be in default, or LOAN_NEVER. */
-int32_t note_next_possible_default_day(struct loan_calculation *c, const struct loan_note *n);
-
+int32_t      note_next_possible_default_day(struct loan_calculation *c, const struct loan_note *n);
 /* Calculates the claim on a loan note, stores it in the note, and decides whether to sue on it. */
 enum gz_err  note_calculate_claim(struct loan_calculation *c, struct loan_note *n);
 /* Recalculates the claim on a loan note that the bank will sue on, up to the day `cutoff`. */

@@ -93,16 +93,15 @@ struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);
 /* Returns GZ_MEMORY if any allocation failed while the history was built. */
 enum gz_err          loan_history_check_out_of_memory(const struct loan_history *h);
-
 /* Reads a loan's history, including records that are not yet cosigned. The caller frees *out, and
  * must hold no transaction or key lock (key_gate.h). GZ_ERASED: the loan's data was destroyed. */
-enum gz_err loan_history_read(const struct litigation_context *l, int64_t loan_id,
-                              struct date today, struct loan_history **out);
-enum gz_err loan_history_read_records(const struct litigation_context *l, int64_t loan_id,
-                                      struct loan_facts *out);
-enum gz_err loan_history_build_from_records(const struct litigation_context *l,
-                                            const struct loan_facts *f, struct date today,
-                                            struct loan_history **out);
+enum gz_err          loan_history_read(const struct litigation_context *l, int64_t loan_id,
+                                       struct date today, struct loan_history **out);
+enum gz_err          loan_history_read_records(const struct litigation_context *l, int64_t loan_id,
+                                               struct loan_facts *out);
+enum gz_err          loan_history_build_from_records(const struct litigation_context *l,
+                                                     const struct loan_facts *f, struct date today,
+                                                     struct loan_history **out);
 /* Builds a loan's history from its loaded suit `s` or its records `f`. One of them may be NULL. */
 enum gz_err loan_history_build_for_suit(const struct litigation_context *l, struct loaded_suit *s,
                                         const struct loan_facts *f, struct date today,
