@@ -102,14 +102,14 @@ static int64_t load_clerk_suit_lists(const struct court *c, struct db *db,
     enum gz_err e = saved_filing_texts_load(c, db);
     if (e == GZ_OK) e = filing_list_index_update(c->index, db);
     k->has_loaded_lists = e == GZ_OK || !outage_explains(e);
-    return log_failure_and_choose_delay(e, 0, "loading the lists");
+    return log_error_and_get_sleep_ms(e, 0, "loading the lists");
 }
 
 /* Fills and saves the cache of the suit lists that court clerks see. Each day it visits all suits,
  * and builds the rows that will change at the next midnight. A row shows whether the suit matches
  * its evidence, so only suits that have already been checked against their evidence are cached. */
-static enum gz_err precompute_clerk_suit_lists(const struct court *c, struct db *db,
-                                               struct filing_maintenance_state *k)
+static enum gz_err cache_suit_lists_for_court_clerks(const struct court *c, struct db *db,
+                                                     struct filing_maintenance_state *k)
 {
     const int64_t today = date_to_days(date_in_beijing(clock_now()));
     if (today != k->listed_day) k->listed_change_number = 0;
@@ -126,8 +126,8 @@ static int64_t recheck_filings_and_refresh_suit_lists(struct job *job)
     const struct filing_upkeep_job_options *o = job->options;
     struct filing_maintenance_state        *k = job->state;
     if (!k->has_loaded_lists) return load_clerk_suit_lists(o->court, job->db, k);
-    const enum gz_err kept = expire_files_and_recheck_evidence(o->court, job->db, k);
-    if (kept != GZ_OK) return log_failure_and_choose_delay(kept, IDLE_MS, "looking after filings");
+    const enum gz_err kept = delete_expired_files_and_recheck_evidence(o->court, job->db, k);
+    if (kept != GZ_OK) return log_error_and_get_sleep_ms(kept, IDLE_MS, "looking after filings");
     enum gz_err e =
         compare_next_changed_suit_to_evidence(o->court, job->db, &k->compared_change_number);
     if (e == GZ_MISSING) e = cache_suit_lists_for_court_clerks(o->court, job->db, k);

@@ -300,7 +300,7 @@ static enum gz_err encrypt_suit_overview(const struct litigation_context *l, con
     TRY(set_suit_summary_total_to_amended_claim(s, row));
     TRY(set_sub_branch_in_row(l, m, row));
     TRY(rescreen_draft_awaiting_approval(l, s, suit, row));
-    TRY(flag_suit_if_records_changed(l, s, row));
+    TRY(flag_suit_if_loan_changed_since_draft(l, s, row));
     TRY(copy_staff_entered_suit_outcome(l, s->row, m, row));
     /* Read the suit's filings again, because they may have changed while the loan's records were
      * being read. */
@@ -311,7 +311,7 @@ static enum gz_err encrypt_suit_overview(const struct litigation_context *l, con
     if (filings->n > 0 &&
         json_object_set_new(row, "filed", suit_filing_status_json(filings, &at)) != 0)
         return GZ_MEMORY;
-    if (!is_pending_at_court(filings, row)) TRY(set_suit_rights_expiry_in_row(l, s, row));
+    if (!is_pending_at_court(filings, row)) TRY(set_limitation_expiry_in_suit_row(l, s, row));
     return list_summary_encrypt(l->bank, l->db, row, NULL, o);
 }
 

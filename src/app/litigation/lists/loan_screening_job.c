@@ -183,7 +183,7 @@ static enum gz_err check_if_loan_needs_full_screening(
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(loan_claim_fini) struct loan_claim c = {0};
-    enum gz_err e = loan_facts_read_for_calculation(l->bank, l->db, handle, &f);
+    enum gz_err e = loan_facts_read_for_calculation(l->bank, l->db, loan_handle, &f);
     if (e == GZ_OK)
         e = loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f),
                                  date_in_beijing(clock_now()), &c);
