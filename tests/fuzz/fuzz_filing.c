@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "fuzz.h"
+#include "litigation/case/settlement_plan_check.h"
 #include "litigation/court_filing_rules.h"
 
 /* Read once, from the project's folder. */
@@ -35,5 +36,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     require(f.root != NULL || defects.blocking_receipt_n > 0);
     if (f.root == NULL) return 0;
     require(filing_rules_check_filing(fixed_rules(), &f, &defects) == GZ_OK);
+    require(settlement_plan_check(&f, NULL, (struct date){2026, 12, 21}, &defects) == GZ_OK);
     return 0;
 }

@@ -1,12 +1,13 @@
 # Each fuzz target, fuzz_NAME.c, runs over its seeds and mutations of them without libFuzzer
 # (replay.c). `make fuzz` starts from the same seeds.
-fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'checkpoint', 'claim', 'cosign',
-  'deadline', 'disclosure', 'docket_bank', 'docket_court', 'entry', 'envelope', 'filing',
-  'filing_receipt', 'flow', 'genesis', 'governance_wire', 'http_message', 'http_signature',
-  'image_header', 'journal', 'json', 'json_item', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
+fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'certificate_zip', 'checkpoint', 'claim',
+  'cosign', 'deadline', 'disclosure', 'docket_bank', 'docket_court', 'entry', 'envelope',
+  'file_name', 'filing', 'filing_receipt', 'flow', 'genesis', 'governance_wire', 'http_message',
+  'http_signature', 'image_header', 'image_integrity', 'journal', 'json', 'json_item',
+  'judgment_orders', 'judgment_text', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
   'multipart', 'note', 'order', 'package', 'paper_form', 'pdf', 'pdf_changes', 'pdf_signature',
-  'policy', 'proof', 'receipt', 'reference', 'rows', 's3_xml', 'sealed', 'snapshot', 'stream',
-  'submission', 'suit', 'tile', 'tripwire', 'yaml']
+  'policy', 'printed_text', 'proof', 'receipt', 'reference', 'rows', 's3_xml', 'sealed', 'snapshot',
+  'stream', 'submission', 'suit', 'tile', 'tripwire', 'yaml']
 # No decoder needs the web pages, so the fuzzers build without them.
 fuzz_libraries = declare_dependency(dependencies: api_deps,
   link_with: static_library('api_without_pages', objects: api_lib.extract_objects(api_sources),

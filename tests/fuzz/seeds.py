@@ -9,6 +9,7 @@ import sys
 import zipfile
 from pathlib import Path
 
+from support.documents.minimal_files import png
 from support.signed_pdf import packed_update, pdf_of, stream, update
 
 VECTORS = Path(__file__).resolve().parents[1] / "vectors"
@@ -476,6 +477,87 @@ def from_dockets():
                                        ensure_ascii=False))
 
 
+def from_uploaded_images():
+    """Grey images of 8 by 8 pixels. The JPEG has one Huffman code in each table."""
+    def segment(marker, content):
+        return struct.pack(">BBH", 0xff, marker, len(content) + 2) + content
+
+    jpeg = (b"\xff\xd8" + segment(0xdb, b"\0" + b"\1" * 64)
+            + segment(0xc0, struct.pack(">BHHB3s", 8, 8, 8, 1, b"\1\x11\0"))
+            + segment(0xc4, b"\0\1" + bytes(16)) + segment(0xc4, b"\x10\1" + bytes(16))
+            + segment(0xda, b"\1\1\0\0\x3f\0") + b"\x3f")
+    for image in (png("receipt"), jpeg + b"\xff\xd9", jpeg + b"SEFT", jpeg):
+        put("image_integrity", image)
+
+
+def from_certificate_zips():
+    certificate = (VECTORS / "gm-003.gzcert").read_bytes()
+    for names in (["1.gzcert"], ["证书/", "证书/1.GZCERT", "__MACOSX/._1.gzcert", "a\\2.gzcert"],
+                  ["../1.gzcert", "notes.txt", "证" * 80 + ".gzcert"],
+                  [f"{number}.gzcert" for number in range(5)]):
+        for method in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+            packed = io.BytesIO()
+            with zipfile.ZipFile(packed, "w") as archive:
+                for name in names:
+                    content = b"" if name.endswith("/") else certificate
+                    archive.writestr(zipfile.ZipInfo(name), content, method)
+            put("certificate_zip", packed.getvalue())
+
+
+def from_judgment_texts():
+    """Pages with a watermark and page numbers, and figures in each notation."""
+    heading = "示例人民法院\n民 事 判 决 书\n（２０２６）鲁9999民初12号之一\n原告：示例银行。\n"
+    for orders in ("一、偿还本金300,\n副本\n000.00元及至2026年9月30日的利息，按年利率6.525%计算；",
+                   "偿还三十万零五百元、叁仟陆佰玖拾柒元伍角，自二〇二六年十月一日起按日万分之五计算。",
+                   "1.2026-09-30前付30.5万元，12月31日后按LPR的1.5倍加50个基点、月16.1‰计算。"):
+        put("judgment_text", f"{heading}副本\n- 1 -\n\f判决如下：\n{orders}\n2\n\f")
+    put("judgment_text", "民事判决书（草稿）\n〔2026〕鲁9999民初1号\n判决如下：【请补充】\f")
+
+
+INSTALMENTS = [{"on": "2027-01-31", "amount": "100000.00"},
+               {"on": "2027-06-30", "amount": "203697.50"}]
+LIABLE = [{"party": 3, "part": "debtor"}, {"party": 4, "part": "joint", "max": "200000.00"}]
+
+
+def from_judgment_orders():
+    judgment = {"type": "guzheng/operative/v1", "case_number": "(2026)鲁9999民初12号",
+                "judgment": "0a" * 32, "principal": "300000.00", "interest": "3697.50",
+                "penalty": "0.00", "compound": "0.00", "costs": "8000.00",
+                "counted_until": "2026-09-30", "day_base": 360, "days": 10, "accrues": [],
+                "fee": {"total": "5800.00", "defendants": "2900.00", "direct": True},
+                "liable": LIABLE, "other": "", "compared": True}
+    for rate, until in (({"rate": "6.525"}, "effective"),
+                        ({"rate": "18", "rate_text": "日利率万分之五"}, "2027-01-31"),
+                        ({"rate_text": "LPR的1.5倍"}, "pay_by")):
+        orders = {**judgment, "accrues": [{"on": "principal", "base": "300000.00", **rate}],
+                  "accrues_until": until, "bases": INSTALMENTS[:1]}
+        put("judgment_orders", json.dumps(orders, ensure_ascii=False))
+    settlement = {**judgment, "kind": "settlement", "instalments": INSTALMENTS, "delay": False,
+                  "on_default": "all_due", "late_sum": "500.00", "late_rate": "年利率12%",
+                  "late_from": "2026-10-01", "damages": "1.00", "deducted_until": "2026-10-08"}
+    put("judgment_orders", json.dumps(settlement, ensure_ascii=False))
+
+
+def from_settlement_requests():
+    plan = {"agreed_on": "2026-12-01", "counted_until": "2026-11-30", "agreement": 1,
+            "principal": "300000.00", "instalments": INSTALMENTS, "on_default": "all_due",
+            "liable": LIABLE}
+    document = json.loads((DATA / "api/court.openapi.json").read_text(encoding="utf-8"))
+    suit, supplement = map(json.loads,
+                           document["components"]["examples"]["Batch"]["value"].splitlines())
+    request = {**supplement, "kind": "settlement", "evidence": suit["evidence"], "settlement": plan}
+    put("filing", json.dumps(request, ensure_ascii=False))
+
+
+def from_typed_texts():
+    for title in ("01_民事起诉状.pdf", "../..\\a:b.JPG", " .证书.gzcert", "a\u202efdp.exe", "..",
+                  'a"\r\nb%0a. ', "𠮷" * 120 + ".docx"):
+        put("file_name", title)
+    for text in ("我已还款\t3,000元。\r\n请核对\u2028谢谢👍👍", "1\ufe0f\u20e32\u200b\u202e𠮷\0\x85",
+                 "葛\U000e0100\u00a0\u2003\u3164\ufeff\r"):
+        put("printed_text", text)
+
+
 def main():
     from_envelopes()
     from_backups()
@@ -484,6 +566,12 @@ def main():
     from_sealed_files()
     from_dockets()
     from_images()
+    from_uploaded_images()
+    from_certificate_zips()
+    from_judgment_texts()
+    from_judgment_orders()
+    from_settlement_requests()
+    from_typed_texts()
     from_suits()
     from_callers()
     requests()
