@@ -437,8 +437,8 @@ def described():
     table = (ROOT / "src/litigation/suit_field_schema_tables.c").read_text(encoding="utf-8")
     page = (ROOT / "docs/dev/documents.md").read_text(encoding="utf-8")
     page = page.partition("### The suit object")[2].partition("### Layout")[0]
-    own = (table[:table.index("--- schemas of the amounts")]
-           + table[table.index("--- schemas of the suit's remaining parts"):])
+    own = "".join(part for part in table.split("/* --- ")
+                  if not part.startswith("schemas of the amounts"))
     names = re.findall(r"(?:NEEDED|OPTIONAL|FACT|VIEW|NAMED)"
                        r"\((?!claim|rate_step)\w+, [A-Z_]+, (\w+)", own)
     lost = {name for name in names if not re.search(rf"\b{name}\b", page)}
