@@ -289,8 +289,10 @@ static uint64_t customer_refusal_dedup_key(const struct audit_entry *entry,
 }
 
 /* Returns a hash that is equal for repeats of a request, so that the audit log records them only
- * once an hour. Returns 0 if every repeat must be logged. Only reads, draft saves and "retry" or
- * "sign in" refusals are deduplicated. */
+ * once an hour. Returns 0 if every repeat must be logged. Only reads, draft saves, refusals of
+ * customers and "retry" or "sign in" refusals are deduplicated. One web page's API calls count as
+ * one read, and so do all views of one file. Different files, searches and list lengths count
+ * separately. */
 static uint64_t repeated_request_dedup_key(const struct audited_request *a,
                                            const struct audit_entry     *entry,
                                            const struct http_request    *r,

@@ -113,7 +113,7 @@ static enum gz_err replace_caption_with_legacy_wording(json_t                   
 }
 
 /* Removes the newer optional fields from a form sent to an older client, because that client may
- * locate fields by position. */
+ * locate fields by position. A field's key may end in a dot and a party's number. */
 static void drop_form_fields_added_since_release(json_t *fields, const char *key_member,
                                                  const char *const *new_field_names,
                                                  bool              *is_changed)

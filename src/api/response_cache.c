@@ -160,8 +160,8 @@ static enum gz_err refresh_shared_response(struct response_cache *k, struct cach
 }
 
 /* Copies a cached response to *out: the user's personal response if `needs_personal_response` is
- * NULL, otherwise the response shared by all users. If the shared response does not suit this user,
- * sets *needs_personal_response instead. */
+ * NULL, otherwise the response shared by users with the same access. If the shared response does
+ * not suit this user, sets *needs_personal_response instead. */
 static enum gz_err copy_cached_response(struct response_cache                *k,
                                         const struct cached_response_request *q,
                                         bool *needs_personal_response, struct buf *out,

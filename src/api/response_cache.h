@@ -47,8 +47,8 @@ struct cached_response_request {
      * never missed. */
     enum gz_err (*read_version)(void *ctx, struct hasher *version);
     /* Builds the response: a personal one for the caller if `excluded_accounts` is NULL, otherwise
-     * one shared by all users. Users who must not get the shared response are added to
-     * `excluded_accounts`. */
+     * one shared by users with the same role and unit. Users who must not get the shared response
+     * are added to `excluded_accounts`. */
     enum gz_err (*build)(void *ctx, struct account_id_filter *excluded_accounts, struct buf *out);
 };
 /* Appends the cached or rebuilt response to *out and sets *digest to its hash. Thread-safe:

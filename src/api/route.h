@@ -20,12 +20,13 @@ enum route_listener {
     AT_COURT_SOCKET = 1 << 8,
     AT_ROBOT_SOCKET = 1 << 9,
     AT_PARTY_PAGES = 1 << 10,
-    /* The API that issues one-time sign-in tickets for defendants. It shares the filing API's
-     * port. */
+    /* The API that issues one-time sign-in tickets for defendants. The court's identity service
+     * calls it. It shares the filing API's port. */
     AT_TICKET_API = 1 << 11,
 };
 
-/* The access check that the router applies to a route's callers. */
+/* The access check that the router applies to a route's callers. For compatibility, a released
+ * command still admits everybody whom it admitted at its release. */
 enum route_access_rule {
     /* The caller's role must have the route's permission. Other callers get the error code `role`
      * and a generic message. */

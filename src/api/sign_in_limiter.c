@@ -14,8 +14,9 @@ enum {
     MINUTE_S = 60,
     CROWDED_RETRY_S = 3,
     KNOWN_NETWORKS_MAX = 1024,
-    /* The pause after a wrong password. It leaves processor time for other work, and hides timing
-     * differences that could reveal an account's state. */
+    /* The pause after a wrong password, during which the queue of sign-in attempts is blocked. It
+     * leaves processor time for other work, and hides timing differences that could reveal an
+     * account's state. */
     REFUSAL_MS = 150,
 };
 

@@ -13,7 +13,7 @@ void audit_note_program(const char *name, enum role role);
 void audit_note_mark_access_granted(void);
 
 /* Notes an object, such as a loan, that the current request accesses. Each noted object gets its
- * own audit log line. */
+ * own audit log line. A request that only lists loans does not note them. */
 void audit_note_add_accessed_object(struct bytes number);
 void audit_note_loan(int64_t matter_id);
 /* Notes which suit the request concerns, so that the audit log line for the next loan access names
@@ -26,10 +26,11 @@ void audit_note_add_accessed_filing(const char *reference, int64_t id);
  * for certificates. Certificates that other actions issue internally are not logged. */
 void audit_note_certificate(int64_t matter_id);
 /* For a request on several loans or filings, marks the most recently noted one as refused in the
- * audit log. `error_code` must be a static string. */
+ * audit log. If it is noted again, it gets another line. `error_code` must be a static string. */
 void audit_note_mark_last_object_refused(const char *error_code);
 /* Clears the list of loans or filings noted for the current request's audit log lines. A bulk
- * request calls this after its access checks, and then notes each item again when processing it. */
+ * request calls this after its access checks and before its first transaction, and then notes each
+ * item again when processing it. */
 void audit_note_clear_accessed_objects(void);
 /* Sets the `reason` field of the current request's audit log lines. `remark` is text written by the
  * program, not by the user. */

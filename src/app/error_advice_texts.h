@@ -1,6 +1,7 @@
 /* Sentences that tell the user what to do after an error. Each has a version for the web UI, which
  * names buttons, and one for the command line, which names commands. Error messages always contain
- * the web version, and the local command socket replaces it. */
+ * the web version, so that a command never appears on a page. The local command socket swaps in the
+ * other version. */
 #pragma once
 #include "base/buf.h"
 

@@ -76,8 +76,8 @@ struct defendant_document_ref defendant_document_ref_from_docket(
     return defendant_document_ref_decode(docket_entry_stored_json(f.status, f.entry));
 }
 
-/* Docket entries that the platform made automatically contain no new document from a defendant, so
- * they allow no response. */
+/* Docket entries that the platform made automatically allow no response, because they only deliver
+ * an exhibit's late certificate. */
 enum plaintiff_response_kind plaintiff_response_kind_for_document(
     struct defendant_document_docket_entry f)
 {

@@ -9,7 +9,8 @@ enum alarm_line_prefix {
 /* Decides whether an alarm is printed as needing the operator's action, which makes the command
  * fail. This applies to orange or red alarms for the operator, and to alarm types that are always
  * red. Slowness is exempt, because its alarm lingers for minutes after recovery. So is a
- * reconciliation that was missed while the server was stopped overnight. */
+ * reconciliation that was missed while the server was stopped overnight. Due business tasks do not
+ * count: staff see them in the web UI, and they would make the command fail on most days. */
 enum alarm_line_prefix alarm_line_prefix_of(const struct alarm *a);
 /* Prints the alarm as one line, which ends with code=CODE. */
 void                   alarm_print_line(const struct alarm *a);

@@ -1,5 +1,5 @@
 /* Decides who gets a message about an alarm, and when (docs/ops/monitoring.md). Times are Unix
- * seconds, and 0 means never. Days follow Beijing time. No I/O. */
+ * seconds, and 0 means never. Days follow Beijing time. A set of roles is a bit mask. No I/O. */
 #pragma once
 #include "compliance/alarm_codes_and_levels.h"
 #include "compliance/user_roles.h"

@@ -45,8 +45,8 @@ struct consent_grant_status {
     struct time  shown_at, withdrawal_previewed_at;
 };
 
-/* What a customer can request about their personal data. The database stores these numbers, so add
- * new values only at the end. */
+/* What a customer can request about their personal data. The database stores these numbers, and
+ * those of the requests' results, so add new values only at the end. */
 enum personal_data_request_type {
     DATA_REQUEST_COPY,
     DATA_REQUEST_CORRECT,

@@ -77,8 +77,8 @@ enum defendant_event_kind {
     /* The clerk opens a stage, such as the hearing. Refused while the judge has yet to rule on
      * holding it online. */
     PARTY_BEGIN_STEP,
-    /* Each event from PARTY_ANSWER to PARTY_APPEAL submits one of the defendant's documents. The
-     * event's `day` is the arrival date if a clerk enters the document, and is unset otherwise. */
+    /* PARTY_ANSWER to PARTY_APPEAL each submit a document's hash, until the document list is full.
+     * The clerk, and nobody else, must set the event's `day` to the document's arrival date. */
     /* Submits a defence. If sent online, it replaces any defence not yet sent to the plaintiff. */
     PARTY_ANSWER,
     PARTY_CHALLENGE, /* Challenges the court's jurisdiction. Only one challenge is allowed. */
@@ -90,7 +90,7 @@ enum defendant_event_kind {
     PARTY_REQUEST,
     PARTY_ADDRESS, /* Gives a new address for serving documents. Earlier addresses stay on file. */
     /* The defendant replies to a request for a court-mediated settlement. This is allowed even in a
-     * closed case. */
+     * closed case, so that the defendant can back out. */
     PARTY_SETTLEMENT,
     /* The defendant appeals, even in a closed case. An appeal after the deadline is marked late. */
     PARTY_APPEAL,

@@ -1,6 +1,7 @@
 /* The state machine for customers, defendants and their agents who sign in without a password. They
  * use a one-time ticket from an identity service, or an access code from the court's clerk.
- * `matter` means a loan at the bank, or a case at the court. No I/O. */
+ * `matter` means a loan at the bank, or a case at the court. All texts and lists are borrowed from
+ * the events. No I/O. */
 #pragma once
 #include "compliance/state_machine_common.h"
 

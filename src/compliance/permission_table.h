@@ -49,7 +49,8 @@ enum role                permission_first_allowed_role(enum act act);
 /* Returns the message for a user whose role may not do the action. */
 const char              *permission_refusal(enum act act);
 
-/* The maximum length in bytes of a sub-branch's name or a court's code. */
+/* The maximum length in bytes of a sub-branch's name or a court's code. The request below copies
+ * that text, but only borrows `head_branch` and `closed`. */
 enum { PERMIT_UNIT_MAX = 96 };
 struct closed_sub_branches;
 struct permission_request {
@@ -90,7 +91,8 @@ enum permission_verdict {
     VERDICT_LIMIT
 };
 /* Checks the user's role, access scope and separation of duties. `target` is NULL if the action
- * concerns no existing object, as in listing or creating. */
+ * concerns no existing object, as in listing or creating. The scope then matters only for actions
+ * that are reserved for users of the whole branch. */
 enum permission_verdict permission_check(const struct permission_request *p,
                                          const struct permission_target  *target);
 /* Returns true if the object is within the user's access scope. Does not check the user's role,

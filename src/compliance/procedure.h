@@ -1,5 +1,5 @@
-/* The state machines for customer complaints, compensation, incidents and the service's shutdown
- * (docs/dev/procedures.md). Dates are day numbers (date_to_days), and 0 means none. No I/O. */
+/* State machines for complaints, compensation, incidents and shutdown (docs/dev/procedures.md).
+ * Dates are from date_to_days; 0 means none. Account names point into the events. No I/O. */
 #pragma once
 #include "compliance/complaint_and_incident_enums.h"
 #include "compliance/state_machine_common.h"

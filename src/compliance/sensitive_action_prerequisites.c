@@ -3,8 +3,8 @@
 #include "base/beijing.h"
 #include "base/text.h"
 
-/* Returns true if the user's role requires staff training and that training is missing or
- * expired. */
+/* Returns true if the user's role requires staff training and that training is missing or expired.
+ * The security administrator needs none, because that role records everybody's training. */
 static bool lacks_required_training(enum role role, const struct sensitive_action_facts *f)
 {
     if (!role_is_bank_staff(role) && role != ROLE_AUDITOR) return false;

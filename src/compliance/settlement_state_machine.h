@@ -1,5 +1,6 @@
 /* The state machine for settling an overdue loan with a repayment plan: the offer, its acceptance
- * by bank and customer, and the plan's fulfilment or breach. No I/O. */
+ * by bank and customer, and the plan's fulfilment or breach. A plan stays in force until both sides
+ * agree to another. No I/O. */
 #pragma once
 #include "base/money.h"
 #include "compliance/state_machine_common.h"

@@ -77,7 +77,8 @@ struct event_actor {
 /* Returns the event's date in Beijing time, as a day number (date_to_days). */
 int64_t event_beijing_day_number(const struct event_actor *by);
 
-/* Converts the number of a state or role to its bit in a mask of allowed states or roles. */
+/* Converts the number of a state or role to its bit in a mask of allowed states or roles. A state
+ * machine's table of the rules below must end with {0}. */
 #define STEP_BIT(number) (1U << (number))
 struct state_machine_event_rule {
     const char *name;

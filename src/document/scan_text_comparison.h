@@ -42,9 +42,9 @@ enum gz_err mark_text_changed_since_previous_draft(
  * adjacent character pairs that both texts have. */
 unsigned    comparable_text_similarity(const struct normalised_text_for_comparison *a,
                                        const struct normalised_text_for_comparison *b);
-/* Compares a page's printed text with `n` alternative OCR readings of its scan. A difference counts
- * only if every reading shows one. On GZ_MISMATCH, a Chinese description of the first difference is
- * appended to `difference`. */
+/* Compares a page's printed text with `n` alternative OCR readings of its scan. Text counts as
+ * missing only if all readings lack it, and as added only if every reading adds something. On
+ * GZ_MISMATCH, a Chinese description of the first difference is appended to `difference`. */
 enum gz_err scan_compare_with_printed_text(const struct normalised_text_for_comparison *printed,
                                            const struct normalised_text_for_comparison *ocr_texts,
                                            size_t n, struct buf *difference);

@@ -135,7 +135,7 @@ static enum alarm_transition set_severity_of_alarm_cause(struct alarm *a, enum a
 
 /* Activates the alarm. An alarm about a momentary event is at once marked as having no current
  * cause, unless it is a kind that survives restarts. So is the overflow alarm with the subject
- * "others", which nothing would ever clear. */
+ * "others", which nothing would ever clear; it must be raised repeatedly to stay active. */
 static enum alarm_transition activate_alarm_at_level(struct alarm *a, enum alarm_level level,
                                                      bool is_momentary)
 {

@@ -20,6 +20,7 @@ bool disk_has_room(void);
 /* Returns whether writing `bytes` more would leave the disk of `path` so full that its alarm
  * reaches the most severe (red) level. */
 bool disk_would_be_full(const char *path, uint64_t bytes);
-/* Updates the free-space alarm and metrics for a path such as the backup folder. A full disk there
- * does not stop the server from accepting records. */
+/* Updates the free-space alarm and metrics for a path such as the backup folder, which may be on
+ * another machine and slow to respond. A full disk there must never stop the server from accepting
+ * records. */
 void disk_space_measure_path(const char *name, const char *path);

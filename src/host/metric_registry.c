@@ -42,7 +42,8 @@ static void copy_sanitised_label_value(const char *label, char out[LABEL_SIZE])
         if ((uint8_t)*c < ' ' || *c == '"' || *c == '\\') *c = '_';
 }
 
-/* Returns true if the metric's recent values are kept, for comparison with its alarm thresholds. */
+/* Returns true if the metric's recent values are kept, for comparison with its alarm thresholds.
+ * For a METRIC_FIGURE, the code that measures the value keeps them itself if it needs them. */
 static bool metric_keeps_sliding_window(enum metric m)
 {
     return metric_definition_of(m)->window_s > 0 && metric_definition_of(m)->type != METRIC_FIGURE;

@@ -25,7 +25,8 @@ enum {
     COST_FOREIGN = 30,
     COST_BROKEN = 100,
     /* By how many points of character rarity a text must score better as UTF-8, or as GB 18030, to
-     * overrule its declared charset. The margin for GB 18030 is larger, so that UTF-8 names such as
+     * overrule its declared charset. UTF-8 misread as GB 18030 gives more and rarer characters, so
+     * it always reaches MARGIN_UTF8. The margin for GB 18030 is larger, so that UTF-8 names such as
      * José are not taken for Chinese. */
     MARGIN_UTF8 = 7,
     MARGIN_GB18030 = 12,

@@ -139,7 +139,8 @@ static enum gz_err write_file_format_settings(struct mapping_draft_writer *d)
 }
 
 /* Returns the width of a column of zero-padded numbers, or 0 for any other column. The import needs
- * the width to restore leading zeros that a spreadsheet has dropped. */
+ * the width to restore leading zeros that a spreadsheet has dropped. Otherwise the row would get
+ * another ID and be recorded twice. */
 static size_t zero_padded_column_width(const struct sample *s, size_t column)
 {
     const size_t width = s->cells[0][column].n;

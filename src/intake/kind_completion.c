@@ -169,7 +169,7 @@ static enum gz_err add_missing_built_in_field(struct kind_file *k, const struct 
         find_built_in_field_in_bank_record_kind(&k->kind, built_in_kind, field.document);
     /* Labels must stay unique, because stored corrections may identify a field by its label. If the
      * label is taken, use the field's name instead. The fields common to all record types are
-     * exempt. */
+     * exempt, because they come last and so cannot hide another field's label. */
     if (built_in_kind->name.n > 0 && record_kind_has_field_labelled(&k->kind, field.label))
         field.label = field.name;
     return insert_field(k, before < 0 ? k->kind.fields_n : (size_t)before + 1, &field);

@@ -82,7 +82,7 @@ static bool find_stream_length(struct original_reader *r, uint64_t stream, uint6
 
 /* Returns true if a PDF stream does not end where its /Length says, which is typical of a file
  * damaged by a text-mode transfer. The search is limited, so that a crafted file cannot make it
- * slow. */
+ * slow. Such a transfer damages nearly every stream, so checking the first few is enough. */
 static bool has_wrong_stream_length(struct original_reader *r, uint64_t end_offset)
 {
     static const struct bytes word = BYTES_LIT("stream");

@@ -1,6 +1,6 @@
 /* Reads a sample of a bank's export file as a table, in order to draft a column mapping for it. The
  * format, charset, delimiter and header row are guessed here, and a person must confirm them in the
- * draft. */
+ * draft. A real import never guesses them. */
 #pragma once
 #include "base/arena.h"
 #include "intake/catalog.h"

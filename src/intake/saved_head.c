@@ -160,7 +160,8 @@ static void find_currency_unit_in_text(struct stated_currency_unit *stated, stru
 }
 
 /* Finds a currency unit in a table's title, such as "March repayments (10,000 yuan)". A title is a
- * cell that is alone in its row. */
+ * cell that is alone in its row. A cell with an amount beside it is a label, whose unit applies
+ * only to that amount. */
 static void find_currency_unit_in_title(struct stated_currency_unit *combined, struct bytes text,
                                         unsigned row)
 {

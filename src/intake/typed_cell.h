@@ -20,7 +20,8 @@ bool typed_cell_is_spread(struct bytes name);
 
 /* Removes invisible characters and line breaks from a hand-typed cell. Sets *defect to
  * CELL_LINE_BREAK if the cell's lines may be separate values. A changed *text is allocated in the
- * arena (text->n bytes). Fails only with GZ_MEMORY. */
+ * arena (text->n bytes). Fails only with GZ_MEMORY. It is the first step for a cell, and is skipped
+ * for SHEET_NONE. */
 enum gz_err typed_cell_clean(enum sheet_cell form, struct bytes *text, struct arena *arena,
                              enum cell_defect *defect);
 /* Returns true if a trimmed, hand-typed cell is a placeholder for "no value", such as N/A. Sets

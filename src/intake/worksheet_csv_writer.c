@@ -184,7 +184,8 @@ static uint64_t row_of_cell_reference(struct bytes reference)
 }
 
 /* Marks the sheet for rejection if data cells are merged across rows. Users see the value in every
- * row, but only the first row stores it. Merged cells above the data are allowed. */
+ * row, but only the first row stores it. Merged cells above the data are allowed. A sheet without a
+ * header row is rejected for its missing header instead. */
 void worksheet_csv_check_merged_cells(struct worksheet_csv_writer *r, const char *range)
 {
     const struct bytes place = bytes_str(range);

@@ -128,7 +128,8 @@ const struct background_job_definition filing_upkeep_job = {
 };
 
 /* Updating the lists of case documents generates PDFs, which would slow down the registration of
- * suits. So the job waits until no filing has changed for QUIET_MS, but no longer than HOLD_MS. */
+ * suits. So the job waits until no filing has changed for QUIET_MS, but no longer than HOLD_MS. It
+ * then works until all lists are up to date. */
 enum { QUIET_MS = 400, HOLD_MS = 60 * 1000 };
 
 struct case_file_list_job_state {

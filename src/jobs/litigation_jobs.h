@@ -20,7 +20,8 @@ struct screening_job_options {
     struct deadline_cache    *days;
 };
 
-/* The job that maintains the index with which staff search for loans. */
+/* The job that maintains the index with which staff search for loans. After an upgrade it starts
+ * from the oldest record. */
 extern const struct background_job_definition loan_index_job;
 
 /* Runs OCR on scanned documents, one page at a time and at a lower priority than all other work.

@@ -59,7 +59,8 @@ static enum gz_err measure_operating_metrics(struct job *job)
 }
 
 /* Updates the bank's operating metrics. If measuring fails, a warning is logged and the metrics
- * keep their last values. */
+ * keep their last values. No alarm is raised, because the code that detects damaged data raises its
+ * own. */
 static int64_t update_operating_metrics(struct job *job)
 {
     const enum gz_err e = measure_operating_metrics(job);

@@ -39,8 +39,9 @@ struct pre_suit_screening_state {
     int64_t next_marker_check_ms;
 };
 
-/* Rebuilds outdated summaries in the cached list of suits. Checking all suits is costly, so it runs
- * only periodically, and after the check of changed loans has finished. */
+/* Rebuilds outdated summaries in the cached list of suits. Checking all suits is costly, and the
+ * check of a changed loan rebuilds most summaries anyway. So this runs only periodically, and for
+ * summaries that the check of changed loans has put off or left outdated. */
 static enum gz_err rebuild_cached_suit_summaries_if_due(
     struct litigation_context *l, struct pre_suit_screening_state *s,
     const struct loan_screening_run_result *screened, size_t *suits_left)

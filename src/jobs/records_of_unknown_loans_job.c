@@ -5,7 +5,7 @@
 #include "host/host.h"
 
 /* The job reports records that match no loan. The report is not needed until the next morning, so
- * during an import the job postpones records newer than BEHIND_MS. */
+ * the job uses little CPU time, and during an import it postpones records newer than BEHIND_MS. */
 enum { PAUSE_MS = 200, POLL_MS = 1000, AGAIN_MS = 30 * 1000, BEHIND_MS = 10 * 60 * 1000 };
 
 struct unknown_loan_records_job_state {

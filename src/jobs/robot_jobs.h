@@ -5,9 +5,9 @@
 #include "app/robot/robot_task_control.h"
 #include "jobs/job.h"
 
-/* The job that orders RPA robots to collect the data for a lawsuit when a loan falls into default.
- * The robots start at a configured time of day, when the legacy systems are less busy. An invalid
- * time fails with GZ_MALFORMED when the job starts. */
+/* The job that orders RPA robots to collect the data for a lawsuit, once for each loan that falls
+ * into default. The robots start at a configured time of day, when the legacy systems are less
+ * busy. An invalid time fails with GZ_MALFORMED when the job starts. */
 extern const struct background_job_definition robot_collect_job;
 struct robot_collect_job_options {
     struct robot_task_context office;

@@ -222,7 +222,8 @@ static bool entry_starts_new_trial_or_enforcement(const struct docket_entry *e,
 
 /* Returns true if the new docket entry `added` belongs before `existing`, judging by their dates
  * and the usual order of a trial. `earlier_codes` has a bit for each kind of entry that precedes
- * `existing`. */
+ * `existing`. Within one day, a step that repeats an earlier one stays last, but a hearing always
+ * precedes the decision. */
 static bool should_insert_entry_before(const struct docket_entry *existing,
                                        const struct docket_entry *added, uint64_t earlier_codes)
 {

@@ -19,8 +19,8 @@ struct docket_entry {
     /* The Beijing dates on which the entry was recorded and on which its step happens. They are set
      * even if no time of day was stored. */
     struct date               recorded_on, occurs_on;
-    /* The day from which legal deadlines count: the earlier of the entry's recording date and the
-     * date that it states. Absent if the recording date is missing or implausibly late. */
+    /* The day from which deadlines count: the earlier of the recording date and the stated date, as
+     * a court's calendar may run ahead. Absent if the recording date is missing or far too late. */
     struct date               on;
     struct date               until; /* a deadline that the court has set */
     /* The due date of a settlement's first instalment. `until` then holds that of the last one. */

@@ -82,8 +82,9 @@ static bool is_contractual_posting_day(const struct claim_loan_note *note, int32
     return interest_due_day_in_month(note, month) == day;
 }
 
-/* Returns the interest that has accrued but is not yet payable on the last day of the
- * calculation. */
+/* Returns the interest that has accrued but is not yet payable on the last day of the calculation.
+ * The running period's interest is posted on that day, but is payable only if the contract makes
+ * that day a payment day. */
 int64_t claim_account_interest_not_due(const struct claim_interest_account *a)
 {
     int64_t sum = 0;

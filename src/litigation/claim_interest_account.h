@@ -105,7 +105,7 @@ enum claim_balance_kind {
 };
 /* Returns the interest accrued so far in the current period, rounded. */
 int64_t claim_account_accrued_interest(const struct claim_interest_account *a);
-/* Returns the unpaid interest that is not yet payable on the calculation's last day. */
+/* Returns the unpaid interest not yet payable. The account must be at its cutoff day. */
 int64_t claim_account_interest_not_due(const struct claim_interest_account *a);
 /* Splits the unpaid principal into overdue and not due. Call after a payment or a due date. */
 void    claim_account_update_overdue_principal(struct claim_interest_account *a);

@@ -47,7 +47,7 @@ struct daily_todo_group {
     enum daily_todo_urgency urgency;
     size_t                  tasks_n;
     /* `due` is the earliest due date of the group's tasks. `waiting_since` is the day on which its
-     * oldest undated task arose. */
+     * oldest undated task arose. Only one of the two is set. */
     struct date             due, waiting_since;
     struct money            amount; /* the sum of the amounts of the tasks in this group */
     /* The reference number of the suit in this group that is due first or has waited longest. */

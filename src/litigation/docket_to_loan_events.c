@@ -58,7 +58,8 @@ static void add_loan_event_for_suit(struct docket_conversion_state *c, struct lo
 #define ADD_EVENT(c, ...) add_loan_event_for_suit((c), (struct loan_event){.kind = __VA_ARGS__})
 
 /* Adds a loan event about a party, and removes the party from the list of defendants who could not
- * be served. If the party is a defendant, unnamed entries are removed from that list too. */
+ * be served. Any such event shows that the court has reached or dropped the party. If the party is
+ * a defendant, unnamed entries are removed from that list too. */
 static void add_loan_event_for_party(struct docket_conversion_state *c, enum loan_event_kind kind,
                                      struct bytes party_id)
 {
@@ -196,7 +197,9 @@ static bool add_events_for_served_decision(struct docket_conversion_state *c,
 }
 
 /* Adds loan events when an appeal court's decision is served. If the case was sent back for
- * retrial, only its service on the bank adds an event, which ends the appeal. */
+ * retrial, only its service on the bank adds an event, which ends the appeal and makes nothing
+ * final. A later first-instance judgment shows that the case was sent back, even if the docket does
+ * not say so. */
 static bool add_events_for_served_appeal_decision(struct docket_conversion_state *c,
                                                   enum loan_event_kind            kind)
 {
@@ -237,7 +240,8 @@ static bool convert_jurisdiction_ruling_to_event(struct docket_conversion_state 
 }
 
 /* Converts a docket entry on whether a party lives abroad to a loan event. The event is dated on
- * the day of filing, because the party's domicile applies to the whole suit. */
+ * the day of filing, because the party's domicile applies to the whole suit. The entry does not
+ * show that the court has reached the party, so it clears no failed service. */
 static bool convert_domicile_entry_to_event(struct docket_conversion_state *c,
                                             enum loan_event_kind            kind)
 {
@@ -473,7 +477,8 @@ static bool convert_enforcement_end_to_event(struct docket_conversion_state *c,
 }
 
 /* Writes the ID of the frozen asset that the docket entry names, as "suit reference/asset number",
- * or only the number if that is too long. Returns false if even the number does not fit. */
+ * or only the number if that is too long. The reference is included because each suit numbers its
+ * assets from 1. Returns false if even the number does not fit. */
 static bool format_frozen_asset_id(const struct docket_conversion_state *c, char key[KEY_MAX + 1])
 {
     return snprintf(key, KEY_MAX + 1, "%s/%s", c->suit->reference, c->entry->asset_number) <=
@@ -520,7 +525,8 @@ static bool convert_asset_release_to_event(struct docket_conversion_state *c,
 }
 
 /* Notes in the docket's summary that a document could not be served on a defendant. A failed
- * service on the bank is ignored. */
+ * service on the bank is ignored, because the court's deadline for that service already shows the
+ * failure. */
 static void record_failure_to_serve_defendant(struct docket_conversion_state *c)
 {
     const struct bytes key = party_id_of_docket_entry(c, c->entry);
@@ -536,7 +542,8 @@ static void record_failure_to_serve_defendant(struct docket_conversion_state *c)
 }
 
 /* Copies details such as the judge's name or the closing date from a docket entry to the docket's
- * summary. Adds no loan event. */
+ * summary. Adds no loan event. The docket does not say what an amendment is about, so an amendment
+ * only ends the reminder about a failed service. */
 static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
                                              enum loan_event_kind            kind)
 {
@@ -599,7 +606,7 @@ static const struct docket_entry_converter {
 
 /* Sets the date of the next loan events to `d`, or returns false if `d` is invalid. A date before
  * the suit was filed or accepted is replaced by that day, except for the freezing or release of an
- * asset. */
+ * asset. Otherwise the event would not end the duties that began on that day. */
 static bool set_date_for_next_loan_events(struct docket_conversion_state *c, struct date d,
                                           enum docket_entry_code code)
 {

@@ -1,8 +1,8 @@
 /* Writes and searches the text in which a generated exhibit cites the loan records that it was made
- * from.
+ * from. The text is stored in the field `records` of a case.exhibit record.
  * A short citation lists evidence numbers, separated by the Chinese comma 、. A long citation gives
- * ranges of sequence numbers, such as 3-200, preceded by the evidence numbers of any records
- * outside that sequence. Pure. */
+ * ranges of sequence numbers, such as "本事项第 3-200、202 条", preceded by the evidence numbers of
+ * any records outside that sequence. Pure. */
 #pragma once
 #include "base/buf.h"
 

@@ -1,5 +1,6 @@
 /* Calculates the delay between an event and its recording as evidence, and describes the delay in
- * Chinese. web/src/common/recording-time.ts does the same in the browser;
+ * Chinese. The wording covers only time; whether a file matches the recorded one is reported
+ * separately. web/src/common/recording-time.ts does the same in the browser;
  * tests/vectors/fixing.jsonl tests both. Pure. */
 #pragma once
 #include "base/buf.h"

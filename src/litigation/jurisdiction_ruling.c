@@ -168,7 +168,8 @@ struct jurisdiction_challenge jurisdiction_challenge_from_entry(
 }
 
 /* Whether the docket entry `e` ends this challenge to jurisdiction. Rejecting one party's challenge
- * leaves other parties' challenges open. */
+ * leaves other parties' challenges open. A defendant's written challenge may be entered after the
+ * ruling on it. */
 static bool entry_resolves_challenge(const struct docket *d, const struct docket_entry *e,
                                      struct jurisdiction_challenge challenge)
 {

@@ -14,7 +14,7 @@ static const struct {
 
 /* For each action on a motion, the states that allow it. A motion that is being sent online may
  * still be filed in person, so that an outage of the court platform cannot make the bank miss a
- * deadline. */
+ * deadline. Whether such a motion can be dropped depends on its filing. */
 static const unsigned allowed_from[] = {
     [MOTION_ACTION_DRAFT] = UNSENT,
     [MOTION_ACTION_SUBMIT] = FROM(DRAFT),

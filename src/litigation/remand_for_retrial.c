@@ -36,7 +36,8 @@ bool remand_is_pending(const struct docket *d)
 }
 
 /* Finds the docket entry for the service of the remand ruling on the party. The search includes
- * entries listed before the ruling, because a court may report the service first. */
+ * entries listed before the ruling, because a court may report the service first. It stops at an
+ * appeal decision on the retried case, because later services belong to that decision. */
 const struct docket_entry *remand_find_service_on_party(const struct docket       *d,
                                                         const struct docket_entry *remand,
                                                         int                        party_number)

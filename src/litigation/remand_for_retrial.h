@@ -22,5 +22,6 @@ const struct docket_entry               *remand_find_service_on_party(const stru
 bool remand_sets_aside_entry(struct remand_and_retrial_docket_entries r,
                              const struct docket_entry               *e);
 /* Removes the docket entries that a remand for retrial makes void: earlier hearings, and any
- * "decision took effect" entry before the retrial's decision. */
+ * "decision took effect" entry before the retrial's decision. The court's case system may send such
+ * an entry for the remand itself. */
 void remand_drop_void_entries(struct docket *d);

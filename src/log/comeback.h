@@ -24,8 +24,9 @@ struct comeback {
      * backup. */
     bool     is_refilled;
     /* After a restore from backup, an operator must confirm that the old server is stopped. These
-     * are the next batch numbers of the evidence log and of the database at that moment, or 0
-     * before it. If either number changes, the operator must confirm again. */
+     * are the next batch numbers of the evidence log and of the outdated database that the
+     * confirmation covers, or 0 if they have not been compared since it. If either number changes,
+     * the operator must confirm again. */
     uint64_t log_next, store_next;
 };
 static inline bool comeback_waits(const struct comeback *c)

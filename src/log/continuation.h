@@ -12,8 +12,9 @@
 enum gz_err continuation_copy(const char *from, enum suite suite, uint64_t size, const char *to);
 
 /* Saves the previous evidence log's final checkpoint and trusted keys (from `p`) in the folder of
- * the log that continues it. GZ_MISMATCH: the new log does not begin with the entries that this
- * checkpoint covers. */
+ * the log that continues it, unless they are already there. `p` must include the previous log's
+ * policy versions. GZ_MISMATCH: the new log does not begin with the entries that this checkpoint
+ * covers. */
 enum gz_err continuation_keep_closing(const char *folder, struct policies *p,
                                       const struct chain_files *chain,
                                       struct checkpoint_store  *store);

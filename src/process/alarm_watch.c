@@ -114,7 +114,8 @@ static void prefix_alarm_subjects_with_source_process(const char        *neighbo
 
 /* Fetches the alarms of this organisation's chain node or witness server, so that this process can
  * report them too. While the server is unreachable, its last known alarms stay active. Older
- * servers answer 404, which does not count as unreachable. */
+ * servers answer 404, which does not count as unreachable. A 5xx does, because a gateway answers so
+ * when the server is down. */
 static int64_t fetch_alarms_of_node_or_witness(void *ctx)
 {
     struct alarm_watch                        *w = ctx;

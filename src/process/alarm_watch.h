@@ -1,5 +1,6 @@
 /* Runs one process's alarm handling: threads that check alarm conditions, the files that store
- * alarms, and GET /metrics. It also relays the alarms of the organisation's own node or witness. */
+ * alarms, and GET /metrics. It also relays the alarms of the organisation's own node or witness.
+ * Each process has one instance. */
 #pragma once
 #include "host/config.h"
 
@@ -28,7 +29,8 @@ struct alarm_watch_options {
     /* The names of additional settings that hold paths to watch for free disk space.
      * NULL-terminated; may be NULL. */
     const char *const   *data_path_settings;
-    /* The names of the settings whose backup paths are watched for free space. */
+    /* The names of the settings whose backup paths are watched for free space. A full backup disk
+     * does not stop the import of evidence. */
     const char *const   *backup_path_settings;
     /* The process whose alarms are relayed ("node" or "witness"), and its URL, which is "" or NULL
      * if there is none. */

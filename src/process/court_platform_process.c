@@ -183,7 +183,8 @@ static enum gz_err open_evidence_decryption_key(struct court_platform_process *p
 }
 
 /* Opens the court platform's private keys. The key for signing receipts need not be listed in the
- * chain's genesis file, because older genesis files have no such keys. */
+ * chain's genesis file, because older genesis files have no such keys. Filers then rely on the key
+ * agreed when the court admitted them. */
 static enum gz_err open_platform_private_keys(struct court_platform_process *p)
 {
     const struct genesis *g = &p->genesis.genesis;

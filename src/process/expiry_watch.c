@@ -66,7 +66,8 @@ static enum gz_err read_setting_expiry(const struct config *item, int64_t *end_s
 }
 
 /* Whether an entry in the configured list of expiry dates has either a date or a certificate path,
- * but not both. The certificate is not opened, so that a missing file cannot prevent start-up. */
+ * but not both. The certificate is not opened, because a bank that is restored on another machine
+ * must start without the gateway's certificate. */
 static bool has_either_date_or_certificate(const struct config *expiry_setting)
 {
     const struct bytes until = bytes_str(config_text(expiry_setting, "until"));
@@ -130,7 +131,7 @@ static void set_configured_expiry_metrics(const struct config *config, int64_t n
 }
 
 /* Sets, for each organisation that files suits, the metric of the time until its last key expires.
- * An organisation whose keys have all expired is not reported. */
+ * An organisation whose keys have all expired has left, and is not reported. */
 static void set_filer_key_expiry_metrics(struct admitted_filer_keys filers, int64_t now_s)
 {
     for (const struct admitted_filer_key *a = filers.list; a < filers.list + filers.n; a++) {

@@ -87,8 +87,9 @@ static void publish_failover_status(const struct failover_monitor *w)
     metric_set(METRIC_PAIR_TAKEOVERS, "", r->last_takeover.unplanned_count);
 }
 
-/* Updates the standby's alarms and metrics. If the active machine runs a different software
- * version, the standby also publishes the "service is up" metric, which that version may lack. */
+/* Updates the standby's alarms and metrics, because the standby runs no alarm-monitoring job. If
+ * the active machine runs a different software version, the standby also publishes the "service is
+ * up" metric, which that version may lack. */
 static void update_standby_metrics_and_alarms(const struct failover_monitor *w)
 {
     const struct lease_state *s = &w->status.lease;

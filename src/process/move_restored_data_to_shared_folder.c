@@ -85,8 +85,8 @@ enum gz_err failover_move_restored_data_to_shared_folder(const struct config *c,
     if (stat(pair_state_folder(c), &shared) != 0)
         return refusef(why, GZ_IO, "共享目录 (shared_folder) %s 无法访问：请先挂载\n",
                        pair_state_folder(c));
-    /* There is nothing to move if the local data folder is missing or is the shared folder
-     * itself. */
+    /* There is nothing to move if the local data folder is missing or is the shared folder itself.
+     * The server refuses the latter configuration, but a command-line tool skips that check. */
     if (stat(config_text(c, "folder"), &own) != 0 ||
         (own.st_dev == shared.st_dev && own.st_ino == shared.st_ino))
         return GZ_OK;

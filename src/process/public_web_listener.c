@@ -38,7 +38,8 @@ static enum gz_err handle_public_verify_api(void *ctx, const struct http_request
     return public_pages_api_handle_request(((struct public_listener *)ctx)->public_pages, r, reply);
 }
 
-/* Serves the public routes under /api/about. Routes that need a sign-in get GZ_MISSING. */
+/* Serves the public routes under /api/about. Routes that need a sign-in get GZ_MISSING, because the
+ * handlers are shared with the staff's site and would look up a staff session. */
 static enum gz_err handle_about_page_api_request(void *ctx, const struct http_request *r,
                                                  struct http_reply *reply)
 {

@@ -62,7 +62,8 @@ struct browser_worker {
 /* --- Running one task ------------------------------------------------------------------------- */
 
 /* Opens the browser for a robot script (flow), or reuses the open browser. If any script for the
- * website has a step that must run only once, the browser is set never to resend a request. */
+ * website has a step that must run only once, the browser is set never to resend a request. This
+ * affects all scripts for that website, because they share one signed-in browser. */
 static enum gz_err open_worker_browser(struct browser_worker *l, const struct flow *f,
                                        struct buf *why)
 {

@@ -9,8 +9,9 @@ enum label_search_timing {
     LABEL_SEARCH_NOW,          /* The page has stopped changing, so search at once. */
     LABEL_SEARCH_AFTER_FAILURE /* The step has failed to find an element. */
 };
-/* Finds the labels that a robot step needs but the page lacks. *found receives {"lacks": [...]}
- * with one item per missing label, whose "choices" are similar labels on the page. *found is NULL
- * if the step needs no labels or the page does not answer. */
+/* Finds the labels that a robot step needs but the page lacks. *found receives {"lacks": [...],
+ * "sure", "page"}. Each missing label is {"name" or "word", "sort", "choices"}, and its "choices"
+ * are similar labels on the page, each {"name", "word", "isLikely", "isPrivate", "sample"}. *found
+ * is NULL if the step needs no labels or the page does not answer. */
 enum gz_err flow_find_labels_missing_on_page(struct flow_runner *p, const struct flow_action *a,
                                              enum label_search_timing when, json_t **found);

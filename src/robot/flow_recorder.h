@@ -8,7 +8,8 @@
 struct flow_recorder;
 /* Creates a recorder, which turns a person's work in a browser into a robot script.
  * `parameter_values` maps the script's parameters to the sample values used in this recording; the
- * recorder keeps a reference. `purpose` says whether the script files a suit or collects data. */
+ * recorder keeps a reference. `purpose` says whether the script files a suit or collects data. A
+ * recorded filing script stops before the final submission. */
 enum gz_err flow_recorder_new(const json_t *parameter_values, enum flow_purpose purpose,
                               struct flow_recorder **out);
 void        flow_recorder_free(

@@ -158,8 +158,8 @@ void flow_runner_mark_login_successful(struct flow_runner *p)
 }
 
 /* Finds out why an element is missing from the page. Returns GZ_DENIED if the session has expired,
- * GZ_MALFORMED if the website has failed, and GZ_MISSING if the page has stopped changing. GZ_OK
- * means that the caller should keep waiting. */
+ * GZ_MALFORMED if the website has failed, and GZ_MISSING if the page has not changed for too long.
+ * GZ_OK means that the caller should keep waiting. */
 static enum gz_err diagnose_missing_element(struct flow_runner *p, struct buf *why)
 {
     static const char *const   failures[] = {"HTTP Status 500", "Internal Server Error",
@@ -459,7 +459,8 @@ static enum gz_err run_flow_with_retries(struct flow_runner *p, struct flow_inte
                                          struct buf *why)
 {
     /* True if the filing is submitted and the final check for duplicate submissions has failed. The
-     * robot then runs the remaining steps without logging in first. */
+     * robot then runs the remaining steps without logging in first, because they may not need a
+     * login. */
     bool is_past_submission = false;
     for (int restarts = 0;; restarts++) {
         enum gz_err e = GZ_OK;

@@ -78,7 +78,8 @@ struct flow_result {
     json_t  *unparsed_values; /* Values that could not be converted to their standard form. */
     /* The labels that the robot expected but a page lacked, as a JSON array. Each item has the
      * label's "name", the page's own labels ("words"), the closest of them ("likely"), and a
-     * suggested edit to the file of label synonyms ("change"). */
+     * suggested edit to the file of label synonyms ("change": {"file","line","text","is_new"}). Its
+     * other keys are "sort", "line", "page" and "stops". */
     json_t  *missing_labels;
     json_t  *resume_state; /* The state from which another run can resume. */
     /* The irreversible steps, such as submitting a filing, that have been completed. Each lists any

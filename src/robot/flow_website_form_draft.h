@@ -5,7 +5,8 @@
 #include "robot/flow_runner_internal.h"
 
 /* Remembers the draft number and the filled-in fields of a form that the website has saved as a
- * draft. *answer is true if either changed; the caller must then save the robot's state. */
+ * draft. This step must come after the step 找草稿 (find draft). *answer is true if the number or
+ * fields changed; the caller must then save the robot's state. */
 enum gz_err flow_draft_remember_form_contents(struct flow_runner *p, const struct flow_action *a,
                                               json_t **answer, struct buf *why);
 /* Reopens the form draft that this run has left on the website. *answer is true if the draft is now

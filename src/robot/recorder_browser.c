@@ -39,8 +39,9 @@ struct recorder_browser {
 };
 
 /* Builds the WebDriver capabilities of the browser in which a person's actions are recorded. The
- * actions are collected through the browser's console and performance logs. The page-load timeout
- * is shortened, because a loading page could otherwise block a command for five minutes. */
+ * actions are collected through the browser's console log, and downloads and dialog answers through
+ * its performance log. Dialogs are left for the person to answer. The page-load timeout is
+ * shortened, because a loading page could otherwise block a command for five minutes. */
 static json_t *build_recording_browser_capabilities(const struct recorder_browser *b,
                                                     const char                    *profile)
 {
@@ -138,7 +139,8 @@ const char *recorder_browser_page_title(const struct recorder_browser *b)
 }
 
 /* Builds the JavaScript that is injected into a page to record the person's actions. Its input data
- * (label synonyms and parameter values) is included as JSON. */
+ * (label synonyms and parameter values) is included as JSON. The data goes before the last script,
+ * because that script starts listening to the person's actions. */
 static enum gz_err build_recording_script(const struct recorder_browser *b, bool is_first_window,
                                           struct buf *out)
 {

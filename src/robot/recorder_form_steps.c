@@ -198,8 +198,8 @@ static void move_trailing_steps(json_t *from, size_t first_index, json_t *to)
 }
 
 /* Adds to a loop's `body` the steps that open a form for the next list item, such as a click on
- * "add". The clicks are marked optional if the recording shows that the first item did not need
- * them. */
+ * "add". If they also ran before the first item, they are removed from steps_before_loop. Otherwise
+ * the first item did not need them, so the clicks are marked optional. */
 static void add_steps_that_open_form_for_next_item(const json_t                       *steps,
                                                    const struct list_item_entry_steps *t,
                                                    size_t  trailing_step_count,

@@ -57,7 +57,8 @@ static const json_t *find_last_recorded_click(const struct flow_recorder *r)
 
 /* Identifies the data that the person is viewing, and returns the step of a built-in robot script
  * that reads such data, or NULL. Tables can have the same columns (customers and guarantors, or
- * planned and actual repayments), so the tab that the person clicked is also checked. */
+ * planned and actual repayments), so the tab that the person clicked is also checked. A repayment
+ * plan never matches. */
 static const json_t *match_built_in_read_step(const struct flow_recorder *r,
                                               const json_t               *viewed_data)
 {

@@ -120,7 +120,7 @@ static enum gz_err warn_about_risky_recorded_clicks(const struct flow_recorder *
             TRY(buf_addf(out, "  “%s”每次点击的都是列表中%s的一行：其他业务未必是该行，请核对\n",
                          name, *near == 0 ? "最前面" : "文字相同"));
         /* Warn about clicks on submit buttons. Search forms are exempt, and so are scripts that
-         * file a suit, which are meant to submit. */
+         * file a suit, where the check for an earlier submission guards the click. */
         const bool is_search = recorded_step_has_key(json_array_get(r->steps, i - 1), "填写") &&
                                json_array_size(read_steps) > 0;
         if (json_member_bool(one, "@changes") ||

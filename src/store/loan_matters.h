@@ -1,6 +1,7 @@
 /* SQL fragments that treat a loan and the duplicates merged into it as one loan. Each of them has
- * its own row in the table `matter` (store/evidence/joined_matter.h). A macro's argument is an SQL
- * expression, in which columns must be qualified by their table. */
+ * its own row in the table `matter` (store/evidence/joined_matter.h). Only upgraded databases have
+ * such duplicates. The suit and the list entries belong to the main loan's ID. A macro's argument
+ * is an SQL expression, in which columns must be qualified by their table. */
 #pragma once
 
 #define LOAN_OF(matter)                                                                            \

@@ -16,9 +16,9 @@ enum gz_err blob_object_put_head(struct vault *v, const char *name, int fd, uint
 /* Uploads a complete encrypted file (blob) to the object store. Both blob formats are supported. */
 enum gz_err blob_upload_to_object_store(struct vault *v, const char *name, int fd);
 
-/* Downloads a whole encrypted file (blob) into *fd, an anonymous temporary file. A large blob takes
- * up local disk space. GZ_MISSING: there is no such object. GZ_MISMATCH: the object is larger than
- * any valid blob. */
+/* Downloads a whole encrypted file (blob) into *fd, an anonymous temporary file, so that the caller
+ * has all of it before sending the first byte. A large blob takes up local disk space. GZ_MISSING:
+ * there is no such object. GZ_MISMATCH: the object is larger than any valid blob. */
 enum gz_err blob_object_fetch(struct vault *v, const char *name, int *fd);
 /* Downloads the first object of an encrypted file (blob) into *fd: all of a small blob, or the
  * header of a large one. */

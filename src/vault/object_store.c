@@ -290,7 +290,8 @@ static bool fetch_listing_page(const struct object_store *s, const char *key_pre
 
 /* Tests that the object store can be read, in three steps:
  * 1. A GET, whose short timeout quickly detects a store that does not respond.
- * 2. A listing, which detects a URL that lacks the bucket name.
+ * 2. A listing, which detects a URL that lacks the bucket name. Step 3 would mistake the key prefix
+ * for the bucket.
  * 3. A check of the object that names the owning installation. */
 static bool test_store_is_readable(const struct object_store *s, struct s3_call *c)
 {

@@ -38,8 +38,9 @@ enum gz_err object_store_check(const struct object_store_options *o, const char 
 bool        object_store_is_marked(const char *folder);
 /* Tests the object store, enables writing and starts a monitor thread. On first use it records this
  * installation as the store's owner, and saves the store's address in a local file, which `f` backs
- * up. GZ_DENIED: access is refused, or it is the wrong store. GZ_BUSY: the store is unavailable and
- * has never worked at this address. */
+ * up. While the store is known to fail, later calls are refused at once. GZ_DENIED: access is
+ * refused, or it is the wrong store. GZ_BUSY: the store is unavailable and has never worked at this
+ * address. */
 enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why);
 /* Removes the local file that says that the encrypted files are in an object store. Call it once
  * the local folder holds all of them again. */

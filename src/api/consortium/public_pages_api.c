@@ -266,8 +266,8 @@ static json_t *entry_witness_names_json(struct log_service *log, uint64_t entry_
 }
 
 /* Adds the record's kind to a public search result, but only for verification reports and court
- * receipts. Other kinds stay secret, because anybody can take hashes from the blockchain and search
- * for them. */
+ * receipts, on which a court prints a QR code. Other kinds stay secret, because anybody can take
+ * hashes from the blockchain and search for them. A bank never reveals a kind. */
 static enum gz_err add_record_kind_if_public(void *entry_json, const struct record *r)
 {
     if (strcmp(r->kind, "verification.report") != 0 && strcmp(r->kind, "court.receipt") != 0)

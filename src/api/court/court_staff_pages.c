@@ -35,7 +35,8 @@
 #include "host/turn.h"
 
 /* Returns the context for a court staff member's request. It grants access only to the filings of
- * the user's own court. */
+ * the user's own court. Access to another court's filing may be granted only later, by the function
+ * that looks up that filing. */
 static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
                                                             struct db              *db,
                                                             const struct page_call *call)

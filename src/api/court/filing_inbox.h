@@ -5,8 +5,9 @@
 enum { DESK_LISTED_MAX = 1000 }; /* The most filings that one inbox list shows. */
 
 /* The tabs of the court staff's inbox, as X(name, API name, Chinese label). Filings are sorted into
- * tabs by what staff must do next. The last tab overlaps the others: it lists filings whose docket
- * entries were lost in a database restore. */
+ * tabs by what staff must do next. A registered suit's tab depends on whether the user is a judge
+ * or a clerk. The last tab overlaps the others: it lists filings whose docket entries were lost in
+ * a database restore and must be entered again. */
 #define INBOX_VIEWS(X)                                                                             \
     X(DECIDE, "decide", "待审查")                                                                  \
     X(SUPPLEMENT, "supplement", "待补正")                                                          \

@@ -105,7 +105,8 @@ static enum gz_err append_filing_status_to_list(void *ctx, const struct filing_r
 
 /* Parses the paging cursor `after`, a change number. An unusable cursor restarts the list from the
  * beginning. A plausible cursor beyond the database's latest change also raises an alarm, because
- * it suggests that the database was restored from an old backup and has lost data. */
+ * it suggests that the database was restored from an old backup and has lost data. If only the
+ * court's decisions were lost, this is the only sign of it. */
 static enum gz_err parse_cursor(struct db *db, const char *after, uint64_t *out)
 {
     uint64_t last = 0;

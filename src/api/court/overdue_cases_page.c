@@ -43,7 +43,7 @@ struct overdue_table {
      * court. */
     const struct supervised_court  *last_court;
     /* The suits counted in the selected table cell, as an array of struct
-     * suit_flagged_for_supervisor. */
+     * suit_flagged_for_supervisor. Their court codes are borrowed from the filing rules. */
     struct buf                selected_suits;
     struct memory_pool               pool;
     /* The earliest review deadline among the undecided filings, as a day number; 0 if none. */

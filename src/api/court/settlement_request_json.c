@@ -120,7 +120,9 @@ static json_t *settlement_consent_json(const struct decoded_suit *c)
                           PUT_IF_ANY("sm3", json_member_as_const(json_array_get(files, 0), "sm3")));
 }
 
-/* Lists the actions that court staff may take on a request to confirm a settlement. */
+/* Lists the actions that court staff may take on a request to confirm a settlement. A clerk may
+ * enter a defendant's reply at any later time, if it was given before the mediation statement
+ * (调解书) took effect. */
 static json_t *settlement_staff_actions_json(const struct case_with_defendants *c,
                                              const struct settlement_filing    *s)
 {

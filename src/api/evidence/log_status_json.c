@@ -14,7 +14,7 @@ void log_seen_take(const struct bank *bank, struct log_seen *out)
 static const char *log_state_name(enum log_state s)
 {
     /* The API's names for the states of the evidence log. Two internal states share the name
-     * "asking". */
+     * "asking", because in both the log accepts nothing yet. */
     static const char *const names[] = {"asking", "running", "contradicted", "failed", "asking"};
     return names[s];
 }

@@ -23,7 +23,7 @@ struct stamping_status_json_context {
     const struct stamping_status_request_context *page;
     const struct suit_seal_checklist             *seals;
     /* True if it is too late to put the bank's official seal on the documents of this suit or
-     * motion. */
+     * motion. Ignored while the documents can still be sent to a court. */
     bool                                          is_past_sealing;
     /* The documents are approved, and can still be sent to a court. */
     bool                                          is_approved_and_sendable;

@@ -43,7 +43,8 @@ struct documents_to_seal_selection parse_documents_to_seal(const json_t *body);
  * the file to print for stamping. */
 enum gz_err suit_add_document_pdfs_to_json(const struct litigation_context *l, const struct suit *s,
                                            json_t *to);
-/* Checks that the suit's documents may still get the bank's seal. GZ_CONFLICT, with *why: they are
+/* Checks that the suit's documents may still get the bank's seal. Call this before sealing, or a
+ * seal could appear on documents that the court holds unsealed. GZ_CONFLICT, with *why: they are
  * already filed, and the court has not asked for new ones. */
 enum gz_err suit_check_sealing_allowed(const struct litigation_context *l, const struct suit *s,
                                        struct buf *why);

@@ -107,7 +107,8 @@ static struct form_field form_field_from_record_field(const struct kind_field *f
 /* --- correcting one field of a loan's record -------------------------------------------------- */
 
 /* Returns whether staff may correct this field on the loan's page. Only the bank's own loan,
- * identity and credit records can be corrected there. */
+ * identity and credit records can be corrected there. Records from the program or a court are
+ * generated again instead, and a scan is corrected on its own page. */
 static bool is_correctable_on_page(const struct kind *kind, const struct kind_field *field,
                                    const struct loan_facts *f, const struct voucher_record *r)
 {

@@ -158,7 +158,7 @@ struct grievance_list_builder {
 };
 
 /* Appends an open customer complaint and its loan's ID to the list, if the user may access that
- * loan. */
+ * loan. A paused or answered complaint has no deadline for staff, but is still open. */
 static enum gz_err add_open_grievance_to_list(void *ctx, const struct procedure_row *row)
 {
     const struct grievance_list_builder *l = ctx;

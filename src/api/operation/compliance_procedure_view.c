@@ -84,7 +84,8 @@ static enum gz_err add_case_history(const struct compliance_page_context *v,
 }
 
 /* Builds a dummy event, never stored, to test whether a compliance case such as a customer
- * complaint would currently accept this kind of event. */
+ * complaint would currently accept this kind of event. The event names the next signature or report
+ * that is due, because the case accepts that one if it accepts any. */
 static struct procedure_event dummy_event_to_test_if_action_allowed(
     const struct compliance_page_context *v, const struct procedure *p, unsigned event_kind)
 {

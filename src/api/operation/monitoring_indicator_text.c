@@ -103,7 +103,8 @@ static bool is_alarm_from_indicator(const char *key, const struct alarm *a)
     return false;
 }
 
-/* Copies an alarm's severity to the table row of the monitoring indicator that raised the alarm. */
+/* Copies an alarm's severity to the table row of the monitoring indicator that raised the alarm.
+ * This is needed because a metric of type METRIC_FIGURE has no severity of its own. */
 static void copy_alarm_level_to_indicator(json_t *row, const struct alarm_list *list)
 {
     for (const struct alarm *a = list->alarms; a < list->alarms + list->n; a++)

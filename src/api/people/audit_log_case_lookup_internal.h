@@ -10,7 +10,8 @@ enum gz_err audit_resolve_search_term_at_bank(struct audit_log_case_number_looku
 enum gz_err audit_resolve_search_term_at_court(struct audit_log_case_number_lookup *o,
                                                struct audit_search                 *search);
 /* Finds the case that an audit log line is about, caches it in o->cases, and writes its cache key
- * to `cache_key`. */
+ * to `cache_key`. The bank's version also caches the loan's contract number, or JSON null for a
+ * destroyed loan. */
 enum gz_err audit_cache_case_of_log_line_at_bank(struct audit_log_case_number_lookup *o,
                                                  const json_t                        *audit_line,
                                                  char cache_key[AUDIT_NAME_SIZE]);

@@ -15,7 +15,8 @@
 #include "store/evidence/search.h"
 
 /* Builds the context of a request about consents or personal data, noting whether it came from the
- * customers' mobile app. */
+ * customers' mobile app. Customers hold the same permissions as staff, but may use them only on the
+ * app's routes, which check whose loan it is. */
 static enum gz_err init_privacy_request_context(const struct privacy_pages *p, struct db *db,
                                                 struct page_call               *call,
                                                 struct privacy_request_context *x)

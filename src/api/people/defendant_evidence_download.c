@@ -23,7 +23,8 @@ static bool is_name_of_several_parties(const struct customer_loan_with_suit *p, 
 }
 
 /* Collects the customer's identity number and names, to recognise their own identity documents
- * among the evidence. A name that two parties share is left out, because it would be ambiguous. */
+ * among the evidence. Somebody who only acts for a firm has no such documents in the loan. A name
+ * that two parties share is left out, because it would be ambiguous. */
 static struct document_viewer_identity identity_of_customer(const struct customer_loan_with_suit *p)
 {
     static const char *const        fields[] = {"name", "person.name", "enterprise.name"};
@@ -100,7 +101,8 @@ bool evidence_is_others_id_document(const struct customer_loan_with_suit *p, con
 
 /* Returns the delay between an event and the recording of its evidence on the chain, as determined
  * by the court. If the court has not determined it, the bank's figure is used, but only when
- * unfavourable to the bank: the defendant's phone cannot verify that figure. */
+ * unfavourable to the bank: the defendant's phone verifies only the item's certificate, not the
+ * records that the item cites. */
 json_t *customer_app_evidence_recording_delay_json(const struct customer_app_request    *s,
                                                    const struct customer_loan_with_suit *p,
                                                    const json_t *evidence_item)

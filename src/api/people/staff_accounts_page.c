@@ -15,7 +15,8 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* The context of one request on the page that manages staff accounts. */
+/* The context of one request on the page that manages staff accounts. Only staff with access to the
+ * whole organisation may use the page, so the caller's unit serves as the organisation's name. */
 struct accounts_request {
     struct page_call             *call;
     struct staff_organisation     organisation;

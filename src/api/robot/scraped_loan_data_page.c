@@ -75,7 +75,8 @@ static void add_data_conflicts_to_json(const struct screening_results *findings,
 }
 
 /* Returns whether a robot read a value with this label from the source system. If the label has a
- * page or document number as a suffix, the stored value must also equal `value`. */
+ * page or document number as a suffix, the stored value must also equal `value`. Otherwise a value
+ * from the file's first document would count for a later one. */
 static bool was_label_read_from_source(const json_t *source_values, const char *label,
                                        const json_t *value)
 {

@@ -19,7 +19,7 @@ struct audit_search {
      * char[AUDIT_NAME_SIZE]. */
     struct buf                 subjects, parties;
     /* At a court, the IDs (int64_t) of the filings to which the search is restricted; empty for no
-     * restriction. */
+     * restriction. Lines about other filings are left out even if those have the same reference. */
     struct buf                 filings;
 };
 void        audit_search_fini(struct audit_search *s);

@@ -8,7 +8,7 @@
 
 /* The most client networks and customer accounts that get their own counter of refused requests,
  * per HTTP listener and hour. Further accounts are counted under their network, and further
- * networks share one counter. */
+ * networks share one counter. Staff accounts are few, so they have no limit. */
 enum { TALLY_NETWORKS_MAX = 50, TALLY_CUSTOMERS_MAX = 50 };
 
 /* Stands for the client's address in an audit log line that counts refusals from several

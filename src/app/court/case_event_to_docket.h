@@ -16,8 +16,8 @@ enum { CASE_JUDGE_MAX = 64, CASE_ROOM_MAX = 200, CASE_COURT_MAX = 200 };
 
 /* Converts the `details` of an event from the court's case management system into the fields of a
  * docket entry, following the mapping `rule`. Values that are malformed or do not identify exactly
- * one party are listed in the field `set_aside` instead. Returns a new JSON object, or NULL if out
- * of memory. */
+ * one party are left out, and `set_aside` lists their fields. A participant whose name a clerk has
+ * corrected may also have a "filed_name". Returns a new JSON object, or NULL if out of memory. */
 json_t     *case_event_to_docket_fields(const json_t *mapping, const json_t *rule,
                                         const json_t *details, const json_t *participants);
 /* Records that the event's field `field_name` was unusable, by appending its name to the list

@@ -1,6 +1,7 @@
 /* Prevents one loan from getting two case numbers after a database restore. The court's case
- * management system may still hold cases that this platform has lost. While it does, a clerk who
- * accepts a suit must first say whether the suit is one of those cases. */
+ * management system may still hold cases that this platform has lost. A filer normally resubmits
+ * such a suit, but one who has lost it too files a new one. So while such cases exist, a clerk who
+ * accepts a suit must first say whether the suit is one of them. */
 #pragma once
 #include <jansson.h>
 

@@ -45,7 +45,8 @@ struct court {
 };
 
 /* Syncs the database to disk if any received filings are committed but not yet synced. Call this
- * before telling anybody about a filing, so that a crash cannot undo what was reported. */
+ * before telling anybody about a filing, so that a crash cannot undo what was reported. Always
+ * syncing would be slow, because request nonces are constantly committed without a sync. */
 static inline enum gz_err court_sync_filings_to_disk(const struct court *c, struct db *db)
 {
     return *c->batches > 0 ? db_sync(db) : db_await_follower(db);

@@ -4,7 +4,8 @@
 #include "litigation/case/appeal_status.h"
 
 /* The kinds of docket entries, such as a hearing date, for which a new entry supersedes the
- * previous one. */
+ * previous one, whatever its date. An entry on a domicile supersedes only that of the same
+ * party. */
 #define REPLACING                                                                                  \
     (DOCKET_BIT(ACCEPTED) | DOCKET_BIT(ASSIGNED) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(HEARING) |   \
      DOCKET_BIT(DOMICILE))
@@ -23,8 +24,9 @@ static bool texts_conflict(const char *a, const char *b)
     return a[0] != 0 && b[0] != 0 && strcmp(a, b) != 0;
 }
 
-/* Returns whether the docket entry `e` only repeats information that the entry `old` already
- * has. */
+/* Returns whether the docket entry `e` only repeats information that the entry `old` already has. A
+ * result or period that `old` lacks counts as new, but a courtroom or judge that it lacks does
+ * not. */
 static bool entry_adds_nothing_new(const struct docket_entry *e, const struct docket_entry *old)
 {
     return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0) &&
@@ -109,7 +111,8 @@ const struct docket_entry *docket_find_duplicate_entry(const struct docket      
 
 /* Finds a docket entry that staff made by hand for the step that the case management system now
  * reports. The acceptance of an appeal is never a duplicate until the case has been referred to the
- * appellate court, because that court needs the entry to get access. */
+ * appellate court, because only the system's report, not a manual entry, gives that court
+ * access. */
 const struct docket_entry *docket_find_duplicate_manual_entry(const struct docket             *d,
                                                               const struct docket_entry_draft *e)
 {

@@ -29,7 +29,8 @@ enum gz_err court_file_store_upload_chunk(const struct court *c, struct db *db,
 struct court_file {
     struct bytes       content;
     struct hash        sm3;
-    /* The file's content if court_file_stage_encrypted has already encrypted it; otherwise NULL. */
+    /* The file's content if court_file_stage_encrypted has already encrypted it. If NULL,
+     * court_file_add_to_filer_uploads stores the content itself. */
     struct blob_draft *staged;
 };
 struct court_file court_file_from_content(struct bytes content);
@@ -46,7 +47,7 @@ enum gz_err court_file_add_to_filer_uploads(const struct court *c, struct db *db
                                             const struct court_file *file, struct upload *out);
 /* Writes the content of a document for the docket of filing `f`; call this before the transaction.
  * Inside the transaction, court_document_link_to_filing then attaches the document and describes it
- * in *files. */
+ * in *files as [{slot, name, sm3}]. */
 enum gz_err court_document_stage_file(const struct court *c, struct db *db,
                                       const struct filing_row *f, struct staged_files *staged,
                                       struct court_file *file);

@@ -60,7 +60,8 @@ json_t *docket_entry_json(const struct docket_entry_draft *e)
 }
 
 /* Appends the entry to the filing's docket. If the entry decides the claim, the flag
- * "takes_operative" is set too, which asks a judge to confirm what the decision orders. */
+ * "takes_operative" is set too, which asks a judge to confirm what the decision orders. Decisions
+ * entered by older releases lack the flag, so no judge is asked about them. */
 static enum gz_err append_docket_entry(json_t *status, const struct docket_entry_draft *e)
 {
     json_t                   *entry = docket_entry_json(e);

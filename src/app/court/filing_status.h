@@ -1,6 +1,6 @@
 /* Builds and changes a filing's status (现状), the JSON that the API returns to the filer. It holds
- * no names or identity numbers. Each change raises the status's version number, and normally adds a
- * docket entry. */
+ * no names or identity numbers. Each change raises the status's version number and adds a docket
+ * entry, except that a mere new count of the loan's records adds no entry. */
 #pragma once
 #include <jansson.h>
 
@@ -33,8 +33,11 @@ json_t     *filing_status_load(const struct filing_row *f);
  * status has an unknown state. */
 enum gz_err filing_status_decode_case_progress(const json_t *status, const json_t *parties_json,
                                                struct court_case_progress *out);
-/* Records a change to the filing `f`: adds the docket entry `e` to the JSON `status`, advances the
- * filing's version, and stores the serialised result in f->status. */
+/* Records a change to the filing `f`: adds the docket entry `e` to the JSON `status`, copies the
+ * filing's state, court and review deadline into it, and stores the serialised result in f->status.
+ * The version becomes the entry's time in seconds, or the old version plus 1 if that is larger.
+ * f->change_number becomes at least the entry's time in milliseconds, and is made unique when the
+ * row is saved. */
 enum gz_err filing_status_apply_change(struct filing_row *f, json_t *status,
                                        const struct docket_entry_draft *e);
 /* Records a minor change to a filing, which does not force staff who have the filing open to reload

@@ -63,8 +63,9 @@ enum gz_err batch_upload_queue_for_import(struct db *db, const char *root, int64
                                           const char *folder, struct delivery *files, size_t n);
 
 /* Imports the first queued file, and then removes its folder unless another queued file needs it.
- * Small files from other uploads may be imported in between, so that they need not wait.
- * GZ_MISSING: the queue is empty. If the import fails, the file stays queued. */
+ * Small files from other uploads may be imported in between, so that they need not wait, unless
+ * they depend on earlier rows. GZ_MISSING: the queue is empty. If the import fails, the file stays
+ * queued. */
 enum gz_err batch_upload_import_next_file(const struct bank *bank, struct db *db, const char *root);
 /* Removes idle upload folders that no queued file needs. */
 enum gz_err batch_upload_remove_idle_folders(struct db *db, const char *root, struct time now);

@@ -38,8 +38,9 @@ enum gz_err batch_report_store(const struct batch_report *r, const struct bank *
                                const struct delivery *d);
 
 /* Returns the stored report on an imported batch file as JSON. It has the file's "columns", its
- * rejected "rows" with their errors, and the rows with warnings ("noticed"). GZ_MISSING: the report
- * does not exist or has expired. */
+ * rejected "rows", the rows with warnings ("noticed"), "control" and "read_as". A row is {"line",
+ * "cells", "defects"}, and each defect's "cell" is an index into "cells", or null. GZ_MISSING: the
+ * report does not exist or has expired. */
 enum gz_err batch_report_read(const struct bank *bank, struct db *db, int64_t delivery_id,
                               int64_t *until_ms, json_t **out);
 /* The heading of the last column in the spreadsheet of rejected rows. That column explains each

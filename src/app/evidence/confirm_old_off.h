@@ -7,6 +7,6 @@
 #include "store/db/db.h"
 
 /* Stores an operator's confirmation that no other server of this bank is running. `folder` is the
- * bank's data directory, and `by` is the operator's name (1 to AUDIT_TEXT_MAX bytes). GZ_MISSING:
- * no confirmation is needed. GZ_CONFLICT: already confirmed. */
+ * bank's data directory, and `by` is the operator's name (1 to AUDIT_TEXT_MAX bytes). Any process
+ * may call this. GZ_MISSING: no confirmation is needed. GZ_CONFLICT: already confirmed. */
 enum gz_err confirm_old_off(const char *folder, struct db *db, struct bytes by, struct time now);

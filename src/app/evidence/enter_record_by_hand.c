@@ -120,8 +120,9 @@ static enum gz_err assign_manual_record_to_loan(const struct manual_record_conte
 }
 
 /* Gives the new record the same source system and loan as the record `record_id`, which it refers
- * to. GZ_CONFLICT: the new record corrects a judgment or an event that affects deadlines; these
- * cannot be corrected in this way. */
+ * to. The source must match because event numbers are unique only within a source. GZ_CONFLICT: the
+ * new record corrects a judgment or an event that affects deadlines, whose old value would stay in
+ * effect. */
 static enum gz_err inherit_source_system_and_loan(const struct manual_record_context *x,
                                                   struct bytes                        record_id,
                                                   const char                       *reference_field,

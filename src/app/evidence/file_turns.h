@@ -34,6 +34,6 @@ struct file_turns *file_turns_take_large(struct file_turns *t, const char *path)
 void               file_turns_give_large(struct file_turns **t);
 
 /* Whether the batch file at `path` may jump the import queue. The file must be small, and must not
- * hold rows that depend on earlier files, such as corrections. `m` is the file's column mapping, or
- * NULL. */
+ * hold rows that depend on earlier files: consents, records that need a consent, corrections and
+ * annotations. `m` is the file's column mapping, or NULL if none matches its name. */
 bool file_may_pass(const struct mapping *m, const char *path);

@@ -147,7 +147,8 @@ static enum gz_err report_if_erased_only_in_other_instance(const struct bank_mer
 
 /* Copies one record from the installation being merged, unless it is already here. The record's
  * original hash is queued for the evidence log if that hash is neither stored here nor already
- * sent. */
+ * sent. This applies even if an earlier merge copied the record, because that merge's submission
+ * may have been rolled back. */
 static enum gz_err merge_record_of_other_instance(struct bank_merge_context *w, int64_t id)
 {
     DEFER(record_fini) struct record other_record = {0}, existing_record = {0};

@@ -1,8 +1,9 @@
 /* Merges two installations of one bank's system that have both been recording evidence
  * (docs/dev/chain.md). Both must be stopped.
  * The installation that stays in use imports each record that it lacks, under the same evidence
- * number. An imported record gets a new sequence number within its loan, which changes its hash.
- * The original hash is also sent to the evidence log, because a receipt may already quote it. */
+ * number. An event that both received is stored only once. An imported record gets a new sequence
+ * number within its loan, which changes its hash. The original hash is also sent to the evidence
+ * log, because a receipt may already quote it. */
 #pragma once
 #include "app/evidence/read_record_of_other_instance.h"
 

@@ -1,6 +1,7 @@
 /* Writes strays.csv, which lists the imported records that name an unknown contract or loan note,
  * into the folder where batch files arrive. One list covers all batch files, because a missing
- * contract may still arrive in a later file. */
+ * contract may still arrive in a later file. The list contains none of the records' field
+ * values. */
 #pragma once
 #include "store/db/db.h"
 

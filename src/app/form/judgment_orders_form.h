@@ -56,8 +56,8 @@ struct judgment_orders judgment_form_read_orders(struct form                    
 /* Converts an operative part back to the form's answers, as the inverse of
  * judgment_form_read_orders. Returns a new object, or NULL if out of memory. */
 json_t *judgment_orders_to_form_answers(const struct judgment_orders *p);
-/* These two functions write initial values into `answers`: one for the form's interest rates, the
- * other for a party's liability. */
+/* These two functions write initial values into `answers`, replacing any that are there: one for
+ * the form's interest rates, the other for a party's liability. */
 void    judgment_form_prefill_interest_rates(struct continuing_interest_list list,
                                              struct awarded_sums sums, json_t *answers);
 void    judgment_form_prefill_party_liability(const struct liable_party *party, json_t *answers);

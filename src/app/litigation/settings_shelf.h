@@ -1,9 +1,9 @@
 /* Keeps every version of the bank's settings for suits. Version 0 is the configuration file, and
- * each change in the web UI adds a version. Versions are immutable, and all functions are
- * thread-safe.
- * A change is a JSON object with these fields:
+ * each change in the web UI adds a version. Versions are immutable and live as long as this store,
+ * so readers need no lock. All functions are thread-safe.
+ * A change is a JSON object with these fields (any others are only for display):
  * - "list": the settings table to change, "branches" or "texts";
- * - "for": the values that select a row of that table;
+ * - "for": the values that select a row of that table; an omitted field matches all;
  * - "patch": a JSON merge patch (RFC 7386) for the row; objects that become empty are removed. */
 #pragma once
 #include <jansson.h>

@@ -31,7 +31,8 @@ static json_t *day_number_to_json(int32_t day)
 
 /* Adds the loan note's whole repayment plan, with due dates adjusted for holidays, to the input of
  * the claim calculation. A judge can then recalculate the claim for a later date or without the
- * acceleration. */
+ * acceleration. The bank's own input stops at its cutoff date, and does not adjust due dates after
+ * an acceleration. */
 static enum gz_err add_full_repayment_plan(const struct loan_note *n, json_t *note)
 {
     DEFER(json_unref) json_t     *pay_days = json_array();

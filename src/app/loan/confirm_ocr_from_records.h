@@ -10,7 +10,7 @@ enum { SCAN_MISREAD_MAX = 3 };
 
 /* Uses the loan's party records to settle doubtful OCR fields and clear their warnings. A name with
  * a misread rare character is replaced by the recorded name. A doubtful identity number is accepted
- * if it equals a party's number. */
+ * if its check digit is right and it equals a party's number. All other warnings stay. */
 void scan_confirm_unclear_fields_from_records(const struct loan_facts *f, json_t *ocr_result);
 
 /* Returns the party name in the loan's records that matches `name`, a name read by OCR. Rare

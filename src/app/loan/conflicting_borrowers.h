@@ -11,6 +11,6 @@ bool record_names_conflicting_borrower(const struct loan_facts *f, const struct 
  * number. The drawdowns and repayments then cannot be attributed to either borrower. */
 bool loan_has_conflicting_borrowers(const struct loan_facts *f);
 /* Returns the loan's lender or sub-branch, as `field` selects, from the newest contract record that
- * states it. Contracts that name a different borrower than the loan's first one are skipped. The
- * result is empty if no record states it. */
+ * states it, since some source systems omit it. Contracts that name a different borrower than the
+ * loan's first one are skipped. The result is empty if no record states it. */
 struct bytes loan_lender_or_sub_branch_name(const struct loan_facts *f, const char *field);

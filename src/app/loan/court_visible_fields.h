@@ -5,6 +5,6 @@
 #pragma once
 #include "base/bytes.h"
 
-/* Whether a certificate for a court discloses this field of this kind of record. Whether attached
- * files are disclosed is decided elsewhere. */
+/* Whether a certificate for a court discloses this field of this kind of record. Attached files are
+ * decided elsewhere: an item of evidence discloses its one file, and a supporting record none. */
 bool court_may_see_record_field(struct bytes record_kind, struct bytes field);

@@ -23,8 +23,9 @@ static int64_t clamp_unpaid_to_amount_due(int64_t unpaid, int64_t due)
 }
 
 /* Returns the unpaid principal and interest of a planned instalment. Repayments count against the
- * earliest instalments first. The planned interest is used unless the calculated interest clearly
- * differs. Once the planned due date has passed, the postponed date is used. */
+ * earliest instalments first. The planned interest is used if the calculated interest differs only
+ * by rounding or because of an unrecorded rate. Once the planned due date has passed, the postponed
+ * date is used. */
 struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
     const struct loan_calc_result *a, const struct loan_note *n,
     const struct loan_instalment *instalment, struct date today)
@@ -130,7 +131,8 @@ enum gz_err customer_loan_summary_calculate(const struct customer_loan_query *qu
 }
 
 /* Returns what is overdue on the loan note `n` at the end of `day`: the debt in `start_of_day` less
- * that day's payments. */
+ * that day's payments. The debt is taken at the day's start, because the day of payment bears no
+ * interest. */
 static struct loan_sums arrears_of_note(const struct loan_note        *n,
                                         const struct loan_calc_result *start_of_day, int32_t day)
 {

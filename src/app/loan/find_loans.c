@@ -161,7 +161,7 @@ struct loan_lender_and_template loan_branch_and_template_of(const struct loan_fa
 }
 
 /* Reads the loan's records that a search needs. Returns GZ_MISSING if the loan is destroyed or
- * damaged, so that the search skips it. */
+ * damaged, so that the search skips it. Damage is reported when the whole loan is read. */
 static enum gz_err read_searchable_loan_records(const struct bank *bank, struct db *db,
                                                 int64_t loan_id, struct loan_facts *out)
 {

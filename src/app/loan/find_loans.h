@@ -1,6 +1,7 @@
 /* Searches loans for staff by the beginning of a name, or by a contract, loan note, identity,
- * licence or telephone number. A number's last four digits are enough. Punctuation, case and
- * variant Chinese characters make no difference.
+ * licence or telephone number. A firm's leading place name may be omitted, and a number's last four
+ * digits are enough. Spaces, dashes, brackets, character width, case and variant Chinese characters
+ * make no difference.
  * The search index only yields candidates, which are then matched against their corrected records.
  * Callers must not hold the lock against encryption key changes. */
 #pragma once

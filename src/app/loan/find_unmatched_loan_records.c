@@ -198,7 +198,8 @@ static enum gz_err store_unmatched_records_of_batch(
 }
 
 /* Does nothing while loans that older releases stored in several parts are still being merged,
- * because a record's contract may be in another part. Unreadable loans are skipped. */
+ * because a record's contract may be in another part. Unreadable loans are skipped; that error is
+ * reported when their figures are requested. */
 enum gz_err unmatched_records_check_next_batch(const struct bank *bank, struct db *db,
                                                int64_t until_ms, bool *did_work)
 {

@@ -85,7 +85,8 @@ static enum gz_err drop_duplicate_suit(struct db *db, const struct suit *first,
     return audit_loan_merge(db, &second->matter, "suit_dropped", s->reference);
 }
 
-/* Merges the loan `other` into `target`, and clears the cached data of both loans. */
+/* Merges the loan `other` into `target`. Clears the cached data of both, because it was computed
+ * from only part of the merged loan. */
 static enum gz_err merge_loan_into(struct db *db, const struct loan_merge_candidate *target,
                                    struct loan_merge_candidate *other)
 {

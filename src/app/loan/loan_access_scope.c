@@ -17,7 +17,7 @@ static void copy_branch_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
 }
 
 /* Reads the loan's lender and sub-branch from its contract. GZ_MISSING: the loan is missing,
- * destroyed or damaged. */
+ * destroyed or damaged. Damage is reported when the whole loan is read. */
 static enum gz_err read_loan_branch(const struct bank *bank, struct db *db, int64_t matter_id,
                                     struct loan_branch *out)
 {

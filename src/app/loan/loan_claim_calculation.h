@@ -42,7 +42,8 @@ enum gz_err loan_claim_calculate_and_encode_json(const struct loan_facts *f,
 enum gz_err loan_claim_restrict_to_notes(struct loan_claim *c, const json_t *numbers, json_t *costs,
                                          struct buf *why);
 /* Determines which of the loan's records count for the claim, and to which loan note each belongs,
- * whatever the records' dates. */
+ * whatever the records' dates. The amounts in *out are as of the latest supported date, not
+ * today. */
 enum gz_err loan_claim_classify_records_by_loan_note(const struct loan_facts *f,
                                                      struct loan_claim       *out);
 const struct voucher_record *loan_claim_source_record_of_entry(const struct loan_claim *c,

@@ -10,7 +10,8 @@
 struct loan_record_node;
 struct loan_facts {
     struct voucher           rows; /* The loan's records, in the order received. */
-    /* The loan's random public ID. Its database ID is matter_id. */
+    /* The loan's random public ID. Its database ID is matter_id. If the loan's records are stored
+     * in several groups, both IDs are those of the main group. */
     char                     matter[ENTRY_MATTER_SIZE + 1];
     int64_t                  matter_id;
     struct bytes             source; /* The source system that assigned the contract number. */

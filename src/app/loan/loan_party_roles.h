@@ -26,7 +26,7 @@ bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_fact
                                  struct person_role_in_loan *out);
 
 /* Takes the next loan whose parties have changed, and updates the index that maps persons to their
- * loans. Sets *did_work if it did so. Does nothing while that loan has records that are not yet on
- * the chain. */
+ * loans. Sets *did_work if it did so. While that loan has records that are not yet on the chain, it
+ * waits, and so do all loans after it. */
 enum gz_err loan_reindex_parties_of_next_changed_loan(const struct bank *bank, struct db *db,
                                                       bool *did_work);

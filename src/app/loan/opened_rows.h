@@ -6,8 +6,8 @@
 #include "app/loan/issue_voucher.h"
 
 struct opened_row {
-    /* The record's decrypted values. Data that depends on the query, such as whether the record is
-     * on the chain yet, is not cached. */
+    /* The record's decrypted values. The members found, note, seq and is_unpublished depend on the
+     * query, and are not set. */
     struct issued_row row;
     bool              has_note;
     struct hash       note; /* The digest of the record's loan note number. */

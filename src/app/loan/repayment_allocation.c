@@ -166,8 +166,8 @@ static int64_t deduct_without_going_negative(int64_t *balance, int64_t amount)
 }
 
 /* Divides `paid`, the calculated split of one day's total payments, among that day's individual
- * repayments, interest first. A waiver keeps its recorded amounts. A tiny overpayment counts as
- * interest. */
+ * repayments, interest first. A waiver keeps its recorded amounts. An overpayment small enough to
+ * be another system's rounding counts as interest. */
 static void allocate_payments_of_one_day(const struct repayment_allocation_context *x,
                                          const struct loan_note                    *n,
                                          const struct payment_share_of_note        *paid)

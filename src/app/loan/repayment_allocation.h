@@ -36,7 +36,8 @@ struct repayment_allocation {
 };
 /* Splits each recorded repayment from `since_day` on into principal and interest. The recorded
  * split is replaced only for a defaulted loan note with a claim. `q` and `a` are the input and
- * result of the loan's calculation. `out` is a zeroed array with one element per entry of `a`. */
+ * result of the loan's calculation. `out` is a zeroed array with one element per entry of `a`. Only
+ * the elements of valid repayments that are not waivers are set. */
 enum gz_err repayment_split_all_recorded_payments(const struct loan_calc_input  *q,
                                                   const struct loan_calc_result *a,
                                                   int32_t                        since_day,

@@ -19,7 +19,8 @@
 struct scan_submission {
     int64_t      matter_id;
     struct bytes contract_no, source, name;
-    /* The OCR result that the uploader supplied with the scan, or NULL. */
+    /* The OCR result that the uploader supplied with the scan, made without a given document type.
+     * NULL if the scan has not been read yet. */
     json_t      *ocr_result;
 };
 /* Checks by the first bytes whether the file can be a scan. Images that are too large, damaged or

@@ -21,7 +21,8 @@ enum {
 };
 
 /* The backup method for each setting that names a path, in the order of copying. Files are copied
- * after the databases, so that the backup has every file that a copied row refers to. */
+ * after the databases, so that the backup has every file that a copied row refers to. This works
+ * because a file is synced before its row is committed. */
 static const struct {
     enum backup_copy_method method;
     const char             *rows;
@@ -40,7 +41,8 @@ static const struct {
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
      " chat_url_file chat_secret_file object_store_roots database_password_file "},
     /* The paths in these settings are not backed up. The folder named by the setting "submitted" is
-     * rebuilt from the database after a restore. */
+     * rebuilt from the database after a restore, because an old copy would lack the changes
+     * replayed since the backup. */
     {BACKUP_NOT_COPIED, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
                         " recognition backup_folder journal_folder shared_folder "},
 };
@@ -50,7 +52,8 @@ struct always_backed_up_file {
     const char *name;
 };
 /* The files to back up from a process's data folder. A file is listed before any file that it
- * depends on. Data that can be downloaded again from the courts is left out. */
+ * depends on. Data that can be downloaded again from the courts is left out. The courts have the
+ * log's entries, but not the first checkpoint that covered each, so checkpoints are copied. */
 static const struct always_backed_up_file data_parts[] = {
     {OF_BANK | OF_COURT, "database-engine"},
     {OF_BANK, "handed-in"},

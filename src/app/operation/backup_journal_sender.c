@@ -12,7 +12,8 @@
 #include "host/host.h"
 #include "store/db/db_server.h"
 
-/* An uploaded file may be up to this many seconds older than the database row that refers to it. */
+/* A file may be up to this many seconds older than the database row that refers to it, because
+ * uploads can wait for hours. */
 enum { FILE_EARLIER_S = 24 * 3600 };
 
 static const char own_disk[] =
@@ -370,9 +371,10 @@ static enum gz_err send_pending_files(struct journal_write_in_progress *d)
 
 /* --- collecting all changes and writing them to the journal atomically ------------------------ */
 
-/* Finds the database pages and files that have not yet been copied to the backup disk. The database
- * is read before the queue of files, so that every file that a committed row refers to is
- * included. */
+/* Finds the database pages and files that have not yet been copied to the backup disk. A file is
+ * queued before its row is committed, so reading the database before the queue includes every file
+ * that a committed row refers to. A new journal copies no earlier data, since no backup depends on
+ * it yet. */
 static enum gz_err collect_changes_not_yet_in_journal(struct journal_write_in_progress *d,
                                                       unsigned                          flags)
 {

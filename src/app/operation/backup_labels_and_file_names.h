@@ -60,7 +60,8 @@ enum gz_err backup_find_newest_of_sole_process(const char *folder, char path[BAC
 enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
                                char path[BACKUP_PATH_SIZE]);
 /* Removes this process's old backups once the new backup `made` exists. It keeps the newest
- * `keep_count`, and the last one that passed a test. Backups encrypted with outdated master keys
- * are always removed. */
+ * `keep_count`, and the last one that passed a test, since all later ones may share the same
+ * damage. Backups encrypted with outdated master keys are always removed. No other file is
+ * touched. */
 enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep_count,
                          int64_t tested_backup_made_ms);

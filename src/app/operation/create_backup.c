@@ -297,8 +297,8 @@ static enum gz_err copy_databases(const struct backup_in_progress              *
     TRY(backup_journal_mark_backup_start(db, link, m->why));
     TRY(db_is_on_server(db) ? copy_postgres_cluster(m, link) : take_db_snapshot(m, db, &c));
     TRY(backup_journal_mark_backup_end(db, link, m->why));
-    /* Save the continuous backup's write position only now, after the database has been copied, so
-     * that the copy keeps the earlier position. */
+    /* The continuous backup's write position is saved only now, after the database has been copied.
+     * So a database that is restored without its later WAL lacks this position. */
     backup_journal_save_write_position_in_db(db, m->source->bank->vault);
     backup_journal_file_range_encode(link, mark_text);
     if (link->first.number != 0)

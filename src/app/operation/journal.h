@@ -66,7 +66,7 @@ struct backup_journal_health {
     /* The backup disk is unreachable, but writes are accepted because a standby server has them. */
     bool                      is_disk_bypassed;
     /* On PostgreSQL: whether the write-ahead log is being archived, as found by the last check if
-     * that is recent. */
+     * that is less than JOURNAL_PATIENCE_MS old. */
     struct wal_archive_status wal_status;
 };
 /* Returns whether the continuous backup is working, without ever waiting for a disk. */
@@ -75,14 +75,15 @@ struct backup_journal_health backup_journal_get_health(const struct db *db);
  * rows there. The result is cached for backup_journal_get_health. */
 struct wal_archive_status    backup_journal_check_wal_archive(struct db *db);
 /* Asks PostgreSQL whether commits wait for a standby server, in which case writes can go on without
- * the backup disk. If the server does not answer, its previous answer is kept. */
+ * the backup disk. Never touches that disk. If the server does not answer, its previous answer is
+ * kept. */
 void                         backup_journal_check_db_has_sync_standby(struct db *db);
 /* Makes all transactions fail if another copy of the database has written newer files to the backup
  * journal, so that the two copies cannot diverge. backup_journal_start_over lifts the block. Call
  * this before the first transaction. */
 void                         backup_journal_refuse_outdated_db_copy(struct db *db);
 /* Tests the continuous backup by writing to it now. *why explains an error. GZ_IO: the write
- * failed. GZ_CONFLICT: the database has been replaced by an older copy. */
+ * failed. GZ_CONFLICT: a primary/standby pair's database was replaced by an older copy. */
 enum gz_err                  journal_try(struct db *db, struct buf *why);
 /* Tests the backup disk by writing to it now. If it is unreachable but a standby server keeps the
  * data safe, that is no error and only sets *is_skipped. */

@@ -301,7 +301,8 @@ static enum gz_err remove_unpacked_postgres_data(const struct backup_restore_opt
 
 /* Refuses a backup made before a loan's data was destroyed, since restoring it would bring that
  * data back. Every destruction raises the master keys' version, so the backup's version is compared
- * with the version in the key escrow file. */
+ * with the version in the key escrow file. That file is checked wherever it may be, including the
+ * configured journal folder even if the operator did not name it. */
 static enum gz_err check_no_loan_destroyed_since(const struct backup_restore_options *o,
                                                  const struct restored_backup *r, struct buf *why)
 {

@@ -17,7 +17,8 @@ struct shutdown_package_inputs {
 void shutdown_package_inputs_fini(struct shutdown_package_inputs *p);
 
 /* Appends one customer's evidence package. Sets *is_partial if something had to be left out, such
- * as a very large file. The cover page then tells the customer to contact the branch. */
+ * as a very large file or a loan whose number two borrowers share. The cover page then tells the
+ * customer to contact the branch. */
 enum gz_err service_shutdown_write_customer_package(const struct shutdown_package_inputs *p,
                                                     const uint8_t person[PERSON_HASH_SIZE],
                                                     struct buf *out, bool *is_partial);

@@ -25,9 +25,9 @@ struct shutdown_export_totals {
     json_int_t  loans_without_customer; /* loans whose records name no person */
 };
 
-/* Writes the encrypted export (EXIT_EXPORT_FILE), problems.txt and report.json into `folder`. The
- * caller owns *report, and must then have the report's record put on the chain. GZ_BUSY: the newest
- * records are not yet indexed by customer. */
+/* Writes the encrypted export (EXIT_EXPORT_FILE), problems.txt and report.json into `folder`,
+ * replacing those of an earlier run. The caller owns *report, and must then have the report's
+ * record put on the chain. GZ_BUSY: the newest records are not yet indexed by customer. */
 enum gz_err service_shutdown_write_export(const struct shutdown_package_inputs *p,
                                           const struct process_to_back_up      *encryption,
                                           const char *folder, json_t **report);

@@ -84,7 +84,8 @@ static bool is_wal_of_backup_cluster(const struct wal_replay_state *l)
 
 /* --- copying the received WAL into the backup ------------------------------------------------- */
 
-/* Copies a received WAL file into pg_wal, unless the backup already contains that file. */
+/* Copies a received WAL file into pg_wal, unless the backup already contains that file. The
+ * backup's copy is always complete. */
 static enum gz_err copy_wal_file(const struct wal_replay_state *l, const char *name)
 {
     DEFER(file_close) int from = -1, to = -1;

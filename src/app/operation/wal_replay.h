@@ -33,6 +33,7 @@ enum gz_err wal_replay_copy_received_wal(const char *received_wal_folder, const 
 bool        wal_replay_has_gap(const struct wal_replay_state   *l,
                                const struct pg_recovery_result *replayed);
 /* Returns whether pg_receivewal can continue in its existing folder after a restore. This requires
- * that the replay reached the WAL segment that pg_receivewal left unfinished. */
+ * that the replay reached the WAL segment that pg_receivewal left unfinished, because it requests
+ * that segment from the start on the old timeline. */
 bool        wal_replay_receiver_can_resume(const struct wal_replay_state   *l,
                                            const struct pg_recovery_result *replayed);

@@ -8,7 +8,8 @@
 
 struct user_security_state {
     /* Whether this is a real-name staff account, which requires valid training and one-time codes.
-     * Only staff accounts under the setting `people: named` can be real-name accounts. */
+     * Only staff accounts under the setting `people: named` can be real-name accounts. False for
+     * accounts created before the switch to that setting. */
     bool        has_real_name_account;
     /* The last day on which the user's mandatory training is valid. Year 0: no training is
      * recorded. */

@@ -11,7 +11,7 @@ struct known_branches {
     /* The bank's own branch, and the open sub-branches named in contracts or settings. */
     json_t *from_contracts;
     /* The full names of the branches that appear as lenders in contracts. Users may abbreviate such
-     * a name by leaving out its beginning. */
+     * a name by leaving out its beginning; it then still stands for the whole branch. */
     json_t *lender_names;
     /* The branch and sub-branch names found in staff accounts. Some may be misspelt or not yet in
      * any contract. */

@@ -48,7 +48,8 @@ enum totp_verdict staff_verify_totp_code(struct staff_member *s, struct bytes ty
                                          struct time now);
 
 bool        staff_is_locked(const struct staff_member *s, struct time now);
-/* Returns whether this person signs in with a one-time code. */
+/* Returns whether this person signs in with a one-time code, whether or not real-name accounts are
+ * required. */
 bool        staff_has_second_factor(const struct staff_member *s);
 /* Whether this person has a real-name staff account, which requires one-time codes and valid
  * training. Always false without the setting `people: named`. */

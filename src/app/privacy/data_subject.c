@@ -16,7 +16,8 @@ bool agreement_concerns_company(enum agreement a)
 }
 
 /* Returns whether a recorded consent belongs to this person. It does if it has the person's
- * identity number, or the credit code of the firm that the person represents. */
+ * identity number, or the credit code of the firm that the person represents. Both count because
+ * incoming records are matched to a consent by either number. */
 static bool is_consent_of_subject(const struct data_subject *s, const struct voucher_record *r,
                                   enum agreement a)
 {

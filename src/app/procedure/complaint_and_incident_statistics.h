@@ -16,7 +16,8 @@ struct complaint_and_incident_totals {
 enum gz_err compliance_statistics_compute(const struct bank *bank, struct db *db, struct time from,
                                           struct time                           to,
                                           struct complaint_and_incident_totals *out);
-/* Counts the open complaints that missed their first promised answer date or whose review is
- * overdue. The caller must not hold the lock that blocks key rotation (the key gate). */
+/* Counts the open complaints that missed their first promised answer date, even if they were
+ * extended or answered since, or whose review is overdue. The caller must not hold the lock that
+ * blocks key rotation (the key gate). */
 enum gz_err count_overdue_complaints(const struct bank *bank, struct db *db, struct time now,
                                      size_t *out);

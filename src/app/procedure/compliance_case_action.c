@@ -111,7 +111,7 @@ static const uint8_t *person_hash_from_hex(const char *hex, uint8_t out[PERSON_H
 }
 
 /* Stores the day on which one customer, or all customers, were sent or received the notice of the
- * service's shutdown. */
+ * service's shutdown. The change is rolled back if the state machine then refuses the event. */
 static enum gz_err store_date_of_service_shutdown_notice(struct compliance_case_change *t)
 {
     struct db     *db = t->user->db;
@@ -336,7 +336,8 @@ static enum gz_err dry_run_case_event(struct compliance_case_change *t)
 }
 
 /* Stores the event's attached file before the transaction that stores the event. The event is first
- * tried in a dry run, so that a refused event stores no file. */
+ * tried in a dry run, so that a refused event stores no file. The dry run also finds the case's
+ * loan. */
 static enum gz_err stage_attachment(const struct compliance_case_change *t,
                                     struct staged_files                 *staged)
 {

@@ -83,8 +83,8 @@ static enum gz_err run_compliance_action_as_system_user(
     return GZ_OK;
 }
 
-/* Recalculates a compliance case's deadline, which can change without any event: for example, a new
- * release may know more public holidays. */
+/* Recalculates a compliance case's deadline, which can change without any event: a new release may
+ * know more public holidays, or the service's shutdown may now concern more customers. */
 static enum gz_err recalculate_case_deadline(const struct compliance_monitor_run_context *r,
                                              struct compliance_case                      *f)
 {

@@ -1,6 +1,7 @@
-/* Parses a correction of data that robots collected about a loan's party, such as the employer. If
- * several parties could be meant, the field's label must start with the party's name or number, as
- * in 王思远的工作单位 (Wang Siyuan's employer). */
+/* Parses a correction of data that robots collected about a loan's party, such as the employer.
+ * Such a correction targets the case.collection record, and concerns only facts that no other
+ * record holds. If several parties could be meant, the field's label must start with the party's
+ * name or number, as in 王思远的工作单位 (Wang Siyuan's employer). */
 #pragma once
 #include "app/record/robot_collected_data.h"
 #include "intake/intake_item.h"

@@ -1,5 +1,6 @@
 /* Finds the record and field that a correction changes. A correction of an earlier correction is
- * traced back to the original record's field. */
+ * traced back to the original record's field, so code that applies corrections never has to follow
+ * one correction to another. */
 #pragma once
 #include "app/bank.h"
 #include "store/evidence/record.h"

@@ -88,7 +88,7 @@ static enum gz_err find_record_referenced_by_incoming_item(struct db            
 
 /* A loan's records may be split into several groups, each with its own encryption keys. This
  * chooses the group for an incoming record:
- * - A duplicate, correction or annotation joins the record that it refers to.
+ * - A duplicate, correction or annotation joins the record that it refers to, whose keys it needs.
  * - A record about a consent joins the earlier consents from the same system.
  * - Any other record joins the loan's main group. */
 static enum gz_err choose_where_in_loan_to_store_record(struct db                *db,

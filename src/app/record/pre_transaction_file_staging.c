@@ -33,9 +33,9 @@ enum gz_err staged_files_add(struct staged_files *s, struct vault *v, const stru
     return GZ_OK;
 }
 
-/* Creates the encryption keys of the record's loan in a separate, earlier transaction. An
- * attachment is encrypted before its record is stored, so the keys must already exist even for the
- * loan's first record. */
+/* Creates the encryption keys for the record's group of records in a separate, earlier transaction.
+ * An attachment is encrypted before its record is stored, so the keys must exist even if the group
+ * is still empty, as for the first complaint without a loan. */
 static enum gz_err create_encryption_keys_for_record(const struct bank *bank, struct db *db,
                                                      const struct intake_item *item,
                                                      struct matter_session    *m)

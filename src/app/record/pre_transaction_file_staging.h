@@ -18,9 +18,10 @@ void staged_files_fini(struct staged_files *s);
  * transaction, pass *out to blob_draft_place to attach the file. `s` owns *out. */
 enum gz_err staged_files_add(struct staged_files *s, struct vault *v, const struct vault_key *k,
                              struct bytes content, struct blob_draft **out);
-/* Encrypts and stores the file v->original, which is attached to the incoming record `item`. Sets
- * v->sealed to the stored file. Does nothing if the record's loan has no usable encryption key.
- * Call it outside a transaction, holding the lock that blocks key rotation. */
+/* Encrypts and stores the file v->original of the incoming record `item`, and replaces it by
+ * v->sealed. `item` needs only the members that matter_choose reads. Does nothing if the loan's key
+ * is lost or destroyed, or if the record would start a new loan. Call it outside a transaction,
+ * holding the lock that blocks key rotation. */
 enum gz_err staged_files_add_original(struct staged_files *s, const struct bank *bank,
                                       struct db *db, const struct intake_item *item,
                                       struct intake_value *v);

@@ -57,7 +57,8 @@ static json_t *select_confident_ocr_values(json_t *ocr_fields)
 
 /* Adds the values that OCR read from an identity document to the collected data. If the ID number
  * is doubtful and the document is already recorded as evidence, the number is corrected by matching
- * it against the loan's parties. New documents are left for a person to review. */
+ * it against the loan's parties. Nobody reviews such a document, so one misread character would
+ * otherwise discard all its content. New documents are left for a person to review. */
 static enum gz_err add_document_to_collected_data(const struct single_document_ocr_context *s,
                                                   const struct loan_facts                  *f,
                                                   const struct identity_document_type      *kind,
@@ -194,7 +195,8 @@ static enum gz_err extract_guarantees_from_contract(const struct single_document
 
 /* Decides whether a downloaded document is worth OCR, which takes a second per page. A suit needs
  * the guarantee clauses from a contract, a firm's type from its licence, and a sole trader's
- * address from the identity card. Images that are not yet recorded as evidence are always read. */
+ * address from the identity card. Images that are not yet recorded as evidence are always read,
+ * since they may belong to someone else. */
 static bool is_document_needed_for_suit(const json_t *collected_items, const json_t *file,
                                         bool is_pdf)
 {

@@ -37,7 +37,7 @@ enum gz_err robot_task_encrypt(const struct robot_task_context *o, const json_t 
 
 /* A request to run several robot scripts (`flows`) for one loan, as one task per script. Every
  * script gets `parameters`, which the caller owns. requester_id is the user who asked, or 0 for the
- * system. */
+ * system. Queue the request inside a database transaction. */
 struct robot_task_request {
     int64_t       matter_id, requester_id;
     struct bytes  contract_no;
@@ -58,7 +58,8 @@ enum gz_err robot_find_loan_by_contract_no(const struct robot_task_context *o,
                                            struct bytes contract_no, int64_t *matter_id);
 /* The input of robot_queue_data_collection: the contract numbers of the loans whose data robots are
  * to collect, and when to start. start_time is a Beijing time such as "20:00", or empty for now.
- * Tasks already queued for a later time start then too. Invalid input gives GZ_MALFORMED. */
+ * Tasks already queued for a later time start then too. Invalid input gives GZ_MALFORMED. The
+ * answer is {"asked": count, "begins": start time or "", "refused": [{"contract_no", "why"}]}. */
 struct data_collection_request {
     const json_t *contracts;
     struct bytes  start_time;

@@ -119,9 +119,10 @@ static enum gz_err copy_login_if_reserved_by_browser(void *ctx, const struct rob
 }
 
 /* Chooses the robot script whose task is assigned next. Scripts that file suits come first, because
- * suits have deadlines. Otherwise the script with the most waiting tasks per running browser wins,
- * so that all scripts finish at about the same time. GZ_MISSING: no script that is still eligible
- * has a waiting task. */
+ * suits have deadlines and share the court's rate limit with status checks, which can wait.
+ * Otherwise the script with the most waiting tasks per running browser wins, so that all scripts
+ * finish at about the same time and browsers seldom switch websites. GZ_MISSING: no script that is
+ * still eligible has a waiting task. */
 static enum gz_err find_most_urgent_robot_script(const struct robot_task_context *o,
                                                  const struct buf *tried_flows, int64_t now_ms,
                                                  size_t *flow_index)

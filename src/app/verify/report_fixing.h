@@ -9,7 +9,7 @@
 /* Returns whether records of this kind hold documents that were produced for a lawsuit. */
 bool          is_record_kind_suit_exhibit(struct bytes kind);
 /* Calculates how long after an event its evidence was recorded, using only one certificate's
- * verification report. */
+ * verification report. For a document made for the suit, the records behind it are not checked. */
 struct fixing report_fixing(const struct verify_report *r);
 /* Encodes the delay between an event and its recording as evidence in a new JSON object. It has the
  * day of the event ("happened"), the day of recording ("fixed"), a label ("short") with its colour

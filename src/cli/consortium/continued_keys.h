@@ -14,7 +14,8 @@ struct continued_keys {
 enum gz_err continued_keys_read(const char *path, struct continued_keys *out);
 /* Builds the trust policy and the list of organisations for a new genesis file, using the members'
  * new keys. Returns GZ_MISMATCH if a new key replaces no old key, if it was used before, or if a
- * key that must be replaced is not. */
+ * key that must be replaced is not. The log's signing key must be replaced, and so must the
+ * submission key of each organisation whose later entries are dropped. */
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows);
 

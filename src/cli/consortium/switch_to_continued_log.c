@@ -211,8 +211,8 @@ static enum gz_err copy_and_verify_new_log(struct log_switch_state *a)
 }
 
 /* Refuses to switch to the new evidence log, because it lacks a checkpoint that this court
- * cosigned. Certificates may depend on that checkpoint, so the message tells the operator to check
- * with the other courts. */
+ * cosigned. Certificates may depend on that checkpoint if a quorum cosigned it. A court stores only
+ * its own signature, so the message tells the operator to check with the other courts. */
 static enum gz_err refuse_new_log_lacking_cosigned_entries(struct log_switch_state *a)
 {
     const unsigned long long size = a->left.max_size;

@@ -78,7 +78,7 @@ static const char *option_or_empty_string(const char *option)
 }
 
 /* Executes the drill script in the forked child process. The script gets SIGTERM if this command
- * dies. */
+ * dies. If no drill is named, the NULL name ends the argument list early. */
 static void exec_drill_script(const struct drill_script_paths *p, const struct drill_arguments *a,
                               const sigset_t *mask)
 {

@@ -200,7 +200,8 @@ static enum gz_err configure_bank_to_join_consortium(struct init_transaction   *
 
 /* --- Setting up a bank that uses a node of the consortium chain (--node) ---------------------- */
 
-/* Sets values[name] to http://127.0.0.1:port. Does nothing if the port is empty or 0. */
+/* Sets values[name] to http://127.0.0.1:port. Does nothing if the port is empty or 0. The bank then
+ * listens on any free port or, for the API that receives records, not at all. */
 static enum gz_err add_loopback_url_value(json_t *values, const char *name, const char *port)
 {
     if (port[0] == 0 || strcmp(port, "0") == 0) return GZ_OK;

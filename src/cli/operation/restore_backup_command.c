@@ -131,7 +131,8 @@ static enum gz_err read_restored_bank_config(const char *folder, struct config *
 }
 
 /* Checks that a server restored from a backup still waits for the operator to confirm that the old
- * server is shut down (--old-is-off). */
+ * server is shut down (--old-is-off). Call it before opening the database, because a bank that
+ * never ran has none. */
 static enum gz_err check_restore_awaits_operator_confirmation(const char *folder, struct buf *why)
 {
     struct comeback c = {0};

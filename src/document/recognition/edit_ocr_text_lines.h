@@ -1,6 +1,6 @@
 /* Splits and joins lines in an editable copy of a page's OCR text. This is needed because OCR may
- * break a label into pieces or join it to its value, and because two documents may share a
- * sheet. */
+ * break a label into pieces or join it to its value, and because two documents may share a sheet.
+ * The copied lines have no images; each points to its original line. */
 #pragma once
 #include "document/recognition/page_ocr.h"
 

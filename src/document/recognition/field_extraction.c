@@ -135,7 +135,7 @@ static enum gz_err find_sentence_around(const struct ocr_excerpt *e, size_t at,
 
 /* Returns where the bytes [from, to) of the excerpt are on the page, and marks their lines for
  * rereading by the accurate OCR model. The rereading is skipped for a confidently read value from a
- * fixed list of choices. */
+ * fixed list of choices, because OCR does not misread one choice as another. */
 static struct ocr_text_region locate_text_and_mark_for_accurate_ocr(const struct ocr_excerpt *e,
                                                                     size_t from, size_t to,
                                                                     bool is_from_fixed_list)

@@ -214,7 +214,8 @@ static bool belongs_to_other_label(const struct page_ocr_text        *t,
 }
 
 /* Returns true if the OCR line `line` is the continuation of another field's value, further to the
- * right in the table. */
+ * right in the table. If OCR missed the label's own value, such a line would otherwise be taken for
+ * it. */
 static bool continues_value_of_field_to_the_right(const struct page_ocr_text        *t,
                                                   const struct page_label_positions *l,
                                                   size_t label, size_t line)

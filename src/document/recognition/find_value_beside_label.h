@@ -21,8 +21,8 @@ enum gz_err find_label_positions_on_page(const struct scanned_document *p, unsig
                                          struct page_label_positions      *out);
 
 /* Appends to `out` the text that is printed beside the field's label on a scanned page. If the
- * field has several possible labels, the first one found is used. Appends nothing if there is
- * none. */
+ * field has several possible labels, the first one found is used; on a form, they are tried in the
+ * order of the OCR rules. Appends nothing if there is none. */
 enum gz_err find_field_text_beside_label(const struct page_label_positions *l,
                                          const struct document_type_rules  *kind,
                                          const struct ocr_field_rule       *field,

@@ -57,7 +57,8 @@ static bool is_sex_row(struct bytes text)
 }
 
 /* Locates the rows of an identity card from the positions of its birth date and its identity
- * number. Returns false unless `birth_date_line` shows the birth year that the number contains. */
+ * number. Returns false unless `birth_date_line` shows the birth year that the number contains.
+ * Distances are in widths of the number, with tolerance for skew and for cards of other years. */
 static bool locate_rows_from_birth_date(const struct page_ocr_text *t, size_t id_number_line,
                                         const struct value_found_in_text *number,
                                         size_t birth_date_line, struct id_card_layout *c)

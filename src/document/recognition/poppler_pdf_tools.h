@@ -18,7 +18,8 @@ enum gz_err pdf_tool_render_page(struct bytes file, unsigned page, struct pictur
 enum gz_err pdf_tool_render_at_size(struct bytes file, unsigned page, unsigned side,
                                     struct picture *out);
 /* The memory limit for the two functions below. They run while a user waits, so Poppler gets only
- * ten seconds of CPU time. `jpeg` must be empty, and receives the page as a JPEG file. */
+ * ten seconds of CPU time. `jpeg` must be empty, and receives the page as a JPEG file, which this
+ * process never decodes. */
 enum { PDF_QUICK_MEMORY_MAX = 512 * 1024 * 1024 };
 enum gz_err pdf_tool_count_pages_with_short_timeout(struct bytes file, unsigned *n);
 enum gz_err pdf_tool_render_jpeg_with_short_timeout(struct bytes file, unsigned page,

@@ -81,7 +81,9 @@ enum gz_err recognition_extract_file_fields(struct recognition_engine *r, struct
                                             enum ocr_document_type kind, json_t **out,
                                             struct buf *why);
 /* Returns true if a field read by OCR needs no human review, that is, if its JSON member "check"
- * (the reason for review) is empty. The field's confidence plays no part. */
+ * (the reason for review) is empty. A field has such a reason exactly when its confidence is below
+ * RECOGNITION_SURE_PERCENT. In results of older versions the two may disagree; "check" then
+ * decides. */
 bool        recognition_field_is_confident(const json_t *field);
 unsigned    recognition_field_confidence(const json_t *field);
 /* Clears a field's review flag once a person or a bank record has confirmed the value. */

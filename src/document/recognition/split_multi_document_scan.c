@@ -76,7 +76,7 @@ static void drop_licence_footnote(struct page_ocr_text *side)
 
 /* Scores how likely the blank strip `b` is to separate two documents on a scanned sheet. The score
  * adds up how well each side matches a document type's keywords, and is 0 unless both sides are
- * documents. Half a bank slip does not count as a document. */
+ * documents. A bank slip must be complete, because even half of one has most of the keywords. */
 static enum gz_err score_blank_strip_as_document_boundary(struct page_ocr_text           *t,
                                                           struct blank_strip_across_sheet b,
                                                           const struct ocr_rules         *rules,

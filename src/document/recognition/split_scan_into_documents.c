@@ -19,7 +19,8 @@ void documents_found_in_scan_fini(struct documents_found_in_scan *d)
 /* --- Separating notes written on a photocopy from the document's own text --------------------- */
 
 /* Returns true if the line starts like a note written on a photocopy, such as 仅用于 ("only for").
- * Only the start counts, because a licence's printed text may contain similar words. */
+ * Only the start counts, because a licence's printed text may contain similar words. If a note has
+ * merged into a printed line, that line is kept and its field is flagged for review. */
 static bool is_photocopy_note_line(struct bytes text)
 {
     /* A photocopy note's typical phrase may start up to this many bytes into the line, after words

@@ -451,7 +451,8 @@ static enum gz_err take_text_until_delimiter(struct bytes text, const char *cons
 }
 
 /* Takes a phrase up to the next punctuation mark. A leading 为 ("is") is skipped, as in
- * 借款用途为购买货物 ("the loan's purpose is buying goods"). */
+ * 借款用途为购买货物 ("the loan's purpose is buying goods"). After a colon, and in names, 为 is
+ * part of the value. */
 static enum gz_err find_phrase_until_punctuation(struct bytes text, struct value_found_in_text *v)
 {
     static const char *const stops[] = {"，", "。", "；", ";", ","}, *const is[] = {"为"};

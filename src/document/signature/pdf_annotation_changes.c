@@ -255,7 +255,8 @@ static enum gz_err is_list_box_field(struct pdf_revision *r, struct bytes field,
 }
 
 /* Reports a change to the signed PDF if a form field has no value but still displays text. That
- * text vanishes when a viewer redraws the field. Buttons are exempt. */
+ * text vanishes when a viewer redraws the field. Buttons are exempt, since they are not redrawn
+ * from a value. */
 static enum gz_err record_change_if_redraw_erases_text(const struct page_revision_comparison *c,
                                                        struct bytes old_field)
 {

@@ -18,7 +18,7 @@ struct pdf_seal_question {
     const struct signature_roots *roots;
     struct time                   now;
 };
-/* Checks that the signing service returned the PDF that was sent, with one trusted signature and
- * one seal-sized field added. Validation data may follow. The seal's image is not examined. On
- * GZ_MISMATCH, *why is a static Chinese message. May also return GZ_MEMORY. */
+/* Checks that the signing service returned the PDF that was sent, with only one trusted signature
+ * over the whole file and one seal-sized field added. Validation data may follow. The seal's image
+ * is not examined. On GZ_MISMATCH, *why is a static Chinese message. May also return GZ_MEMORY. */
 enum gz_err pdf_seal_check(const struct pdf_seal_question *q, const char **why);

@@ -32,7 +32,8 @@ static bool entry_sends_case_to_appeal_court(const struct docket_entry *e)
 }
 
 /* Finds the docket entry that sent the case to the appeal court. If the case was transferred
- * between courts, entries dated or recorded before the transfer are ignored. */
+ * between courts, entries dated or recorded before the transfer are ignored. The date matters
+ * because an appeal accepted before the transfer may be reported after it. */
 const struct docket_entry *appeal_find_referral_to_higher_court(const struct docket *d)
 {
     const struct docket_entry *transfer = docket_find_last_entry(d, DOCKET_BIT(TRANSFERRED), 0),

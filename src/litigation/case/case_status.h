@@ -78,8 +78,8 @@ enum case_debt_state {
     CASE_DEBT_PAID,
     CASE_DEBT_DENIED /* the judgment awards nothing */
 };
-/* What the bank knows about a case. This is more than the court's docket: it includes events that
- * staff entered from court documents, and the bank's application for enforcement. */
+/* What the bank knows about a case. Its milestones replace the docket's, as they add events that
+ * staff entered from court documents, and the bank's enforcement application. */
 struct case_status_known_to_bank {
     /* The state of the bank's draft, which decides the stage until a court has received the
      * suit. */
@@ -93,8 +93,8 @@ struct case_status_known_to_bank {
 };
 
 struct case_status_input {
-    /* The court's record of the case. It may be NULL only when the status is computed for the
-     * bank. */
+    /* The court's record of the case. It may be NULL only when the status is computed for the bank
+     * and `defendant` is NULL. */
     const struct court_case_progress *court_record;
     const struct case_status_known_to_bank
         *bank_view; /* what the bank knows of the case; NULL for the court's view */

@@ -99,7 +99,7 @@ static enum gz_err find_when_complaint_was_served(
     for (size_t i = 0; i < COUNT_OF(of_place); i++)
         if (of_place[i].n > 0) extend_service_date_range(&own, of_place[i].last);
     /* Count the defendants that the court has served. Service entries typed in by bank staff are
-     * skipped, because they may duplicate one of the court's own entries. */
+     * skipped, because they may duplicate a court's entry that names no party. */
     const size_t all = nameless.n + (size_t)__builtin_popcountll(named_by_court);
     if (own.n == 0 && (nameless.n == 0 || all < person.defendants_n)) return GZ_MISSING;
     const struct date latest = own.n > 0 ? own.first : nameless.last;
@@ -231,7 +231,8 @@ static enum gz_err apply_entry_to_defendant_stage(struct defendant_stage_scan_st
     case DOCKET_DISMISSED: move_defendant_to_stage(w, PARTY_DISMISSED, entry); break;
     case DOCKET_EFFECTIVE:
         /* Only a judgment moves the defendant to the stage "in force". A settled or dismissed case
-         * keeps its stage. */
+         * keeps its stage, because a settlement binds from its signature and a dismissal asks
+         * nothing of the defendant. */
         if (w->status.stage < PARTY_MEDIATED) move_defendant_to_stage(w, PARTY_IN_FORCE, entry);
         break;
     default:

@@ -46,7 +46,7 @@ struct defendant_case_status {
     enum defendant_case_stage stage;
     /* The day on which the complaint was served. If the docket does not say who was served, this is
      * the earliest date of any service, so that the deadline shown to the defendant is never too
-     * late. */
+     * late. The bank's deadlines count from the latest date instead. */
     struct date               served_on;
     /* The deadline for the defendant's answer, counted from service. */
     struct working_day_date   answer_by;

@@ -14,8 +14,9 @@ struct filed_suit_stage_input {
     bool                    is_fee_unpaid, is_dismissed;
 };
 /* A rough stage of a suit, derived only from the status of its court filings. Filings say nothing
- * about the trial, so the stage tells only whether the suit has reached the court, was accepted, or
- * has ended. */
+ * about the trial, so the stage tells only whether the suit has yet to reach the court
+ * (STAGE_READY), has reached it, was accepted (STAGE_SERVICE), or was concluded
+ * (STAGE_UNRECORDED). */
 struct filed_suit_progress {
     enum filing_state filing_state; /* state of the latest filing; 0: the suit was never filed */
     enum suit_stage   stage;

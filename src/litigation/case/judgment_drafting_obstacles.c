@@ -103,8 +103,8 @@ static void check_complaint_was_served(const struct judgment_obstacle_scan_state
 }
 
 /* Adds an obstacle to judgment if a defendant has not answered and the answer period was still
- * running on the day of the hearing. A defendant who attended the hearing is no obstacle.
- * LAW 民事诉讼法#128 */
+ * running on the day of the hearing. A defendant who attended the hearing is no obstacle. Before
+ * the hearing, any defendant may turn out to be absent. LAW 民事诉讼法#128 */
 static void check_answer_period_expired(const struct judgment_obstacle_scan_state *s,
                                         int                                        party_number)
 {

@@ -105,7 +105,8 @@ struct jurisdiction_dispute_status jurisdiction_dispute_status_on_day(
 }
 
 /* Whether a dispute over jurisdiction suspends the trial. If the state of the dispute is unknown,
- * the trial counts as suspended only if the ruling orders a transfer to another court. */
+ * the trial counts as suspended only if the ruling orders a transfer to another court. The reason
+ * is that a court which reports only the service of its rulings goes on with the case by itself. */
 bool jurisdiction_dispute_suspends_trial(const struct jurisdiction_dispute_status *s)
 {
     return s->stage == JURISDICTION_UNKNOWN ? docket_entry_orders_transfer(s->ruling)

@@ -26,7 +26,8 @@ struct party_ruling_status {
     /* The ruling was served on the party, was appealed by the party, or has taken effect. Until
      * then the party must not be shown what the ruling says. */
     bool                       is_visible_to_party;
-    /* Whether the party may appeal the ruling. False for an unclassified ruling (RULING_OTHER). */
+    /* Whether the party may appeal the ruling. Also false for an unclassified ruling
+     * (RULING_OTHER), where that is unknown. */
     bool                       is_appealable;
     /* Some party has appealed the ruling and has not withdrawn the appeal. */
     bool                       is_appealed;

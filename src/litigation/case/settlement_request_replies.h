@@ -1,6 +1,7 @@
 /* Finds in a docket the plaintiff's request for a court-approved settlement (调解书), the
- * defendants' replies, and the plaintiff's consent to other terms. A new request needs new replies.
- * Lookups return NULL if they find nothing. Pure. */
+ * defendants' replies, and the plaintiff's consent to other terms. A reply or consent belongs to
+ * the newest request recorded before it, so a new request needs new replies. Lookups return NULL if
+ * they find nothing. Pure. */
 #pragma once
 #include "litigation/case/court_case_progress.h"
 

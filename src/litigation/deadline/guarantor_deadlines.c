@@ -176,7 +176,8 @@ static void add_guarantor_limitation_deadline(struct loan_timeline              
 
 /* Adds the deadline for claiming from one guarantor on one loan note. The action that preserves the
  * claim differs between joint and general guarantees. If the type of guarantee is unknown, no
- * action is treated as certain to preserve it. */
+ * action is treated as certain to preserve it, and an action that suits either type may preserve
+ * it. */
 static void add_guarantee_deadline(struct loan_timeline                        *c,
                                    const struct guarantee_period_for_loan_note *s)
 {

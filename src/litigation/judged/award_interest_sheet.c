@@ -133,7 +133,7 @@ static enum gz_err add_remarks_on_rate_and_maturity(const struct recalculated_cl
 }
 
 /* Appends a remark that states how much was claimed as penalty interest but is awarded as ordinary
- * or compound interest. */
+ * or compound interest. The judge must know where an awarded item exceeds the item claimed. */
 static enum gz_err explain_penalty_awarded_as_interest(const struct recalculated_claim *claim,
                                                        struct buf                      *out)
 {

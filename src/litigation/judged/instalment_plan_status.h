@@ -51,7 +51,7 @@ struct instalment_plan_status {
 /* Applies the payments to the instalments, earliest first. Payments must be sorted by day and
  * exclude reversed ones. Unpaid instalments due before first_unexpired_day are overdue; pass
  * yesterday until yesterday's repayments should have been imported. `each_status`, if not NULL,
- * receives each instalment's status. */
+ * receives each instalment's status. Only `instalments` and deducted_until are read from `t`. */
 struct instalment_plan_status instalment_plan_status_on_day(const struct judgment_debt_terms *t,
                                                             const struct dated_sum *payments,
                                                             size_t n, int32_t first_unexpired_day,

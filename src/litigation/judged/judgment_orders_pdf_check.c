@@ -117,7 +117,8 @@ static struct bytes text_of_court_orders(struct bytes                text,
 }
 
 /* Cuts off the calculation sheet at the end of a judgment's text, because the sheet may still show
- * figures that the judge has changed in the orders. `text` must already be normalised. */
+ * figures that the judge has changed in the orders. `text` must already be normalised by
+ * pdf_pages_to_continuous_text. */
 static struct bytes cut_off_appended_interest_calculation(struct bytes text)
 {
     for (size_t at = 0; at < text.n; at++)

@@ -111,8 +111,9 @@ static int32_t add_drawdown_and_maturity_events(struct loan_event_derivation_sta
     return maturity;
 }
 
-/* Adds an event for every delivered notice that accelerates the loan note. The deadline rules
- * decide later which notice takes effect. */
+/* Adds an event for every delivered notice that accelerates the loan note. It is used if the claim
+ * calculation does not know the note's real maturity. The deadline rules decide later which notice
+ * takes effect. */
 static void add_acceleration_notice_events(struct loan_event_derivation_state *x,
                                            const struct loan_note             *n)
 {

@@ -97,7 +97,8 @@ static inline int64_t loan_sums_total(struct loan_sums s)
 {
     return s.principal + s.interest + s.penalty + s.compound;
 }
-/* Whether the note's newest repayment record states the bank's own balance of the note. */
+/* Whether the note's newest repayment record states the bank's own balance of the note, and that
+ * balance was compared with the calculated one. */
 static inline bool last_repayment_states_balance(const struct loan_note *n)
 {
     return n->bank_balances.repayment != NULL &&

@@ -99,7 +99,8 @@ static enum gz_err list_interest_due_days(struct loan_calculation *c, struct loa
 
 /* Lists the principal instalments to show in the claim, including those after the calculation date.
  * Principal that was repaid early reduces the next instalments. A small shortfall from before the
- * default is added to the first listed instalment. */
+ * default is added to the first listed instalment. The loop needs no count, because the plan's last
+ * row is on the maturity date. */
 static enum gz_err list_claim_instalments(struct loan_calculation *c, struct loan_note *n)
 {
     struct claim_instalment *list = arena_array(c->arena, n->rows_n, sizeof *list);

@@ -264,7 +264,8 @@ static bool bank_did_not_declare_where_records_end(const struct completeness_che
 }
 
 /* Whether the bank has withheld from the court a required field of this record. A record that lists
- * the loan's newest records must be disclosed in full, because it may reveal an omission. */
+ * the loan's newest records must be readable even if it is outdated, because it may name a record
+ * that the bank has dropped since. */
 static bool record_hides_required_field(const struct loan_record_at_court *l)
 {
     if (l->role == COURT_RECORD_LAST_RECORDS_LIST) return !is_newest_records_statement_readable(l);

@@ -187,7 +187,8 @@ enum gz_err case_file_get_time_of_oldest_unsent_change(struct db *db, int64_t *s
 }
 
 /* The SQL condition for documents that a clerk must import into the courts' case system by hand:
- * those in the states FILE_REFUSED (3) and FILE_MANUAL (4) that are not struck out. */
+ * those in the states FILE_REFUSED (3) and FILE_MANUAL (4) that are not struck out. The recursive
+ * query below jumps through the index from suit to suit, to avoid reading every document. */
 #define ITEMS_DUE " FROM file_item WHERE state IN (3, 4) AND is_struck = 0"
 #define SELECT_IMPORTS_DUE(items_n)                                                                \
     "WITH RECURSIVE due (id) AS (SELECT min(filed_id)" ITEMS_DUE " UNION ALL SELECT"               \

@@ -41,8 +41,8 @@ enum gz_err filing_set_last_handling_clerk(struct db *db, int64_t filed_id, stru
 enum gz_err filing_get_last_handling_clerk(struct db *db, int64_t filed_id, struct bytes court,
                                            struct buf *clerk_name);
 
-/* Appends the name of the court staff member who acted at at_ms, according to the audit trail. If
- * several acted at that time, the one who acted on this filing is chosen. GZ_MISSING: nobody acted
- * then. */
+/* Appends the name of the court staff member who acted at at_ms, according to the audit trail. An
+ * action on this filing is preferred. Others count too, because a ruling on a follow-up request
+ * also appears in the suit's docket. GZ_MISSING: nobody acted then. */
 enum gz_err court_action_find_actor_name(struct db *db, struct bytes filing_reference,
                                          int64_t at_ms, struct buf *actor_name);

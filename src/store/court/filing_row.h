@@ -60,8 +60,9 @@ enum gz_err filing_row_list_in_state(struct db *db, struct bytes court,
 /* Visits a court's filings that a clerk has ever referred to a judge. */
 enum gz_err filing_row_list_referred_to_judge(struct db *db, struct bytes court,
                                               filing_row_visitor visit, void *ctx);
-/* Returns an unapproved suit whose review deadline is `day` or earlier. Suits with unresolved data
- * loss from a database restore are skipped. GZ_MISSING: there is none. */
+/* Returns an unapproved suit whose review deadline is `day` or earlier. Suits that a database
+ * restore left in doubt are skipped: those with lost docket entries, and those that may resubmit an
+ * already registered case. GZ_MISSING: there is none. */
 enum gz_err filing_row_find_past_review_deadline(struct db *db, int64_t day,
                                                  struct filing_row *out);
 /* Returns the newest filing received before before_ms. GZ_MISSING: there is none. */

@@ -1,6 +1,6 @@
-/* Maps each filing to the copy of its status that the filer last uploaded. The court uses such
- * copies to recover statuses after its database is restored from a backup. A row is deleted
- * together with its upload. */
+/* Maps each filing to the copy of its status that the filer last uploaded, so that the filer's
+ * other uploads need not be searched. The court uses such copies to recover statuses after its
+ * database is restored from a backup. A row is deleted together with its upload. */
 #pragma once
 #include "store/court/filing_file_upload.h"
 

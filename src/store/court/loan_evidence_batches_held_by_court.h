@@ -32,7 +32,7 @@ struct loan_records_completeness_check {
     /* Whether the records are complete (enum loan_records_completeness_verdict). */
     int      verdict;
     /* The suit's change counter at the time of the last check for missing loan records. 0 forces a
-     * new check. */
+     * new check: more records have arrived since, or the check is still pending. */
     uint64_t change_number;
 };
 /* Reads the outcome of the last check of whether the bank has sent all records of a suit's loan.

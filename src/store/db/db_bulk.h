@@ -8,8 +8,8 @@ typedef enum gz_err (*db_bulk_step)(void *ctx, size_t i);
 /* Calls `write` for each i below n. On PostgreSQL, INSERTs and UPDATEs are buffered, and identical
  * SQL texts are sent together, in order of first use. Any other statement flushes the buffer and
  * ends the buffering.
- * Each buffered statement must change exactly one row, or this function returns GZ_CONFLICT. After
- * any error the caller must roll back. */
+ * A buffered statement's errors are reported only by this function. Each such statement must change
+ * exactly one row, or the result is GZ_CONFLICT. After any error the caller must roll back. */
 enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx);
 
 /* Prefetches from PostgreSQL the rows that the caller is about to read. Does nothing on SQLite. No

@@ -178,7 +178,8 @@ enum gz_err db_move_begin(const struct db_move *m)
 /* --- Copying the rows to the target database -------------------------------------------------- */
 
 /* Sets p->target_has_data if the target database already has rows in table `t`. Only four tables
- * are checked, which are empty in a new database and fill as soon as it is used. */
+ * are checked, which are empty in a new database and fill as soon as it is used. That is enough,
+ * because only accounts can be written before the row in vault_state. */
 static enum gz_err detect_existing_data_in_target(struct db_move_traversal_state *p,
                                                   const struct db_move_table     *t)
 {

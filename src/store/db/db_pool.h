@@ -14,8 +14,9 @@ enum { DB_POOL_FIRST = 4 };
 
 struct db_pool;
 
-/* Creates the connection pool. The pool takes ownership of *writer, even on error, and runs all
- * transactions on that connection. Fails with GZ_IO or GZ_MEMORY. */
+/* Creates the connection pool. The pool takes ownership of *writer and its identity database, even
+ * on error, and uses that connection only to run all transactions. Fails with GZ_IO or
+ * GZ_MEMORY. */
 enum gz_err db_pool_open(struct db **writer, struct db_pool **out);
 void        db_pool_close(struct db_pool **pool); /* Close all sessions first. Use with DEFER. */
 

@@ -7,7 +7,8 @@
 
 #define PG_LEASE_EPOCH "SELECT epoch FROM pair.lease"
 /* The suffix that marks the installation ID of a machine in a failover pair. A takeover terminates
- * only the database sessions of installations with this suffix. */
+ * only the database sessions of installations with this suffix, because other sessions do not obey
+ * the lease. */
 #define PG_LEASE_HOME_MARK "+"
 
 struct failover_node {

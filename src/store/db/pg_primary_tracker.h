@@ -1,7 +1,7 @@
 /* Tracks which PostgreSQL host is the primary, for all connections of a pool. Thread-safe.
- * After any connection is lost, one thread at a time searches for the primary. A host is accepted
- * only after its standby has caught up, because a restarted server may show commits that are not
- * replicated yet. */
+ * When one connection is lost, all count as lost, and one thread at a time searches for the
+ * primary. A host is accepted only after its standby has caught up, because a restarted server may
+ * show commits that are not replicated yet. */
 #pragma once
 #include "store/db/pg_connection.h"
 

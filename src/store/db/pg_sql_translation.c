@@ -46,7 +46,7 @@ static bool is_cross_join_on(struct bytes s)
 }
 
 /* Detects a WHERE clause that consists of just an integer column. SQLite accepts that as a boolean
- * condition, but PostgreSQL does not. */
+ * condition, but PostgreSQL does not. One partial index is defined that way. */
 static bool is_where_with_bare_boolean_column(struct bytes s)
 {
     return sql_take_phrase(&s, "WHERE") && !bytes_eq(sql_next_token(&s), BYTES_LIT("true")) &&

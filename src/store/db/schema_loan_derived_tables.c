@@ -50,7 +50,8 @@ const char schema_loan_changes[] =
 // clang-format on
 
 /* Creates the queue for checking whether the bank can sue on each loan
- * (pre_suit_screening_queue.h), and queues all existing loans. */
+ * (pre_suit_screening_queue.h). Every row of `matter` is queued, and its first check finds out
+ * whether it is a loan. */
 const char schema_screening_queue[] =
     "CREATE TABLE loan_look ("
     " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"

@@ -1,7 +1,8 @@
 /* Schedules the "end of records" markers of loans in default
  * (app/loan/prove_no_loan_record_is_missing.h). Such a marker proves to a court that the bank has
- * withheld no record of the loan. Days are counted since 1970, and 0 means none. The functions that
- * write require a transaction. */
+ * withheld no record of the loan. The regular check for defaults decides which loans get markers,
+ * so adding one needs no calculation. Days are counted since 1970, and 0 means none. The functions
+ * that write require a transaction. */
 #pragma once
 #include "store/db/db.h"
 
@@ -22,8 +23,8 @@ enum gz_err schedule_completeness_markers_for_loan(struct db *db, int64_t loan_i
 enum gz_err postpone_completeness_marker_of_loan(struct db *db, int64_t loan_id,
                                                  int64_t next_due_day);
 /* Increments the loan's count of "end of records" markers, which prove to a court that no record
- * was withheld. The count lets the program ignore markers when it checks whether a loan has
- * changed. */
+ * was withheld. Call it for every marker, because the program subtracts this count from the loan's
+ * record count when it checks whether the loan has changed. */
 enum gz_err increment_count_of_completeness_markers(struct db *db, int64_t loan_id,
                                                     int64_t marker_day);
 /* Returns up to max loans that may need an "end of records" marker on `day`. The marker proves to a

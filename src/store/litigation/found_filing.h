@@ -50,7 +50,8 @@ enum gz_err filing_known_only_to_court_put(struct db                            
 enum gz_err filing_known_only_to_court_get(struct db *db, struct bytes reference,
                                            struct filing_known_only_to_court *out);
 /* Returns the unresolved filing that is most overdue for a recheck, among those that a court holds
- * but the bank had no record of. GZ_MISSING: no check is due. */
+ * but the bank had no record of. This order keeps a filing that the court withholds from blocking
+ * the others. GZ_MISSING: no check is due. */
 enum gz_err filing_known_only_to_court_next_to_check(struct db *db, int64_t now_ms,
                                                      struct filing_known_only_to_court *out);
 /* Schedules an immediate recheck of every filing that the bank has discovered at a court. Requires

@@ -5,8 +5,9 @@
 
 typedef enum gz_err (*matter_visitor)(void *ctx, int64_t matter_id);
 
-/* Visits once each loan that has changed after *position, and advances *position. Examples of a
- * change are a write to the loan's suit, filings or tasks, and the destruction of its data. */
+/* Visits once each loan that has changed after *position, and advances *position with each
+ * successful visit. A change is a write to the loan's suit, filings or tasks, the invalidation of
+ * its pre-suit screening, or the destruction of its data. */
 enum gz_err loan_change_feed_visit_after(struct db *db, int64_t *position, matter_visitor visit,
                                          void *ctx);
 enum gz_err loan_change_feed_last_position(struct db *db, int64_t *position);

@@ -36,6 +36,6 @@ enum gz_err settlement_get_loan_change_counter(struct db *db, int64_t loan_id, i
 typedef enum gz_err (*settlement_row_visitor)(void *ctx, const struct settlement_row *row);
 enum gz_err settlement_rows_visit_not_ended_before(struct db *db, int64_t day,
                                                    settlement_row_visitor visit, void *ctx);
-/* Appends the int64_t IDs of up to 50 loans with an unfinished settlement offer that was last
- * checked before `day` or before the loan changed. */
+/* Appends the int64_t IDs of up to 50 loans whose settlement offer is waiting or has just ended,
+ * and was last checked before `day` or before the loan changed. */
 enum gz_err settlement_list_offers_to_recheck(struct db *db, int64_t day, struct buf *loan_ids);

@@ -35,8 +35,10 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
                                                   const struct screening_queue_progress *to);
 
 /* Returns up to max loans whose screening is due by until_ms, in this order:
- * - loans with new records or changes: first those on the staff's lists or with a suit;
- * - loans that became due in the last ten seconds;
+ * - loans with new records or changes, newest first, starting with those on the staff's lists or
+ * with a suit;
+ * - loans that became due in the last ten seconds, such as those that wait for the courts'
+ * cosignatures;
  * - the rest, by due time. */
 enum gz_err screening_queue_list_due(struct db *db, int64_t until_ms,
                                      struct loan_due_for_screening *list, size_t max, size_t *n);

@@ -7,7 +7,7 @@
 
 enum { DELIVERY_FAULT_MAX = 600 };
 /* A special due time that suspends sending a loan's records to the court. It is set while staff
- * have marked the suit as ended. */
+ * have marked the suit as ended, because a later record may revoke that mark. */
 #define DELIVERY_SUSPENDED (-1)
 
 /* The progress of sending one sued loan's records to the court. Times are Unix seconds, and 0 means

@@ -39,7 +39,7 @@ enum gz_err suit_get_newest_of_loan(struct db *db, int64_t matter_id, struct sui
  * before suit_update, in the transaction that redrafts the suit. */
 enum gz_err suit_save_copy_of_reviewed_draft(struct db *db, int64_t id);
 /* Reads the last reviewed (approved or returned) version of a suit that has since been redrafted.
- * GZ_MISSING: there is no such version. */
+ * Its content is decrypted in the same way as that of `s`. GZ_MISSING: there is no such version. */
 enum gz_err suit_get_last_reviewed_draft(struct db *db, const struct suit *s, struct suit *out);
 /* Counts the suits whose reference begins with `prefix`. */
 enum gz_err suit_count_by_reference_prefix(struct db *db, struct bytes prefix, uint64_t *out);

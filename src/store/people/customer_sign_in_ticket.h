@@ -31,7 +31,8 @@ enum gz_err customer_ticket_get(struct db *db, struct hash ticket_hash, int64_t 
 enum gz_err customer_ticket_redeem(struct db *db, struct hash ticket_hash, int64_t now_ms,
                                    struct customer_sign_in_data *out);
 
-/* Stores a customer's latest sign-in, and deletes all sign-ins that are more than a day older. */
+/* Stores a customer's latest sign-in, and deletes all sign-ins that are more than a day older,
+ * because those can no longer have a session. */
 enum gz_err customer_last_sign_in_put(struct db *db, const struct customer_sign_in_data *v);
 /* Reads a customer's latest sign-in. If none is stored, only out->person_hash is set. */
 enum gz_err customer_last_sign_in_get(struct db *db, const uint8_t person[PERSON_HASH_SIZE],

@@ -57,7 +57,8 @@ enum gz_err robot_task_bring_forward_tasks_of_loan(struct db *db, int64_t matter
                                                    int64_t   not_before_ms,
                                                    uint64_t *rescheduled_count);
 /* A filter for choosing the next due robot task that runs the given script. A task is skipped if
- * its website account was rejected or is reserved by another browser. */
+ * its website account was rejected or is reserved by another browser. The search gives GZ_MISSING
+ * if no task can start. */
 struct startable_robot_task_filter {
     struct bytes script_name, target_system, browser;
     /* If true, a task is selected even if another robot is using its website account, or the

@@ -11,7 +11,7 @@ struct robot_task_metadata {
 typedef enum gz_err (*robot_task_metadata_visitor)(void *ctx, const struct robot_task_metadata *h);
 /* Visits the robot tasks that are unfinished, need action by staff, or ended since since_ms. They
  * are grouped by request, newest first. A stopped task is reported as cancelled if a newer task
- * runs the same script for the same loan. */
+ * runs the same script for the same loan, because nobody needs to fix it then. */
 enum gz_err robot_task_metadata_list(struct db *db, int64_t since_ms,
                                      robot_task_metadata_visitor visit, void *ctx);
 

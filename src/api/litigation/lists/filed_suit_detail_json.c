@@ -114,7 +114,8 @@ static bool is_fee_task_of_suit_filed_on_website(struct db *db, const struct fil
 }
 
 /* Returns the text that describes a filing's to-do task to staff. For a duplicate or unverified
- * filing on a court's website, this is the filing robot's report. */
+ * filing on a court's website, this is the filing robot's report, because it has the website's
+ * reference numbers. */
 static const char *filing_task_message_for_staff(const struct case_detail_builder *d,
                                                  const struct filing_todo *t, const json_t *detail)
 {

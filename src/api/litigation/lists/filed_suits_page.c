@@ -84,7 +84,7 @@ static uint64_t hash_account_permissions(const struct permission_request *p)
 
 /* Returns the list of filed suits. A polling page sends a version tag (like an ETag) and gets only
  * the changes since that version. The tag becomes invalid when the user's permissions change or a
- * new year begins. */
+ * new year begins, because a new batch's name contains the year. */
 static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct litigation_pages_context *p = ctx;

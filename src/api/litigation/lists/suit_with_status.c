@@ -62,7 +62,7 @@ enum gz_err suit_with_status_load(const struct suit_access_context *v, struct su
 }
 
 /* Adds to the JSON how the loan has changed since the suit was drafted or, if it has not, since the
- * suit was filed. */
+ * suit was filed. The latter keeps the changes visible while new documents are drafted. */
 static enum gz_err add_loan_changes_to_json(const struct litigation_context *l,
                                             struct suit_with_status *c, json_t *to)
 {

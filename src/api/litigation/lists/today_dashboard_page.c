@@ -52,8 +52,8 @@ static enum gz_err add_task_deadline_to_cache_version(void                      
 }
 
 /* Computes a hash that changes whenever the dashboard's data change, so that an outdated cached
- * copy is detected. test_today_page.c fails if the dashboard reads a table whose changes are not
- * tracked. */
+ * copy is detected. It must cover everything that the dashboard reads. test_today_page.c fails if
+ * the dashboard reads a table whose changes are not tracked. */
 static enum gz_err compute_dashboard_cache_version(void *ctx, struct hasher *version)
 {
     struct dashboard_request        *x = ctx;

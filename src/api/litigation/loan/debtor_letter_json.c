@@ -47,8 +47,9 @@ static enum letter_delivery_status letter_state_in_json(const json_t *letter)
 }
 
 /* Copies a legal deadline, as the due date, to each undelivered letter to the debtor that would
- * meet it. If there is no suitable letter, notes that one must be written. Call this in date order,
- * because a letter's due date is set only once. */
+ * meet it. If there is no suitable letter, notes that one must be written. A letter delivered since
+ * the period began is suitable too, because the list of deadlines learns of a delivery a moment
+ * later. Call this in date order, because a letter's due date is set only once. */
 static void set_letter_due_dates_from_deadline(const struct debtor_letter_list_builder *x,
                                                const struct loan_history               *history,
                                                const struct deadline                   *row,

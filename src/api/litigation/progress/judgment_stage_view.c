@@ -233,7 +233,7 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
 
 /* Returns whether the court refunded its fee after a judgment that charges this fee to the
  * defendants. Staff must then deduct the fee by hand, because refunds are recorded without an
- * amount. */
+ * amount. A refund of an overpayment concerns other money and does not count. */
 static bool is_refunded_fee_charged_to_defendants(const struct post_judgment_context *o)
 {
     const struct loan_history *h = o->suit.history;

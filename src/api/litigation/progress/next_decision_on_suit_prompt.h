@@ -14,5 +14,6 @@ enum gz_err prompt_for_next_decision_on_suit_json(const struct litigation_contex
                                                   const struct unresolved_suit_questions *questions,
                                                   json_t                                **out);
 /* Appends the space-separated names of the events that staff are likely to enter next, given the
- * loan's deadlines and the stages of its suits. These are only suggestions. */
+ * loan's deadlines and the stages of its suits. These are only suggestions: the server accepts
+ * other events too, because courts do not report every step. */
 enum gz_err append_possible_event_names(const struct deadline_action_context *o, struct buf *names);

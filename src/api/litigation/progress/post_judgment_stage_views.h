@@ -32,7 +32,8 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage);
 
 /* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The
- * suit's page then hides its sections about money. */
+ * suit's page then hides its sections about money, which would only push the judgment out of
+ * view. */
 bool    judgment_is_neither_final_nor_recorded(const struct post_judgment_context *o);
 /* Sets the status label and colour shown for one stage of a decided suit, such as enforcement.
  * `date_text` is the date of that status; NULL or "" if none. */

@@ -129,7 +129,8 @@ static void set_hearing_time(const struct suit_progress_inputs *s, const struct 
 }
 
 /* Returns the stage of the suit under which a docket entry is shown. If the suit ended without a
- * judgment, the court's decisions are shown under the stage "ended". */
+ * judgment, the court's decisions are only procedural rulings, and are shown under the stage
+ * "ended". */
 static const char *suit_stage_of_docket_entry(const struct suit_progress_inputs *s,
                                               const struct docket_entry         *entry)
 {

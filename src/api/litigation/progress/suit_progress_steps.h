@@ -36,5 +36,5 @@ const char *docket_entry_party_key(const struct suit_progress_inputs *s,
                                    const struct docket_entry         *entry);
 
 /* Returns whether this type of court file holds data for the program rather than a document for
- * people to read. */
+ * people to read. People read a PDF with the same content. */
 bool court_file_is_machine_readable(const char *file_type);

@@ -136,8 +136,8 @@ static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t
     return reply_with_court_fee_lists(&sheet, call->reply);
 }
 
-/* Records one suit's court fee payment or refund. On failure, adds the suit to `refused`, so that
- * the rest of the batch is still recorded. */
+/* Records one suit's court fee payment or refund. On failure, adds the suit to `refused`. The rest
+ * of the batch is still recorded, because its money has moved regardless. */
 static enum gz_err record_fee_payment_or_refund(const struct litigation_context   *l,
                                                 struct page_call                  *call,
                                                 struct court_fee_payment_or_refund entry,

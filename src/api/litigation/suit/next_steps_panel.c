@@ -187,8 +187,9 @@ static void add_button_to_substitute_plaintiff(const struct next_steps_panel_sta
     json_array_append_new(actions, ui_action_button_json(&a));
 }
 
-/* Adds buttons to draft motions that tell the court how the loan has changed since filing. A button
- * disappears once the court has the motion, or staff have decided not to tell the court. */
+/* Adds buttons to draft motions that tell the court how the loan has changed since filing. A reason
+ * for not telling the court is entered on the filings page instead. An edit made by hand creates no
+ * to-do task, so its button stays until the court has a motion of that kind. */
 static void add_buttons_to_draft_motions(const struct next_steps_panel_state *n, json_t *actions)
 {
     bool is_wanted[MOTION_KINDS] = {0};

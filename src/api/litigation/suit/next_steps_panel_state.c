@@ -34,7 +34,7 @@ static void copy_check_overrides_to_new_draft(struct next_steps_panel_state *n)
                                    *todays = &n->screening_today.findings;
     POOL_EACH(f, *own) {
         /* Copy only the checks that staff overrode in the old draft and for which they have not
-         * given a new reason since. */
+         * given a new reason since. A new draft picks up a new reason automatically. */
         if (f->override_reason == NULL ||
             screening_find_override_reason(&n->open_items, todays, f->id).is_given)
             continue;

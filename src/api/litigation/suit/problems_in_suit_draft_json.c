@@ -162,7 +162,8 @@ static struct change_request_answer find_staff_override_of_failed_check(
 }
 
 /* Adds a row for one failed pre-suit check. A failure blocks a new draft only if it was found
- * today, not when the existing draft was made. */
+ * today, not when the existing draft was made. The reason is that problems with evidence show only
+ * once a draft links that evidence. */
 static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, const json_t *suit,
                                               const struct screening_results *findings,
                                               const struct screening_result  *f)

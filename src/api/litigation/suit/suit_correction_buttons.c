@@ -99,7 +99,8 @@ void correction_add_button_for_suit_fact(const struct next_draft_preview        
 }
 
 /* Returns the initial values of the form that replaces a dead or dissolved defendant with a
- * successor. For a sole trader's business, the proprietor is suggested. */
+ * successor. For a sole trader's business, the proprietor is suggested, because its debts pass to
+ * that person. A further heir gets the same cause and date as the first. */
 static json_t *defaults_for_defendant_successor_form(const json_t *defendant)
 {
     const json_t *proprietor = json_object_get(defendant, "operator"),
@@ -243,7 +244,7 @@ void correction_add_complaint_text_button(const struct next_draft_preview *m, co
 }
 
 /* Adds a link to the litigation settings page. `pointer` is the JSON pointer of the setting to fix,
- * or "" for no particular setting. */
+ * or "" if the loan's sub-branch has no settings yet. */
 static void add_link_to_suit_settings(const struct next_draft_preview *m, const char *pointer,
                                       json_t *actions)
 {
@@ -350,7 +351,8 @@ static bool screening_names_defendant(const struct screening_result *finding,
 }
 
 /* Adds a button for each correction form in the NULL-terminated list `forms`, once per defendant
- * named by the failed pre-suit check. If the check names nobody, all defendants get the buttons. */
+ * named by the failed pre-suit check. If the check names nobody or masks the names, all defendants
+ * get the buttons. */
 static void add_form_buttons_for_named_defendants(const struct next_draft_preview *m,
                                                   const struct screening_result   *finding,
                                                   const char *const *forms, json_t *actions)

@@ -313,7 +313,7 @@ static json_t *costs_section_json(const struct fact_correction_page_state *p)
 
 /* Returns whether `evidence_ref`, an entry in the staff's list of added or excluded evidence,
  * refers to this evidence `item` of the draft. Copied files are matched by the ID of their
- * original. */
+ * original. A generated exhibit has no ID in that list. */
 static bool is_same_evidence_item(const struct fact_correction_page_state *p, const json_t *item,
                                   const json_t *evidence_ref)
 {

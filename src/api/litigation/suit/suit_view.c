@@ -188,7 +188,9 @@ static enum gz_err add_audited_action_to_history(void *ctx, int64_t id, const st
     return json_append(x->list, event);
 }
 
-/* Appends the suit's docket entries to the history shown on the suit's page. */
+/* Appends the suit's docket entries to the history shown on the suit's page. The dockets of
+ * follow-up filings are left out, because "accepted" there may only mean that the court received
+ * the material. */
 static enum gz_err add_docket_to_history(const struct court_status *status, const json_t *labels,
                                          json_t *list)
 {
@@ -356,8 +358,8 @@ static enum gz_err add_filing_status_to_page(struct suit_view *v, json_t *page)
     return GZ_OK;
 }
 
-/* Adds the suit's current stage and the amount owed today to the page. Both are omitted if the
- * loan's history cannot be read. */
+/* Adds the suit's current stage and the amount owed today to the page, because the suit's own
+ * amounts date from its draft. Both are omitted if the loan's history cannot be read. */
 static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_context *l,
                                                    struct suit_view *v, json_t *page)
 {

@@ -282,7 +282,7 @@ static enum gz_err note_if_document_is_verification_report(void                 
 }
 
 /* Adds the court's PDFs to the ZIP: a receipt for each filing, and the report on verifying the
- * suit's evidence. */
+ * suit's evidence. That one report also covers the material added later. */
 static enum gz_err add_court_pdfs_to_archive(struct suit_archive *a, const struct court *court,
                                              const struct suit_filings *filings)
 {

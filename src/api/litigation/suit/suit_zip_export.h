@@ -1,5 +1,6 @@
-/* Exports a suit's documents and evidence as one ZIP with an index. The files get no watermark, so
- * that their electronic seals and certificates still verify. */
+/* Exports a suit's documents and evidence as one ZIP with an index. Only the index is stamped as an
+ * export. The other files stay unchanged, so that their electronic seals and certificates still
+ * verify. */
 #pragma once
 #include "api/litigation/suit/suit_view.h"
 #include "app/litigation/filing/court_client.h"

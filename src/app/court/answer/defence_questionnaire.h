@@ -6,11 +6,13 @@
 
 enum { DEFENCE_QUESTIONS_MAX = DEFENCE_ROWS + 3 };
 
-/* What a question in the defendant's questionnaire is about. */
+/* What a question in the defendant's questionnaire is about. No question is about both a fact and a
+ * claim. */
 enum defence_question_subject {
     QUESTION_FACT,
     QUESTION_CLAIM,
-    /* Whether the defendant received the notice that accelerated the loan. */
+    /* Whether the defendant received the notice that accelerated the loan. The complaint form has
+     * no row for this. */
     QUESTION_NOTICE,
     QUESTION_OTHER, /* whether the defendant raises further defences */
     QUESTION_MEDIATION,

@@ -212,7 +212,8 @@ static bool clause_has_address_for_name(const char *text, const char *end, const
 }
 
 /* Finds the defendant's contractual address for service by searching the lines of the complaint's
- * free-text field `other_facts`. */
+ * free-text field `other_facts`. That field has one line for each kind of defendant, numbered as in
+ * "1. " if there are several. */
 struct bytes filed_suit_service_address_clause(const struct filed_suit_defendant_view *s)
 {
     const char *name = json_member_str(filed_suit_defendant(s), "name");

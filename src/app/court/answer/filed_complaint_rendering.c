@@ -13,7 +13,9 @@
 
 enum { NUMBERED_MAX = 1000, MEMORY = 64 * 1024 * 1024 };
 
-/* The names and types of the fields that a template can print for a party, or for the complaint. */
+/* The names and types of the fields that a template can print for a party, or for the complaint.
+ * Their values are stored as an array of strings: the path in the filing's JSON, then one value per
+ * field. */
 struct template_field_set {
     struct suit_object_schema schema;
     struct suit_field_schema *fields;
@@ -245,7 +247,8 @@ static const char *guess_evidence_kind_from_name(const char *name)
 }
 
 /* Returns the name of the party with which `purpose` begins, or empty bytes. `purpose` is the
- * sentence that says what an item of evidence proves. */
+ * sentence that says what an item of evidence proves. If it begins with a party's name, the item
+ * proves that party's identity or guarantee. */
 static struct bytes party_name_at_start_of_text(const struct filing_content *content,
                                                 const char                  *purpose)
 {

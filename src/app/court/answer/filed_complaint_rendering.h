@@ -18,7 +18,8 @@ enum gz_err filed_complaint_render_json(const struct filed_complaint *c, struct 
 /* A form, such as the defendant's answer, that is filled in with data from the filed complaint. */
 struct form_filled_from_complaint {
     const char   *template_name; /* the template's name, such as "forms/defence" */
-    /* The defendant whose details are filled into the form; may be NULL. */
+    /* The defendant whose details are filled into the form, through the template's placeholder
+     * `own`; may be NULL. */
     const json_t *defendant;
     json_t       *extra_values; /* further template values by name: strings, or null if not given */
     /* Callback that receives the filled form and the complaint. Both are valid only during the

@@ -188,7 +188,7 @@ static bool has_same_content_hash(struct remote_file remote, const struct case_f
 
 /* Checks whether one row of the case system's file listing is the file about to be uploaded. A row
  * with the same number and no hash counts as a match. A row with neither number nor hash is an
- * error. */
+ * error, because the file can then be neither sent nor skipped safely. */
 static enum gz_err check_if_case_system_has_same_file(struct file_upload_attempt *a,
                                                       const json_t               *row)
 {

@@ -51,8 +51,9 @@ enum gz_err case_system_find_by_receipt_id(const struct case_system_config *s,
 enum gz_err case_system_http_post(const struct case_system_config *s,
                                   struct case_system_call_options call, const char *path_key,
                                   const json_t *object);
-/* Streams a large POST to the case system, at most once. The body must be read twice, first to sign
- * it and then to send it, so `bodies` holds two sources of the same bytes. */
+/* Streams a large POST to the case system, at most once. The signature is sent before the body, so
+ * `bodies` holds two sources of the same bytes: one to sign and one to send. An error of the first
+ * source is returned unchanged. */
 enum gz_err case_system_http_post_stream(const struct case_system_config *s,
                                          struct case_system_call_options call, const char *path_key,
                                          const struct http_body_source bodies[2]);

@@ -108,7 +108,8 @@ enum gz_err announced_document_fetch(struct announced_court_document *p, struct 
 /* --- choosing a court document's type and file name ------------------------------------------- */
 
 /* Returns the Chinese word for "judgment", "ruling" or "mediation statement" for the court document
- * in a case system event, or "" if the document is none of these. */
+ * in a case system event, or "" if the document is none of these. A docket entry does not say what
+ * an appellate court has issued, so the event's field `kind` is used for that. */
 static const char *decision_type_label(const struct announced_court_document *p,
                                        const struct docket_entry             *e)
 {
@@ -242,7 +243,7 @@ static enum gz_err add_docket_entry_for_document(const struct court_staff_contex
 }
 
 /* Sets *out if a judge has already uploaded a PDF of this decision. A PDF from the case system must
- * not replace the judge's PDF, which is the one recorded on the chain. */
+ * not replace the judge's PDF, because the recorded orders of the decision refer to the judge's. */
 static enum gz_err has_judge_uploaded_decision(const struct filing_row   *suit,
                                                const struct docket_entry *e, bool *out)
 {

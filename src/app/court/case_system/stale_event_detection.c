@@ -47,8 +47,8 @@ enum gz_err event_classify_as_new_duplicate_or_stale(const struct case_system_co
     TRY(seen_case_event_add(db, &seen, &is_new));
     if (is_new && set.s > 0) {
         /* A hearing event is outdated if another hearing was scheduled more recently. An event time
-         * of 00:00 is taken as the end of that day. Event times far in the future are ignored as
-         * typos. */
+         * of 00:00 can mean any hour, so it is taken as the end of that day. Event times far in the
+         * future are ignored as typos, or all other hearings would look outdated. */
         const int64_t last_s = strstr(text, "T00:00") != NULL ? set.s + DAY_S - 1 : set.s;
         const int64_t soon_s = clock_now().s + DAY_S;
         TRY(was_hearing_scheduled_between(db, filing_id, last_s,

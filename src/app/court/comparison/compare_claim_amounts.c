@@ -57,7 +57,7 @@ static struct loan_notes_outside_suit list_loan_notes_outside_suit(
 }
 
 /* Whether the bank record belongs to one of the loan notes in `others`, which the suit does not
- * cover. A record with an unknown note number gives false. */
+ * cover. A record with an unknown note number gives false, and is left to the claim calculation. */
 static bool is_for_loan_note_outside_suit(struct loan_notes_outside_suit                others,
                                           const struct bank_records_proved_by_evidence *p,
                                           const struct voucher_record                  *r)
@@ -84,8 +84,9 @@ static struct voucher select_suit_records_from_evidence(
 }
 
 /* Selects the records from which the claim is recalculated: all that the court holds for the loan
- * notes being sued on. The exhibits' own records are added, because they contain the parameters
- * that the bank used for its calculation. */
+ * notes being sued on. As at the bank, a record counts whatever contract number it shows. The
+ * exhibits' own records are added, because only they contain the parameters that the bank used for
+ * its calculation. */
 static struct voucher select_suit_records_held_by_court(
     const struct complaint_comparison_context *c, const struct voucher *cited,
     struct voucher_record *storage, struct memory_pool *pool)
@@ -201,8 +202,9 @@ static enum gz_err recalculate_claim_with_costs_partly_paid(
     return GZ_OK;
 }
 
-/* Recalculates the claim from the loan's records. The complaint does not say whether repayments
- * were applied to the plaintiff's costs, so the calculation is tried both ways. */
+/* Recalculates the claim from the loan's records. Repayments go to the plaintiff's costs first, but
+ * the complaint does not say when those costs arose. So the calculation is tried both without and
+ * with the costs. */
 static enum gz_err recalculate_claim(struct complaint_comparison_context *c,
                                      const struct voucher                *rows)
 {

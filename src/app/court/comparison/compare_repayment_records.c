@@ -169,7 +169,8 @@ static void extend_unrecorded_periods_to_first_due_date(
 
 /* Classifies a repayment as deducted in the complaint, omitted from it, or made after the
  * complaint's cutoff date. To avoid a false accusation, it counts as omitted only if:
- * - the court's own recalculation does not confirm the claimed sum, and
+ * - the court's own recalculation does not confirm the claimed sum (an amendment may bring new
+ * figures without a new calculation), and
  * - every record behind the plaintiff's calculation was filed as evidence. */
 static enum repayment_relation_to_claim classify_repayment_against_claim(
     const struct complaint_comparison_context *c, const struct credited_repayment *payment,

@@ -81,7 +81,8 @@ static const struct voucher_record *find_record_of_sued_contract(
 }
 
 /* Whether the plaintiff has filed every bank record that its calculation of the claim cites. The
- * calculation is recognised as the exhibit that cites the loan contract. */
+ * calculation is recognised as the exhibit that cites the loan contract, because no other exhibit
+ * cites it. */
 bool exhibits_include_all_records_cited_in_claim(const struct complaint_comparison_context *c)
 {
     return c->contract != NULL &&

@@ -105,8 +105,9 @@ static enum gz_err prepare_repayment_review_docket_entry(struct repayment_review
 /* --- storing the repayment review ------------------------------------------------------------- */
 
 /* Stores the new check of the loan's repayments in the suit's status. Staff who have the suit open
- * must reload it only if the amount claimed in excess has changed, or a contradiction with the
- * complaint has appeared. */
+ * must reload it only if their decision could change: the amount claimed in excess has changed, a
+ * contradiction with the complaint has appeared, or the repayments have changed while there is a
+ * contradiction. */
 static enum gz_err put_review_in_suit_status(const struct repayment_review_update_context *n,
                                              struct filing_row *suit, json_t *status)
 {

@@ -17,10 +17,11 @@ enum gz_err repayment_review_update_suit(const struct court *c, struct db *db, i
 struct repayment_recheck_job_progress {
     /* The review has handled all changes of suits up to this change number */
     uint64_t change_position;
-    /* The ID of the last suit handled in the current periodic recheck of all suits */
+    /* The ID of the last suit handled in the current periodic recheck. The recheck visits only
+     * suits for which the bank has sent loan records. */
     int64_t  last_swept_suit_id;
-    /* The day on which the background job began its current recheck of all suits. corrections_n is
-     * the number of correction records that were on the chain then. */
+    /* The day on which the background job began its current periodic recheck. corrections_n is the
+     * number of correction records that were on the chain then. */
     int64_t  sweep_day;
     size_t   corrections_n;
     bool     is_sweeping;

@@ -232,7 +232,7 @@ static enum gz_err refuse_unexpected_field(struct form_value *v)
 }
 
 /* Every field that a docket entry form can have. `kind` is the type of input control on the web
- * page. */
+ * page. The caller limits the length of the field `text` and stores it. */
 // clang-format off
 static const struct docket_field_spec {
     const char       *kind;
@@ -416,7 +416,7 @@ static json_t *form_fields_json(const struct docket_form_context *r)
 }
 
 /* Returns the title of a docket entry form. It is normally the label of the docket code, but a few
- * forms have a more specific title. */
+ * forms have their own title because the label would not make clear what is being entered. */
 static const char *form_label(const struct docket_entry_form *f)
 {
     static const char *const labels[][2] = {

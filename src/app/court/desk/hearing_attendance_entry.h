@@ -12,8 +12,9 @@ enum gz_err hearing_attendance_enter_for_cases(const struct court_staff_context 
                                                const json_t *cases, struct buf *why);
 
 /* Validates a manual docket entry about attendance at a hearing, and completes its text and
- * `fields`. Does nothing for other kinds of entry. GZ_CONFLICT: this attendance is already entered.
- * GZ_MALFORMED: invalid input. Both come with a message in *why. */
+ * `fields`. entry->extra_fields must point to `fields`. Does nothing for other kinds of entry.
+ * GZ_CONFLICT: this attendance is already entered. GZ_MALFORMED: invalid input. Both come with a
+ * message in *why. */
 enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progress *c,
                                                  struct docket_entry_draft *entry, json_t *fields,
                                                  struct buf *why);

@@ -9,13 +9,14 @@
 const char *jurisdiction_entry_blocking_reason(enum docket_entry_code            code,
                                                const struct court_case_progress *c);
 /* Checks a docket entry about jurisdiction against the pending challenges, and completes its text
- * and its extra `fields`. Does nothing for other codes. GZ_MALFORMED and GZ_CONFLICT come with a
- * message in *why. */
+ * and its extra `fields`. entry->extra_fields must point to `fields`. Does nothing for other codes.
+ * GZ_MALFORMED and GZ_CONFLICT come with a message in *why. */
 enum gz_err jurisdiction_entry_validate_and_fill(const struct decoded_suit *c,
                                                  struct docket_entry_draft *entry, json_t *fields,
                                                  struct buf *why);
-/* Call before striking out a ruling on jurisdiction. Also strikes out the manual docket entries
- * which say that this ruling was served. Does nothing for any other kind of entry. */
+/* Call before striking out a ruling on jurisdiction. Strikes out the manual docket entries which
+ * say that this ruling was served, because they would imply that the ruling still exists. Does
+ * nothing for any other kind of entry. */
 enum gz_err strike_service_of_jurisdiction_ruling(const struct decoded_suit       *c,
                                                   struct filing_row               *suit,
                                                   const struct docket_entry       *ruling,

@@ -3,9 +3,10 @@
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 
-/* Returns why staff should check whether this party lives outside mainland China, which affects his
- * deadlines. Returns NULL if no check is needed. Addresses that defendants have confirmed count
- * only if `c` was loaded by case_with_defendants_load. */
+/* Returns a static text on why staff should check whether this party lives outside mainland China,
+ * which affects his deadlines. Returns NULL if there is no doubt, staff have answered, or no
+ * deadline depends on it any more. Addresses that defendants have confirmed count only if `c` was
+ * loaded by case_with_defendants_load. */
 const char *reason_to_check_domicile(const struct decoded_suit *c, int position);
 /* Returns the position of the first party whose mainland domicile staff still have to check, or
  * 0. */

@@ -148,7 +148,8 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
 }
 
 /* Builds the form in which the judge confirms what a decision orders. The form is prefilled, and
- * the prefilled amounts are compared with the decision's text. */
+ * the prefilled amounts are compared with the decision's text. Liabilities are not compared, so
+ * this works even if a defendant's liability is still to be chosen. */
 enum gz_err prefilled_operative_form_build(const struct decoded_suit            *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out)

@@ -23,9 +23,9 @@ struct decision_document {
 /* Frees its contents. Use with DEFER. */
 void        decision_document_fini(struct decision_document *p);
 /* Loads the case's current decision and the text of its PDF. *out starts as {0}. For an appellate
- * decision, `wanted` says whether it is a judgment or a mediation statement; DECIDED_BY_UNKNOWN
- * keeps the kind that was last confirmed. GZ_CONFLICT, with a message in *why: the case has no
- * decision to confirm. */
+ * decision, `wanted` says whether it is a judgment or a mediation statement, because the docket
+ * does not; DECIDED_BY_UNKNOWN keeps the kind that was last confirmed. GZ_CONFLICT, with a message
+ * in *why: the case has no decision to confirm. */
 enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
                                              enum decision_document_kind wanted,
                                              struct decision_document *out, struct buf *why);

@@ -32,8 +32,8 @@ struct proposed_judgment {
     struct judge_payment_and_fee_choices choices;
 
     /* Whether `operative_part` is set; false if the award cannot be calculated. The operative part
-     * is provisional while the case is not ready for judgment, and has no case number or PDF
-     * yet. */
+     * is provisional while the case is not ready for judgment, and has no case number or PDF yet.
+     * Its texts and lists are allocated in `pool`. */
     bool                   has_operative_part;
     struct judgment_orders operative_part;
     struct {

@@ -81,7 +81,7 @@ static enum gz_err check_filing_unchanged(const struct court_staff_context  *d,
     if (e == GZ_OK && (f->state == COURT_RECEIVED || f->state == COURT_SUPPLEMENT_DUE))
         return refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
     /* A stale page is tolerated for one action: sending the notice of acceptance, as long as that
-     * notice is still due. */
+     * notice is still due. The case system may have changed the suit's status meanwhile. */
     bool is_owed = false;
     if (strcmp(o->action, "notice") == 0) TRY(acceptance_notice_is_due(d->db, f->id, &is_owed));
     if (o->version == 0 || filing_has_no_major_change_since(f, o->version) || is_owed) return GZ_OK;
@@ -702,7 +702,8 @@ static enum gz_err register_overdue_suit(struct db *db, struct filing_row *f, st
 }
 
 /* Sets *out to whether the three-day waiting period after a restore from backup is over. Filers
- * need that time to send back their copies of court decisions that the restore has lost. */
+ * poll daily, and need that time to send back their copies of court decisions that the restore has
+ * lost. The period starts when the court's lost records have been imported from the chain. */
 static enum gz_err is_grace_period_after_restore_over(const struct court *c, struct db *db,
                                                       struct time now, bool *out)
 {

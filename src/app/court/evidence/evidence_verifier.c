@@ -63,7 +63,8 @@ void evidence_verifier_fini(struct evidence_verifier *g)
 }
 
 /* Loads every version of the chain's trust policy, which lists the trusted signing keys and how
- * many must sign. A log that a single bank runs has only one version. */
+ * many must sign. The members of a consortium chain can change the policy, whereas a log that
+ * witnesses cosign keeps its first version. */
 static enum gz_err load_history_of_trusted_signer_rules(struct evidence_verifier *g)
 {
     const struct bank *records = g->court->records;

@@ -1,6 +1,6 @@
 /* Writes a PDF/A about a suit, such as a receipt, with the court, case number and parties in its
  * header. The PDF is generated on demand, so that it can show a case number that was assigned
- * later. */
+ * later. The header depends neither on the reader nor on the time. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 #include "document/paper_head.h"

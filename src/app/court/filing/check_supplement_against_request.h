@@ -18,7 +18,8 @@ struct supplement_comparison_input {
     const json_t *acceptance_rules; /* the court's rules for accepting filings, as JSON */
 };
 /* Checks whether a supplement fixes each defect that the court named. *out is a JSON report with a
- * summary and one item per defect, whose "result" is "came" (supplied), "missing" or "unchecked".
- * The plaintiff's written reply does not affect the result. */
+ * summary ("says"), the hashes of the new files ("new"), and "items", one per defect: {"code",
+ * "what", "result", "says", "note", "files", "reply"?}. "result" is "came" (supplied), "missing" or
+ * "unchecked". The plaintiff's written reply does not affect the result. */
 enum gz_err supplement_compare_with_request(const struct supplement_comparison_input *in,
                                             json_t                                  **out);

@@ -150,7 +150,8 @@ static bool is_valid_supplement_reason(const json_t *value)
 }
 
 /* Validates the deadline and reasons of the court's request for a supplement, which are being
- * recovered from the filer's copy after a restore from backup. */
+ * recovered from the filer's copy after a restore from backup. Until the request is answered, these
+ * details are in the filing's status and not in its docket entry. */
 static bool is_valid_supplement_request(const json_t *asked)
 {
     const size_t members = json_member_bool(asked, "takes_replies") ? 3 : 2;
@@ -527,7 +528,8 @@ static enum gz_err redo_state_change_lost_in_restore(const struct lost_docket_en
 }
 
 /* Whether this docket entry, which was lost in a restore from backup, has the court's notice of
- * acceptance among its attachments. */
+ * acceptance among its attachments. The entry's code does not tell, because a ruling on a request
+ * also has the code `notice`. */
 static bool has_acceptance_notice(const struct docket_entry_lost_in_restore *step)
 {
     JSON_EACH(paper, step->files)

@@ -26,8 +26,9 @@ enum gz_err filing_has_lost_docket_entries(struct db *db, const struct filing_ro
 enum gz_err filings_with_lost_docket_entries_json(const struct court_staff_context *d,
                                                   json_t                          **out);
 /* Restores or discards a docket entry that was lost in a restore from backup, as the request's
- * action ("enter" or "reject") says. If the request names no entry, the first one that the user may
- * decide is taken. *out is the updated filing. A refusal comes with a message in *why. */
+ * action ("enter" or "reject") says. A restored entry changes the filing's state as it did before.
+ * If the request names no entry, the first one that the user may decide is taken. *out is the
+ * updated filing. A refusal comes with a message in *why. */
 enum gz_err lost_docket_entry_reenter_or_reject(struct court_staff_context        *d,
                                                 const struct staff_action_request *request,
                                                 struct filing_row *out, struct buf *why);

@@ -10,8 +10,9 @@ bool        suit_request_needs_ruling(const struct filing_row *suit, struct byte
  * whereas a judge grants other requests. */
 bool        suit_request_is_appeal_or_enforcement(const struct filing_row *request);
 /* Updates a suit after the court has granted, registered or refused one of the plaintiff's
- * requests. `ruling` supplies the details for the suit's docket entry. Call inside a transaction.
- * GZ_CONFLICT: the suit has already ended in another way. */
+ * requests. request->state must already hold that outcome. The details for the suit's docket entry
+ * are borrowed from `ruling`. Call inside a transaction. GZ_CONFLICT: the suit has already ended in
+ * another way. */
 enum gz_err suit_request_apply_ruling(const struct court *c, struct db *db,
                                       const struct filing_row         *request,
                                       const struct docket_entry_draft *ruling);

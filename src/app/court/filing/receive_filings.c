@@ -193,7 +193,8 @@ static int64_t review_deadline_of(struct time from)
 
 /* Whether a request in a suit must wait for a judge's ruling. That depends on the kind of request
  * and on whether the suit is registered. A request that is resubmitted after a restore from backup
- * also waits if it was waiting before. */
+ * also waits if it was waiting before. Otherwise it could bypass the judge while the suit does not
+ * have its case number back yet. */
 static bool filing_needs_judge_ruling(const struct filing_intake_context *t)
 {
     const json_t *first =

@@ -1,6 +1,7 @@
 /* Simulates a court's decisions in a sandbox, so that a filer can test its software without court
- * staff. A suit chooses the simulated outcome by setting its field `batch` to sandbox:accept,
- * sandbox:fee_unpaid, sandbox:conclude, or sandbox:life (a whole case, including enforcement). */
+ * staff. This works only if the court's filing rules set `sandbox`. A suit chooses the simulated
+ * outcome by setting its field `batch` to sandbox:accept, sandbox:fee_unpaid, sandbox:conclude, or
+ * sandbox:life (a whole case, including enforcement). */
 #pragma once
 #include "app/court/court_platform_context.h"
 

@@ -50,7 +50,8 @@ enum plaintiff_consent {
     PLAINTIFF_IN_COURT,   /* the clerk has entered the consent that the plaintiff gave in court */
 };
 /* Determines whether the plaintiff has consented to these settlement terms, in its own request or
- * in court. `s` must come from settlement_filing_load_newest_with_content. */
+ * in court. `s` must come from settlement_filing_load_newest_with_content, even if the case has no
+ * settlement request. */
 enum plaintiff_consent determine_plaintiff_settlement_consent(const struct settlement_filing *s,
                                                               const struct decoded_suit      *c,
                                                               const struct judgment_orders *terms);

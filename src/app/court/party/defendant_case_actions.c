@@ -149,7 +149,7 @@ static enum gz_err check_agent_powers(struct defendant_action_context *a)
 
 /* Checks a defendant's new document: the plaintiff's evidence that it cites must exist, its date of
  * receipt must be valid, and it must fit his upload limits. Withdrawn documents count towards the
- * limits. */
+ * limits, because the court keeps them. */
 static enum gz_err check_cited_exhibit_and_upload_limits(struct defendant_action_context *a)
 {
     const struct case_defendant *d = a->defendant;
@@ -431,7 +431,8 @@ static enum gz_err mark_document_removed_if_withdrawn(const struct defendant_act
 }
 
 /* After an event has changed a document's state, for example to forwarded, copies that state into
- * the defendant's loaded list of documents. Returns the document. */
+ * the defendant's loaded list of documents. Returns the document. Such an event removes no
+ * document, so the loaded list and the state machine's list are in the same order. */
 static struct submitted_document *refresh_document_flags_after_event(
     struct defendant_action_context *a)
 {

@@ -46,8 +46,9 @@ enum gz_err defendant_action_run(const struct court_staff_context      *d,
                                  const struct defendant_action_request *o,
                                  int64_t *new_document_number, struct buf *why);
 /* Forwards several defendants' documents to the plaintiff, each in its own transaction.
- * `document_refs` names each by its defendant's position and its number. A refused document is
- * added to `refusals` with the reason, and does not stop the others. */
+ * `document_refs` is a list of {"place" (the defendant's position), "paper" (the document's
+ * number), "is_shared"?}. A refused document is added to `refusals` as {"place", "paper", "why"},
+ * and does not stop the others. */
 enum gz_err forward_documents_to_plaintiff(const struct court_staff_context *d, int64_t suit_id,
                                            const json_t *document_refs, json_t *refusals,
                                            struct buf *why);

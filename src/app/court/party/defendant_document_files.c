@@ -99,7 +99,8 @@ enum gz_err defendant_document_receipt_pdf(const struct case_with_defendants *c,
 }
 
 /* The defendant stored this exhibit in the bank's app before the suit. If the chain record made at
- * that time is valid, its date becomes the exhibit's recording date. */
+ * that time is valid, its date becomes the exhibit's recording date. That record covers the
+ * encrypted file, but also proves the exhibit because the court decrypted the file itself. */
 static enum gz_err use_pre_suit_deposit_date_for_exhibit(const struct court_staff_context *d,
                                                          int64_t                      deposit_id,
                                                          struct exhibit_verification *check)

@@ -23,8 +23,9 @@ enum gz_err party_sign_in_ticket_issue(const struct court_staff_context *d, cons
 enum gz_err party_access_code_issue(const struct court_staff_context      *d,
                                     const struct defendant_action_request *o,
                                     char code[PARTY_CODE_SIZE], struct buf *why);
-/* Signs a person in with a one-time ticket, or with a case number, identity number and access code.
- * His earlier session in that case ends. GZ_DENIED does not reveal whether the case exists. */
+/* Signs a person in with a one-time ticket, {"ticket", "case_number"?}, or with his identity number
+ * and an access code, {"case_number", "number", "code"}. His earlier session in that case ends.
+ * GZ_DENIED does not reveal whether the case exists. */
 enum gz_err party_sign_in(const struct court_staff_context *d, const json_t *body,
                           int64_t *visit_id, struct buf *why);
 

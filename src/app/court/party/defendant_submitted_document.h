@@ -98,9 +98,9 @@ const char *online_litigation_consent_code(
     enum online_litigation_consent
         consent); /* The API code of a party's consent to acting online, such as "on" or "off". */
 
-/* Parses the fields of a defendant's document from a request body into new JSON. Reasons are
- * optional if is_on_paper is set, because the scan contains them. GZ_MALFORMED: *why names every
- * wrong field. */
+/* Parses the fields of a defendant's document from a request body into new JSON. The rows of an
+ * answer to the complaint are not parsed here. Reasons are optional if is_on_paper is set, because
+ * the scan contains them. GZ_MALFORMED: *why names every wrong field. */
 enum gz_err submitted_document_parse_form(enum defendant_document_kind kind, const json_t *body,
                                           bool is_on_paper, json_t **out, struct buf *why);
 struct submitted_document_content submitted_document_content_decode(const json_t *json);

@@ -172,7 +172,9 @@ static bool is_entry_visible_to_defendant(const struct case_with_defendants *c,
 }
 
 /* Whether the defendant may open the file attached to this docket entry. Several entries can share
- * one file, and it is enough that he may see one of them. */
+ * one file, and it is enough that he may see one of them. A PDF that arrived late belongs to both
+ * its own entry and the notice that brought it. Both point to the same hash string, so comparing
+ * pointers is enough. */
 static bool may_defendant_open_docket_attachment(const struct case_with_defendants *c,
                                                  const struct case_defendant       *d,
                                                  const struct docket_entry         *entry_with_file,
@@ -290,8 +292,8 @@ static bool evidence_names_only_this_defendant(const struct case_with_defendants
 }
 
 /* Returns the identity number and names by which a defendant's own identity documents are
- * recognised. For a firm, the firm's name and its legal representative's name are used. A name that
- * two defendants share is not used. */
+ * recognised. For a firm, the firm's name and its legal representative's name are used, because a
+ * filing lacks the representative's number. A name that two defendants share is not used. */
 static struct document_viewer_identity identity_of_reading_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d)
 {

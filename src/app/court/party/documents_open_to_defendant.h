@@ -33,7 +33,8 @@ const struct docket_entry *find_decision_pdf_readable_by_defendant(
     const struct case_with_defendants *c, const struct case_defendant *d);
 /* Whether an item of the plaintiff's evidence is hidden from defendant `d`. Personal documents,
  * such as identity cards, are hidden unless they are clearly his own; with `d` NULL, all are
- * hidden. Evidence with an unreadable certificate is hidden too. */
+ * hidden. If the records name no owner, the wording of the evidence list decides. Evidence with an
+ * unreadable certificate is hidden too. */
 bool        evidence_is_hidden_from_defendant(const struct case_with_defendants *c,
                                               const struct case_defendant       *d,
                                               const struct filed_evidence_item  *item);

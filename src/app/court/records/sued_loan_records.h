@@ -10,8 +10,8 @@ struct sued_loan_records_and_completeness {
     struct loan_records_completeness
         completeness; /* whether the court holds all of the loan's records up to today */
     /* The loan's records that affect the claimed amount, with their corrections, in the order in
-     * which they were recorded. Empty if the bank has not sent the court the loan's full
-     * history. */
+     * which they were recorded. Each is marked as part of a complete set, and none is tied to an
+     * exhibit. The list is empty only if the bank has delivered none of the loan's records. */
     struct bank_records_proved_by_evidence counted;
     json_t                                *stored; /* the JSON that owns the records' strings */
 };

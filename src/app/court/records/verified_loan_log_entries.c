@@ -67,8 +67,10 @@ static struct date earlier_of_date_and_timestamp(struct date day, uint64_t unix_
 }
 
 /* Returns the earliest day by which the certificate's log entry provably existed: the date of the
- * first signed log checkpoint that includes it. The log server may be queried, because the court's
- * copy of the log can lack that checkpoint. */
+ * first signed log checkpoint that includes it. With a later checkpoint, an old entry would seem to
+ * cover a period that it says nothing about. For a certificate in the bank's ZIP the log server may
+ * be queried, because the court's copy of the log lacks the checkpoints from times when it was
+ * stopped. */
 static struct date find_earliest_proven_date(struct verified_loan_log_entries  *h,
                                              const struct verified_certificate *c,
                                              enum verified_entry_source         source)
@@ -317,7 +319,8 @@ static bool has_correction_not_submitted_to_court(const struct verified_loan_log
 }
 
 /* If the corrected record affects the claimed amount, marks its correction as doing so too. Also
- * notes whether the bank must disclose the corrected value to the court. */
+ * notes whether the bank must disclose the corrected value to the court. If the value of another
+ * correction is corrected, the court may see the new value only if it may see the old one. */
 static void mark_correction_as_affecting_claim(const struct verified_loan_log_entries *h,
                                                size_t correction_index, size_t corrected_index)
 {

@@ -86,7 +86,8 @@ static bool is_invalid_value_confirmed_by_user(const struct scan_confirmation *a
 }
 
 /* Rejects an OCR value that fails validation, unless the user has confirmed that the document
- * really shows that value. The confirmed fields are listed under "as_is" in the scan's metadata. */
+ * really shows that value. The confirmed fields are listed under "as_is" in the scan's metadata, so
+ * that the scan's evidence record can name them. */
 static enum gz_err reject_unconfirmed_invalid_values(const struct scan_confirmation *a,
                                                      json_t *metadata, struct time now,
                                                      struct buf *why)

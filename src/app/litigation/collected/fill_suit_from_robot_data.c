@@ -186,8 +186,9 @@ static enum gz_err fill_defendant_field(const struct suit_fill_context *x, size_
 }
 
 /* Fills in a guarantor's type of guarantee (joint or general) and guarantee period, as a robot read
- * them from the loan contract. Staff must enter a period that the robot could not read, and the
- * terms of a separate guarantee contract. */
+ * them from the loan contract. A period that the robot could not read is left out for staff to
+ * enter; null would mean that none was agreed. Staff also enter all terms of a separate guarantee
+ * contract, because it has its own title, date and perhaps a limit. */
 static enum gz_err fill_guarantee_from_collected_data(const struct suit_fill_context *x,
                                                       size_t defendant_index)
 {

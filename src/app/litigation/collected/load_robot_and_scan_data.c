@@ -10,7 +10,8 @@
 
 /* Returns a scan's OCR values as {name: text}. The scan's record stores all values in one field,
  * and some, such as the name and address, again in fields of their own. These separate fields take
- * precedence, because corrections update only them. */
+ * precedence, because corrections update only them, and in older records the combined field cannot
+ * always be split correctly. */
 static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct voucher_record *r,
                                     enum ocr_document_type kind)
 {
@@ -28,7 +29,8 @@ static json_t *scan_ocr_values_json(const struct loan_facts *f, const struct vou
 }
 
 /* Whether this program created the OCR record while preparing a suit. Other OCR records were made
- * when the loan was granted, so their values may be out of date. */
+ * when the loan was granted, so their values may be out of date. Records from older releases lack
+ * READ_FIELDS, and are recognised by their algorithm. */
 static bool is_ocr_record_made_for_suit(const struct loan_facts *f, const struct voucher_record *r)
 {
     return loan_field_value(f, r, READ_FIELDS).n > 0 ||
@@ -55,7 +57,8 @@ static enum gz_err add_scanned_document_values(const struct values_read_from_pag
 }
 
 /* Adds a scanned file's OCR values to the loan's collected data. A file may show several documents,
- * such as identity cards; each is added only if it belongs to a party to the loan. */
+ * such as identity cards; each is added only if it belongs to a party to the loan. The record's
+ * "result" covers only the first document, so the others are matched to the parties here. */
 static enum gz_err add_scan_to_collected_data(const struct values_read_from_pages_and_scans *c,
                                               const struct loan_facts                       *f,
                                               const struct voucher_record                   *r)

@@ -276,7 +276,7 @@ static bool scan_has_other_id_document_with_number(const struct loan_facts      
 }
 
 /* A scan's record is outdated once a later record corrects it, even if the later record is of a
- * different kind. */
+ * different kind. The kinds differ if the customer's consent ended before the correction. */
 bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
                             const char *kind)
 {

@@ -7,8 +7,8 @@
 #include "app/loan/loan_facts_from_records.h"
 
 /* The person or firm that a scanned document is about; the texts are borrowed from the loan's
- * records. If the document matches no party, this holds the borrower, with the result
- * "mismatch". */
+ * records. If the document matches no party, this holds the borrower, with the result "mismatch",
+ * so that the scan proves nothing about him. */
 struct scan_subject {
     struct bytes name, id_number, credit_code;
     const char *match_result; /* 通过 (match), 不通过 (mismatch) or 未比对 (not compared) */

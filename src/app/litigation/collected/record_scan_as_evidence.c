@@ -189,7 +189,7 @@ static enum gz_err try_recording_scan_as_evidence(const struct litigation_contex
 
 /* Records the scan as an OCR result (image.recognition). That kind of record needs the customer's
  * consent, so if it is refused, the scan is recorded as a litigation document (case.scan), which
- * needs no consent. */
+ * needs no consent. The legal ground for processing the data is then the loan contract. */
 static enum gz_err record_scan_as_ocr_result_or_plain_scan(const struct litigation_context *l,
                                                            struct scan_record_input        *x,
                                                            struct time                      now,

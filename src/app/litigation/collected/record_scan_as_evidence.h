@@ -9,8 +9,9 @@
 #define SCAN_ALGORITHM "PP-OCR"
 
 /* Records the scan `p` as evidence, in a transaction of its own. If it was recorded before, the new
- * record corrects the old one. `confirmed_by` is the person who confirmed the scan, or NULL;
- * is_corrected says whether that person changed a value. Errors, with details in *why:
+ * record corrects the old one, with the last reason in `metadata`. `confirmed_by` is the person who
+ * confirmed the scan, or NULL; is_corrected says whether that person changed a value. Errors, with
+ * details in *why:
  * - GZ_DENIED: nobody has confirmed the scan, and it does not match the loan.
  * - GZ_CONFLICT: the loan does not accept such a record.
  * - GZ_BUSY: the clock cannot be trusted at the moment. */

@@ -470,7 +470,8 @@ static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
     for (size_t i = 0; i < COUNT_OF(of_a_party); i++)
         if (strcmp(kind, of_a_party[i]) == 0) TRY(require_form_field_to_name_defendant(x, "about"));
     /* If the user said what the evidence proves but gave no title, use the name of its kind as the
-     * title. */
+     * title. The form "slot" does not ask what an item proves, and the evidence list generates the
+     * title of such an item. */
     if (proves[0] != 0 && json_object_get(item, "called") == NULL)
         json_object_set_new(item, "called", evidence_display_name(kind, ""));
     if (proves[0] == 0 && strcmp(kind, "other") == 0)

@@ -210,7 +210,7 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
 
 /* Sets the display names of a deadline's party and asset, falling back on their keys. For a
  * deadline to renew an asset freeze, also sets `asset_suit` to the suit in which the asset was
- * frozen. */
+ * frozen. That deadline itself belongs to no suit, because a freeze outlasts its suit. */
 static void set_deadline_display_names(const struct loan_history *history, struct deadline *row)
 {
     const struct party_in_history *party = loan_history_party_by_key(history, row->party);

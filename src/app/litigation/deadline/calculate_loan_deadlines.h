@@ -57,8 +57,9 @@ const char *deadline_suit_reference(const struct deadline *row);
 /* Appends a Chinese sentence that says which deadline this is and when it ends. */
 enum gz_err deadline_describe(const struct deadline *row, struct buf *out);
 
-/* Advice to staff that the guarantee period keeps running during a repayment plan. To preserve the
- * guarantee, staff must send a demand letter or get the other party's written confirmation. */
+/* Advice to staff that the guarantee period keeps running during a repayment plan, although the
+ * plan blocks a suit and a routine demand letter. To preserve the guarantee, staff must give a
+ * reason and send a demand letter, or get the other party's written confirmation. */
 #define PLAN_LETTER_ADVICE "和解方案履行中，保证期间照常计算：请说明理由后起草催告函，以送达为准。"
 #define PLAN_SUIT_ADVICE                                                                           \
     "和解方案履行中，不能起诉，期限照常计算：请取得对方的书面确认或延期同意，并补录。"

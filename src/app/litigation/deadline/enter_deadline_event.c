@@ -120,8 +120,8 @@ json_t *unfiled_draft_suit_reference(struct db *db, const struct loan_deadlines 
 }
 
 /* Makes a reference for a suit that was filed outside this program, numbered by how many such
- * filings staff have entered for the loan. Revoked entries count too, so that a number is never
- * reused. */
+ * filings staff have entered for the loan. Revoked entries count too, so that a new suit never
+ * reuses a reference and inherits the old suit's entries. */
 static json_t *new_reference_for_externally_filed_suit(const struct loan_deadlines *loan)
 {
     size_t n = 1;

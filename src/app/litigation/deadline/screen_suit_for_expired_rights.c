@@ -39,7 +39,8 @@ bool rule_is_superseded_by_deadline_check(enum screening_finding_code rule)
 /* --- calculating the deadlines ---------------------------------------------------------------- */
 
 /* Adds the guarantee's terms from the drafted suit to the events from which deadlines are
- * calculated, because staff may have typed in terms that the loan's records lack. */
+ * calculated, because staff may have typed in terms that the loan's records lack. A demand for
+ * payment that staff report has no receipt, so it counts as unproved. */
 static void add_guarantee_event_from_draft(const json_t *terms, const char *party_key,
                                            struct date day, struct loan_event_list *events)
 {

@@ -60,8 +60,8 @@ static enum gz_err screen_repayment_plan(struct screened_loan *s, const char *su
 }
 
 /* Checks for earlier suits on the loan, and names those that have ended in the complaint. Drafting
- * is blocked by another suit that was filed on paper, or that appears only in imported court
- * records. */
+ * is blocked by another suit that was filed on paper and is still pending, or that appears only in
+ * imported court records. */
 static enum gz_err screen_earlier_suits(struct screened_loan *s, struct db *db)
 {
     static const char *const     filed[] = {"case.complaint", "court.receipt", "court.decision"};

@@ -39,9 +39,10 @@ struct suit_evidence_list {
 void suit_evidence_list_free(struct suit_evidence_list **l);
 
 /* Selects the evidence for a suit from the loan's records. `suit` must already have its fields
- * `claim` and `result`, and lists staff's manual additions and exclusions in `evidence`. Records
- * that harm the bank's case cannot be excluded. Missing evidence is reported later, by validation.
- * Generated exhibits are not recorded yet. */
+ * `claim` and `result`, and lists staff's manual additions and exclusions in `evidence`. An
+ * exclusion without an id means a generated exhibit. Records that harm the bank's case cannot be
+ * excluded. Missing evidence is reported later, by validation. Generated exhibits are rendered only
+ * if the context has fonts, and are not recorded yet. */
 enum gz_err evidence_select_for_suit(const struct litigation_context *l, const struct loan_facts *f,
                                      const struct loan_claim *claim, const json_t *suit,
                                      struct suit_evidence_list **out);

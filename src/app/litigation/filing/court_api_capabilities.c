@@ -7,7 +7,8 @@
 #include "host/json_type_conversions.h"
 
 /* Detects the one release of the court's server that supports date-only fields without announcing
- * it. The release is recognised by other features that it added to the filing rules. */
+ * it. The release is recognised by other features that it added to the filing rules. A court can
+ * switch each of them off, so any one suffices. */
 static bool court_rules_suggest_date_only_support(const json_t *rules)
 {
     static const char *const members[] = {"party_page", "verify_page", "member_names"};

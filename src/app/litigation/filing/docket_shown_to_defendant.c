@@ -82,7 +82,7 @@ static struct docket_entry *find_court_entry_for_event(const struct docket     *
 }
 
 /* Replaces the dates in the court's docket entry with the dates that staff entered and a reviewer
- * confirmed. */
+ * confirmed. The entry for service on a sole defendant may name no party. */
 static void override_docket_dates_with_staff_dates(const struct docket     *d,
                                                    const struct loan_event *event,
                                                    int                      party_position)

@@ -193,8 +193,8 @@ enum gz_err suit_draft_record_exhibits(const struct litigation_context *l, const
                                        struct time now, struct suit_draft *d, struct buf *why)
 {
     TRY(load_or_create_suit(l, by, now, d));
-    /* Check for changed loan records now. The check compares them with the old draft, which the new
-     * draft is about to replace. */
+    /* Check for changed loan records now. The check compares them with the old draft. The new draft
+     * will include the changes, and so hide what the court has not been told. */
     TRY(suit_check_loan_changes(l, &d->suit));
     return record_draft_exhibits_as_evidence(l, d, why);
 }

@@ -44,8 +44,8 @@ struct website_filing_channel {
 enum gz_err suit_submit_on_website(const struct litigation_context *l, const struct account *by,
                                    struct bytes reference, struct bytes batch,
                                    const struct website_filing_channel *channel, struct buf *why);
-/* Sets *uses_api if the suit is filed, or would be filed, through the court's API rather than its
- * website. GZ_BUSY: the court's filing rules have not been fetched yet. */
+/* Sets *uses_api if the suit is filed, or would be filed, through the court's API. Nothing new goes
+ * to the court's website then. GZ_BUSY: the court's filing rules have not been fetched yet. */
 enum gz_err suit_uses_court_api(const struct litigation_context *l, struct bytes reference,
                                 bool *uses_api, struct buf *why);
 

@@ -26,7 +26,8 @@ enum gz_err filing_package_build_for_suit(const struct litigation_context *l, st
                                           const struct suit *stored, const char *court_code,
                                           struct filing_package *out);
 /* Adds items of evidence to the filing package, with the certificates of each item and of the
- * records that it cites. `evidence_items` is a JSON array, or NULL. */
+ * records that it cites. `evidence_items` is a JSON array of {"number", "name", "source", "proves",
+ * "id", "file"}, or NULL. */
 enum gz_err filing_package_add_evidence(const struct litigation_context *l,
                                         const json_t *evidence_items, struct filing_package *p);
 /* Adds a file whose digest is already in the filing's JSON. `record` is the id of the stored record

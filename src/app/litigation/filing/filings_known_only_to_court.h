@@ -46,5 +46,6 @@ enum gz_err assign_court_only_filing_to_loan(const struct litigation_context *l,
                                              struct bytes contract_no, struct buf *why);
 /* Tries to recover the filings that the court lists but the bank does not know. Only filings due
  * for a retry are tried, unless `ignore_retry_times` is set. Does nothing while the bank is still
- * checking its evidence log against the courts. GZ_BUSY: the court does not answer. */
+ * checking its evidence log against the courts, because the log may be behind. GZ_BUSY: the court
+ * does not answer. */
 enum gz_err restore_filings_known_only_to_court(struct filing_sender *s, bool ignore_retry_times);

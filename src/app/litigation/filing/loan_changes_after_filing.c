@@ -61,8 +61,8 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
 /* --- holding back unsent filings -------------------------------------------------------------- */
 
 /* Marks an outdated filing as rejected (error "changed"), so that it is not sent and staff submit
- * newer documents. Does nothing if the filing may ever have reached the court. Call this in a
- * transaction. */
+ * newer documents. Does nothing if the filing may ever have reached the court. A filing that the
+ * court has lost is resent unchanged instead. Call this in a transaction. */
 static enum gz_err stop_filing_from_being_sent(struct db *db, int64_t filing_id)
 {
     DEFER(filing_fini) struct filing f = {0};

@@ -45,7 +45,8 @@ enum gz_err suit_mark_loan_changes_reported(struct db *db, const struct suit *s,
                                             struct changes_covered_by_amendment covered);
 
 /* Lets a filed suit proceed although its loan's records have changed. The first call stores a
- * reason, and a second call, by a reviewer, approves that reason. GZ_MISSING: no changes await a
+ * reason, and a second call, by another person who is a reviewer, approves it. The reviewer may
+ * pass the reason again, to be sure that it has not changed. GZ_MISSING: no changes await a
  * decision. GZ_MALFORMED and GZ_CONFLICT are explained in *why. */
 enum gz_err suit_proceed_despite_loan_changes(struct db *db, const struct account *by,
                                               struct bytes reference, struct bytes reason,

@@ -133,7 +133,8 @@ static bool is_plan_superseded(const struct agreed_repayment_plan *plan,
 
 /* Returns the status of the repayment plan to show to a debtor once the suit is decided. The debtor
  * keeps seeing a running plan until served with the mediated settlement (调解书). After that, the
- * plan is hidden if the settlement has other terms. */
+ * plan is hidden if the settlement has other terms. No amount is then shown until staff have
+ * entered those terms. */
 static struct instalment_plan_status repayment_plan_status_after_judgment(
     const struct agreed_repayment_plan *plan, const struct suit_in_history *suit,
     const struct facts_for_payment_due *c)

@@ -96,7 +96,8 @@ static enum gz_err audit_resubmission(struct db *db, const struct account *by,
 }
 
 /* Queues a filing that the court has lost for sending again. The staff task about the loss stays
- * open until the court answers the resubmission. */
+ * open until the court answers the resubmission, so that a status fetched before the sending cannot
+ * end the task. */
 static enum gz_err requeue_filing(struct db *db, const struct account *by, struct filing *f)
 {
     enum filing_action_kind act;

@@ -23,7 +23,8 @@ static const char wrong_state[] = "本案当前状态不支持该操作";
 static const char redrafted_message[] = "本案已重新起草：请先查看新版本";
 
 /* Checks that the user may review the suit. The reviewer must be neither this version's drafter nor
- * the officer in charge of the suit. Dropping the suit is also allowed to the officer in charge. */
+ * the officer in charge of the suit, which is possible after a change of role. Dropping the suit is
+ * also allowed to the officer in charge. */
 static enum gz_err check_user_may_review(struct db *db, const struct account *by,
                                          enum suit_draft_action act, const struct suit *s,
                                          struct buf *why)

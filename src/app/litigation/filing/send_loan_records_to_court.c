@@ -308,8 +308,9 @@ static enum gz_err retry_or_stop_delivery_on_court_refusal(struct record_deliver
     return schedule_delivery_retry(x->sender->db, &x->delivery, describe_court_refusal(a));
 }
 
-/* Stores that a delivery of loan records to the court has finished. If the court still lacks a
- * record, for example a damaged one, the delivery stays marked as failing. */
+/* Stores that a delivery of loan records to the court has finished. The delivery stays due, so that
+ * the next pass schedules the following one. If the court still lacks a record, for example a
+ * damaged one, the delivery stays marked as failing, but later records are still sent. */
 static enum gz_err mark_records_delivered(struct record_delivery_attempt *x)
 {
     struct progress_of_sending_records_to_court *d = &x->delivery;

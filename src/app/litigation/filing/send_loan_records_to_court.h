@@ -6,7 +6,7 @@
 
 struct loan_record_sender {
     /* The connection to the court, together with the database handle and the court's request
-     * limits. */
+     * limits. Only its bank, database, litigation pool, client, limits and pause are used. */
     struct filing_sender filing_sender;
     void                *ctx;
     void (*request_cosigning)(

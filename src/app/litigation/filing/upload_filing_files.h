@@ -16,9 +16,10 @@ enum {
  * *answer says why not. An error return is a local failure. */
 enum gz_err upload_file_in_chunks(struct court_client *c, struct hash digest, struct bytes content,
                                   size_t chunk_max, struct court_answer *answer, bool *is_complete);
-/* Uploads the filing's files in parallel, except those uploaded in the last UPLOAD_KEPT_DAYS days.
- * If *is_complete is false, a file was not accepted, and *answer is the court's response to it,
- * which may look like a success. */
+/* Uploads the filing's files, except those uploaded in the last UPLOAD_KEPT_DAYS days. They go in
+ * parallel, because the court syncs each file to disk before it responds. If *is_complete is false,
+ * a file was not accepted, and *answer is the court's response to it, which may look like a
+ * success. */
 enum gz_err upload_filing_files(struct court_client *c, const struct bank *bank, struct db *db,
                                 const struct filing *f, struct court_limits limits,
                                 struct court_answer *answer, bool *is_complete);

@@ -242,7 +242,8 @@ static void evaluate_applicable_repayment_plan(const struct loan_facts       *f,
 }
 
 /* Returns true if a mediated settlement (调解书) in any of the loan's suits has replaced the
- * repayment plan. `basis` says what the whole loan's debt is calculated from. */
+ * repayment plan. `basis` says what the whole loan's debt is calculated from. It does not suffice
+ * alone, because it also depends on loan notes outside the plan. */
 static bool is_plan_replaced_by_mediation(const struct loan_history         *h,
                                           const struct repayment_settlement *s,
                                           enum debt_basis                    basis)

@@ -23,8 +23,9 @@ struct agreed_repayment_plan {
      * was offered. */
     bool                          has_waiver;
     struct identifier_list        notes; /* the loan notes that the plan covers */
-    /* The debt that the core banking system still shows after the plan, or the mediated settlement
-     * (调解书) that replaced it, is fully paid. The bank must waive this amount. */
+    /* The debt that the core banking system still shows on the plan's loan notes after the plan, or
+     * the mediated settlement (调解书) that replaced it, is fully paid. The bank must waive this
+     * amount. For a paid settlement, `standing.since` is the day of payment. */
     int64_t                       remainder_to_waive;
 
     /* A mediated settlement (调解书) based on this plan states the debt as of this day, and counts

@@ -47,8 +47,9 @@ struct entered_court_fee_payment {
     struct money overpayment; /* if not 0, the entry only reports an overpayment of this amount */
 };
 /* Applies a court fee payment that staff have entered to the suit. Returns true if the payment
- * satisfies the fee's deadline; the caller must then add it as an event. Call this for each payment
- * in date order, after all other kinds of event are in the history. */
+ * satisfies the fee's deadline; the caller must then add it as an event. Otherwise it may be stored
+ * in suit->fee_sent as unconfirmed. Call this in date order, when the history lacks only the later
+ * fee notices and payments that staff have entered. */
 bool fee_payment_apply_to_suit(const struct loan_history              *h,
                                const struct entered_court_fee_payment *p,
                                struct suit_in_history                 *suit);

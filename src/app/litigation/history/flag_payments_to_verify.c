@@ -231,7 +231,7 @@ static bool is_final_repayment_of_note(const struct loan_calc_result *a,
 }
 
 /* Sets *out if this repayment may have paid off a debt: it is the last repayment on its loan note,
- * or the loan was in default that day. */
+ * or the loan was in default that day. An ordinary punctual instalment needs no review. */
 static enum gz_err could_repayment_have_paid_off_debt(const struct payment_verification_context *x,
                                                       const struct loan_entry *e, bool *out)
 {

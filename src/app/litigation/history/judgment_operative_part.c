@@ -68,8 +68,9 @@ static bool decode_annual_rate(const json_t *stored, const char *name, int64_t *
     return text.n == 0 || rate_parse_percent(text, out) == GZ_OK;
 }
 
-/* Parses the interest rates stored with a judgment's orders. Returns false if a rate is
- * malformed. */
+/* Parses the interest rates stored with a judgment's orders. Returns false if a rate is malformed.
+ * If the JSON has no list "accrues", the rate that the court named applies to the whole
+ * principal. */
 static bool decode_interest_rates(const json_t *stored, struct memory_pool *pool,
                                   struct operative_part *p)
 {

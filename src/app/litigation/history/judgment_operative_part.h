@@ -27,7 +27,7 @@ struct operative_part {
      * penalty. */
     bool                               has_damages, has_late_penalty;
     /* The last day whose repayments the court has already deducted from the awarded sums, as staff
-     * entered it; 0 if not entered. */
+     * entered it; 0 if not entered. Calculations use the day in `terms`, which has a default. */
     int32_t                            entered_deducted_until;
     /* The number of days allowed for payment, or -1 to use the number in the court's docket. */
     int                                days_to_pay;

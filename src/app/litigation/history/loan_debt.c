@@ -227,7 +227,7 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->shortfall = d->sums.total;
     /* The debt counts as cleared once a reviewer has confirmed the amount that enforcement left
      * unpaid. For a suit drafted in this program, staff must also have entered the judgment's
-     * orders. */
+     * orders. For other suits they cannot enter any. */
     const bool is_confirmed = suit->difference.is_known && (part != NULL || suit->is_entered) &&
                               d->shortfall <= money_fen(suit->difference.sum);
     if (is_confirmed) mark_debt_cleared(d, days_since_1970_or_zero(ended_on));

@@ -56,7 +56,7 @@ struct suit_in_history {
     struct date paid_on;       /* the day on which the debt under the judgment was cleared */
     struct date part_due_on;   /* since when the judgment's orders await entry by staff */
     struct date effect_due_on; /* a settlement's date, while its effective date is unknown */
-    /* The first day on which the judgment can be enforced; absent if no enforcement is to start. */
+    /* The first day to enforce the judgment; absent if paid, settled, waived or in enforcement. */
     struct date enforce_from;
 };
 struct loan_history {

@@ -1,4 +1,6 @@
-/* Converts a loan's history to and from JSON, so that it can be cached for list pages. */
+/* Converts a loan's history to and from JSON, so that it can be cached for list pages. In the JSON,
+ * "suits" is an object keyed by reference, and events have the input format of `guzheng calc
+ * deadlines`. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 

@@ -359,7 +359,7 @@ static enum gz_err set_value_to_choice_label(struct form_value *v)
 static void read_form_field(struct form *form, const struct manual_form_field_spec *spec)
 {
     /* The most characters that a user may type into a field for names of parties, loan notes or
-     * assets. */
+     * assets. A name may be much longer than the identifier that is stored for it. */
     enum { NAMES_MAX = 20000 };
     static const struct form_field by_type[] = {
         [ENTERED_TEXT] = {.type = TYPED_TEXT, .max = ENTERED_TEXT_MAX},

@@ -1,5 +1,5 @@
-/* Stores a loan's offers of a repayment plan, the customer's acceptance, and a cached status of the
- * agreed plan. agreed_repayment_plan.h calculates the current status. */
+/* Stores a loan's repayment offers, their acceptance, and the agreed plan's status, cached so that
+ * lists need no records. Code with a loan history should use agreed_repayment_plan.h. */
 #pragma once
 #include "app/bank.h"
 #include "litigation/judged/instalment_plan_status.h"
@@ -89,7 +89,7 @@ enum gz_err repayment_settlement_write(const struct bank *bank, struct db *db,
 /* Copies the offer's instalments, dates unchanged, to `buffer` (size OWED_INSTALMENTS_MAX). */
 struct dated_sums          settlement_offer_instalments(const struct settlement_offer *o,
                                                         struct dated_sum              *buffer);
-/* Converts the offer to debt calculation terms. `buffer` holds OWED_INSTALMENTS_MAX items. */
+/* Converts the offer to debt terms. They borrow `buffer` (OWED_INSTALMENTS_MAX items). */
 struct judgment_debt_terms settlement_offer_to_debt_terms(const struct settlement_offer *o,
                                                           struct dated_sum              *buffer);
 /* Returns a copy of the offer with any positive `extra_fen` added to its last instalment.

@@ -29,8 +29,8 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
     if (first.year == 0)
         return (struct suit_decision_summary){
             .on = loan_event_date(suit_last_event_of_kinds(history, suit, ON(EFFECTIVE)))};
-    /* The appeal court's decision is the current one unless the first-instance judgment is newer,
-     * as it is after a remand. */
+    /* The appeal court's decision is the current one unless the first-instance judgment is newer.
+     * In that case the appeal concerned a ruling, or led to a remand. */
     const bool is_second = days_since_1970_or_zero(second) >= days_since_1970_or_zero(first);
     return (struct suit_decision_summary){is_second ? second : first, DECIDED_BY_JUDGMENT,
                                           is_second, second.year != 0 && !is_second};

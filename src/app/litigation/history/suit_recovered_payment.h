@@ -33,7 +33,8 @@ static inline int64_t payment_breakdown_total(struct payment_breakdown p)
 
 struct loan_history;
 /* Assigns each payment received to one of the loan's suits. A repayment goes to the newest suit
- * that was claiming its loan note at the time. Call this after judgments_add_to_history. */
+ * that was claiming its loan note at the time. Money that staff entered and that the bank's books
+ * also show counts on the entered day. Call this after judgments_add_to_history. */
 enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
                                               const struct loan_calc_input  *input,
                                               const struct loan_calc_result *calculation,

@@ -48,8 +48,8 @@ struct judgment_debt_summary {
      * yet to enter; NULL if there is no such plan. */
     const struct judgment_orders *plan_terms;
 
-    /* What the judgment orders (判项). Until staff have entered the orders, this is NULL and the
-     * fields below are empty. */
+    /* What the judgment orders (判项). Until staff have entered the orders, this is NULL, the
+     * fields below are empty, and no amount may be shown as awarded. */
     const struct operative_part *operative_part;
     /* The court awarded less than claimed, or released a defendant. */
     bool                         is_less_than_claimed;

@@ -132,7 +132,8 @@ static json_t *prefill_from_repayment_plan(const struct decided_suit_context *s)
 }
 
 /* Returns the judgment form's default answers, taken from the bank's claim. The contract's interest
- * rates are prefilled only if they are known. */
+ * rates are prefilled only if they are known. A suit that was recovered from the court after a
+ * database restore may lack them. */
 static json_t *prefill_from_claim(const struct decided_suit_context *s,
                                   enum decision_document_kind        document_kind)
 {

@@ -1,5 +1,6 @@
 /* Adds compliance deadlines to the to-do list: the next deadline of each open customer grievance,
- * compensation, personal-data request, incident or service shutdown. */
+ * compensation, personal-data request, incident or service shutdown. In these items, `code` names
+ * the worklist and `text.party` is the procedure's number. */
 #pragma once
 #include "app/litigation/lists/todo_list.h"
 

@@ -43,7 +43,7 @@ struct court_fee_status {
     /* False if the amount paid is not available as data, but appears only in a document. */
     bool                        is_sum_known;
     /* The part of the paid fee that the court keeps, or that the defendants must reimburse to the
-     * bank. It is -1 until staff have entered the judgment's orders. */
+     * bank. This is a lower bound. It is -1 until staff have entered the judgment's orders. */
     int64_t                     unrefunded;
     /* True if the court keeps at least half of the standard fee for the amount claimed. */
     bool                        is_halved;

@@ -36,7 +36,8 @@ struct cached_deadlines_for_day {
      * calendar. */
     struct deadline_rows todo_rows, calendar_rows;
 
-    /* True if a court owes the bank a refund of a court fee. */
+    /* True if a court owes the bank a refund of a court fee. The task of claiming the refund is
+     * listed earlier than the refund's deadline. */
     bool                   has_refund;
     struct optional_amount owed;
     /* The debts as JSON texts, keyed by suit reference, with the key "" for the whole loan. */

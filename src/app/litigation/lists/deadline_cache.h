@@ -89,9 +89,9 @@ enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
 struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct date today,
                                                 int64_t loan_id);
 
-/* Returns today's debt summaries as a new JSON object, keyed by loan ID and then by suit reference
- * ("" for the whole loan). Just after start-up, loans that are not loaded yet are missing.
- * Thread-safe. */
+/* Returns today's debts as a new JSON object, keyed by loan ID and then by suit reference ("" for
+ * the whole loan). Each value is debt_brief_json's result as text. Just after start-up, some loans
+ * may be missing, so that lists need not wait. Thread-safe. */
 enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out);
 
 /* The facts that determine a filed suit's stage, copied from its loan's history. */

@@ -17,7 +17,7 @@ enum gz_err add_suit_stage_to_page_json(struct loaded_suit *s, const struct loan
 
 /* Collects from the loan's history the facts that determine the suit's stage on `day`. Leaves
  * out->draft_state unset. This step is separate from suit_stage_from_facts so that list pages can
- * cache its result. */
+ * cache its result, which changes at other times than the filings do. */
 enum gz_err suit_stage_facts_from_history(const struct loan_history *h, const char *reference,
                                           struct date day, struct case_status_known_to_bank *out);
 /* What the bank knows about a suit's stage before the court's docket shows it: that the bank has

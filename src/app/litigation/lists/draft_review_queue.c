@@ -108,8 +108,9 @@ static size_t random_below(size_t n)
 }
 
 /* Groups the newly arrived drafts into a batch, and picks those that the reviewer must check
- * individually: the largest claim, and a random tenth of the unflagged drafts, rounded up (Knuth,
- * TAOCP 3.4.2, algorithm S). */
+ * individually: the largest claim, and a random tenth of the unflagged drafts (Knuth, TAOCP 3.4.2,
+ * algorithm S). The tenth is rounded up, so that even in a small batch no draft is sure to escape
+ * review. */
 static void sample_new_drafts_for_review(struct reviewer_drafts *drafts)
 {
     struct waiting_draft *const end = drafts->list + drafts->n;

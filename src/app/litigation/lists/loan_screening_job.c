@@ -363,7 +363,7 @@ static int64_t default_day_of_note(const struct loan_history *history, const cha
 
 /* Returns the earliest day of default among the loan notes that the bank could still sue on: those
  * not sold, written off or decided by a court. Returns 0 if there are none, or if a repayment plan
- * has ended the debt. */
+ * has ended the debt. The loan then needs no records that prove its evidence complete. */
 static int64_t first_default_day_of_suable_notes(const struct loan_history *history)
 {
     int64_t first = 0;

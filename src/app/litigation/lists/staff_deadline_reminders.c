@@ -217,7 +217,8 @@ static enum gz_err store_reminder_times(const struct staff_reminder_run *x, cons
 
 /* Fills x->lines with the reminders for the account `who`, or for the bank's group chat if `who` is
  * NULL. Returns the number of lines, or 0 if no message is due now. A line that repeats the
- * previous one is skipped. */
+ * previous one is skipped. That catches most duplicates, because a loan's deadlines are sorted by
+ * date and code. */
 static size_t collect_reminders_for_recipient(struct staff_reminder_run             *x,
                                               const struct account                  *who,
                                               const struct recipient_reminder_times *reminded_at)

@@ -67,8 +67,8 @@ void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t su
 /* A cursor for clients that fetch only what has changed since their last request. */
 struct list_cache_cursor {
     /* The change counter from the client's last request, so that only suits changed since then are
-     * sent. The cache resets it to 0 when the client needs the full list, for example after a
-     * server restart. */
+     * sent. The cache resets it to 0 when the client needs the full list: after a server restart,
+     * or when somebody has lost access to a suit. */
     uint64_t last_seen_change;
     uint64_t
         current_change; /* Output: the current change counter, for the client's next request. */

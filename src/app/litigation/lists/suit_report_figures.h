@@ -76,7 +76,8 @@ int64_t     suit_recovered_fen(const struct suit_in_history *suit);
 /* Marks the suits that are about the same debt, so that reports count the debt once. `all` has the
  * figures of each suit in the history `h`. */
 void        mark_suits_about_same_debt(const struct loan_history *h, struct suit_figures *all);
-/* Fills in the suit's report figures that depend on the sum claimed. */
+/* Fills in the suit's report figures that depend on the sum claimed, which the loan's history does
+ * not contain. */
 void        suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed);
 /* Returns the outstanding fee refund in fen: 0 if there is none, and -1 if its amount is unknown.
  * Pass a negative `claimed` if the sum claimed is unknown. */

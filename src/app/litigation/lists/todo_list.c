@@ -96,7 +96,8 @@ static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_s
     return todo_list_add(l, &d);
 }
 
-/* Returns a bit mask of the suit's open tasks, for both the officer in charge and the reviewers. */
+/* Returns a bit mask of the suit's open tasks, for both the officer in charge and the reviewers. A
+ * change that awaits a reviewer's confirmation is not also a task of the officer. */
 static uint64_t open_suit_tasks_for_officer_and_reviewer(const struct cached_suit_state *c,
                                                          struct date                     today)
 {
@@ -408,8 +409,8 @@ static enum gz_err add_sale_or_write_off_review_todo(struct todo_list           
     return todo_list_add(l, &r.todo);
 }
 
-/* Adds a to-do item about a judgment, with a link to the suit's page. Does nothing if the task has
- * no start date. */
+/* Adds a to-do item about a judgment, with a link to the suit's page. That page exists even for a
+ * suit that was filed on paper. Does nothing if the task has no start date. */
 static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
                                            const struct loan_deadlines_view *loan,
                                            const char *reference, struct daily_todo_group t)
@@ -424,8 +425,9 @@ static const enum daily_todo_kind task_of_check[] = {
     [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY, [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW,
     [CHECK_SETTLED] = DAY_SETTLED_REVIEW,       [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW};
 
-/* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data.
- * Similar discrepancies of one loan share one item. */
+/* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
+ * loan's discrepancies that lead to the same task share one item. Any reviewer with access to the
+ * loan may answer one that needs a reviewer. */
 static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                         const struct discrepancy_to_verify *discrepancy)
 {
@@ -520,7 +522,8 @@ static enum gz_err add_instalment_todo(struct todo_list *l, const struct loan_de
 }
 
 /* Adds a to-do item for each unpaid instalment of a court settlement (调解书) that is not yet
- * overdue. Adds nothing if a missed instalment has made the whole debt due. */
+ * overdue. The task of applying for enforcement covers the overdue ones. Adds nothing if a missed
+ * instalment has made the whole debt due. */
 static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_deadlines_view *loan,
                                         const struct suit_in_history *suit)
 {
@@ -685,8 +688,8 @@ enum gz_err todo_list_sort_and_finish(struct todo_list *l)
         &(struct daily_todo_group){.kind = DAY_SUE, .tasks_n = rest.loans_n, .amount = rest.total});
 }
 
-/* Sets the amount shown on a suit's to-do items to today's debt. Items about the suit's documents
- * or the court fee keep their own amounts. */
+/* Sets the amount shown on a suit's to-do items to today's debt, because the sum claimed is out of
+ * date by then. Items about the suit's documents or the court fee keep their own amounts. */
 static void set_todo_amounts_to_current_debt(struct todo_list *l, struct deadline_cache *deadlines)
 {
     const uint64_t own_sum = DAY_BIT(DAY_FEE) | DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) |

@@ -41,7 +41,7 @@ struct todo_list {
     struct buf suits_filed_in_person;
     struct buf
         calendar_items; /* Array of struct todo_item: deadlines that only the calendar shows. */
-    /* An array of struct unsued_loan: the loans in default that have no suit yet. */
+    /* Unsued loans in default (struct unsued_loan); not marked ready if a deadline says to sue. */
     struct buf unsued_loans;
     struct loans_ready_to_sue_summary
          suable_summary; /* totals of the loans that could be sued today */

@@ -1,5 +1,6 @@
 /* The next step that the to-do page suggests for an item: a sentence on the current status, one
- * action, and a link to the page for that action. */
+ * action, and a link to the page for that action. Drafts and approvals change the next step, but
+ * not the item or its deadline. */
 #pragma once
 #include "litigation/daily_todo_list.h"
 

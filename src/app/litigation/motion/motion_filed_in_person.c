@@ -80,7 +80,7 @@ static enum gz_err record_receipt_of_in_person_filing(const struct motion_action
 }
 
 /* Stores that the motion was filed in person, and cancels any online filing of it. An online filing
- * that is already in transit is not an error. */
+ * that is already in transit is not an error, because the court already has the document. */
 static enum gz_err store_in_person_filing(struct motion_action_context       *w,
                                           const struct motion_transition     *transition,
                                           struct changes_covered_by_amendment covered)

@@ -34,8 +34,8 @@ enum gz_err motion_submit_for_review(struct motion_action_context *w)
         w, &(struct motion_transition){.action = "submitted", .to = MOTION_REVIEW});
 }
 
-/* Seals and files an approved motion on behalf of its drafter. Stops if a person has to stamp the
- * documents or take them to the court. */
+/* Seals and files an approved motion on behalf of its drafter, who ordered this by submitting it
+ * for review. Stops if a person has to stamp the documents or take them to the court. */
 static enum gz_err seal_and_file_approved_motion(struct motion_action_context *w)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};

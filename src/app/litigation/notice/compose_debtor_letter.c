@@ -19,7 +19,7 @@
 #include "litigation/lenient_text_compare.h"
 
 /* The repayment plan state stored with a letter when the debtor is paying instalments under a court
- * settlement (调解书). */
+ * settlement (调解书). No real repayment plan has this value. */
 enum { LETTER_UNDER_MEDIATION = -1 };
 
 static struct bytes text_at_path(const json_t *root, const char *path)

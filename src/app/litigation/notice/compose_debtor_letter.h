@@ -51,7 +51,8 @@ const char *why_party_gets_no_letter(const struct loan_data_for_letters *loan, c
  * outdated letter can be detected. It is 0 if no suit has been filed. */
 int64_t     letter_fingerprint_of_suit_status(const struct loan_history *history);
 
-/* Whether the state of the loan's repayment plan has changed since the letter was written. */
+/* Whether the loan's repayment plan has become, or has ceased to be, running or fulfilled since the
+ * letter was written. */
 bool repayment_plan_changed_since_letter(const json_t *letter, const struct loan_history *history);
 
 /* Returns the party's service address, or else his residence, or "" if neither is known. */

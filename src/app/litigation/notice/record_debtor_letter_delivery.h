@@ -1,6 +1,7 @@
 /* Records that a letter to a debtor was sent, and later whether it was delivered. Each step adds an
  * evidence record (kind loan.notice), which the caller must then have put on the chain. Only the
- * record of the delivery counts in debt calculations and complaints.
+ * record of the delivery counts in debt calculations and complaints, so that no letter counts
+ * twice.
  * On refusal, *why has a message. GZ_CONFLICT: the step was already recorded, or is out of order.
  * For other errors see stored_debtor_letters.h and enter_record_by_hand.h. */
 #pragma once
@@ -25,8 +26,8 @@ struct letter_delivery_outcome {
     enum letter_delivery_status state; /* arrived, refused or returned */
     struct date                 on;
     /* The delivery receipt as PDF, JPEG or PNG; required unless a delivery service reported the
-     * delivery electronically. A copy is appended to the letter's PDF, which is the only file that
-     * courts receive. */
+     * delivery electronically. A copy is appended to the letter's PDF, because courts receive only
+     * a record's first file. The record's second file is the receipt alone. */
     struct bytes                receipt;
 };
 enum gz_err debtor_letter_record_outcome(const struct debtor_letter_action_context *d,

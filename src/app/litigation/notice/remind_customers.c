@@ -126,8 +126,9 @@ static enum gz_err notify_offer_refused_or_lapsed(const struct person_to_remind 
                                               p->facts->matter, until, m->offer_number});
 }
 
-/* Notifies the borrower once when the repayment plan becomes fulfilled or breached. Nothing is
- * queued until the stored settlement `s` has reached `current_state` too. */
+/* Notifies the borrower once each time the repayment plan becomes fulfilled or breached. The
+ * message is void if that change is undone. Nothing is queued until the stored settlement `s`,
+ * which may briefly lag behind, has reached `current_state` too. */
 static enum gz_err notify_plan_fulfilled_or_breached(const struct person_to_remind     *p,
                                                      const struct repayment_settlement *s,
                                                      enum instalment_plan_state current_state)
@@ -163,7 +164,8 @@ static bool is_defunct_or_bankrupt(const struct person_to_remind *p)
     return false;
 }
 
-/* Reminds the person of the payment that is due under a repayment plan or a court decision. */
+/* Reminds the person of the payment that is due under a repayment plan or a court decision. This
+ * covers only the one payment that the customers' phone UI shows as due. */
 static enum gz_err remind_of_plan_or_judgment_payment(const struct person_to_remind         *p,
                                                       const struct suit_served_on_defendant *suit)
 {

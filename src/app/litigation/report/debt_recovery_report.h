@@ -13,7 +13,8 @@ enum recovery_report_grouping {
 };
 
 /* One row of the debt recovery report, such as the figures for one month or one stage of
- * litigation. */
+ * litigation. The group's key is a month such as "2026-01", or the code of the stage or
+ * sub-stage. */
 struct recovery_report_line {
     struct report_group_key_and_name    group;
     struct debt_recovery_report_figures figures;
@@ -26,8 +27,10 @@ struct recovery_report {
     struct debt_recovery_report_figures total;
     /* The totals since the first day of the month, and of the year, in which the period ends. */
     struct debt_recovery_report_figures month_so_far, year_so_far;
-    /* The report's rows, grouped by month, stage, officer and so on. Rows for officers have no
-     * recovery rate, because a suit may change hands between filing and payment. */
+    /* The report's rows, grouped by month, stage, officer and so on. Months and stages are in their
+     * natural order, and no month is skipped. A month's recovery rate is as of the month's end.
+     * Rows for officers have no recovery rate, because a suit may change hands between filing and
+     * payment. */
     struct recovery_report_lines        lines[RECOVERY_GROUPINGS_N];
 };
 /* Builds the report on recovered debts. The period should not reach past today, because each of its

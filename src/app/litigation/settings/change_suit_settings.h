@@ -8,14 +8,15 @@
 
 enum { SETTING_REASON_MAX = 200 /* in characters */ };
 
-/* Lists the sub-branches and contract templates named in loans or in the settings, each with its
- * title and number of loans. If `extra_loan` is not NULL, its sub-branch and template are marked
- * with "is_asked". */
+/* Lists the sub-branches and contract templates named in loans or in the settings. Each is {"list",
+ * "for" (its identifying names), "title", "loans" (a count)}. If `extra_loan` is not NULL, its
+ * sub-branch and template are included and marked with "is_asked". */
 enum gz_err settings_list_branches_and_templates(const struct litigation_context *l,
                                                  const struct loan_facts *extra_loan, json_t **out);
 /* Whether the user may change the settings of the sub-branch or contract template `names`. With
  * NULL, asks whether the user may change any entry of `branches_and_templates`. Staff of a lender's
- * head office may change that lender's sub-branches and all templates. */
+ * head office may change that lender's sub-branches and all templates. If no lender is named
+ * anywhere, the user's own unit counts as the head office. */
 bool        settings_user_may_change(const struct permission_request *p,
                                      const json_t *branches_and_templates, const json_t *names);
 

@@ -1,6 +1,6 @@
 /* The web forms in which staff view and change the settings for suits. Each form field is
- * identified by its JSON path within the settings of one sub-branch or contract template. Most
- * values have the same path in a suit's JSON. */
+ * identified by its JSON path within the settings of one sub-branch or contract template. Except
+ * under "terms" and "account", a value has the same path in a suit's JSON. */
 #pragma once
 #include <jansson.h>
 

@@ -163,7 +163,9 @@ static void start_agreed_repayment_plan(struct settlement_being_updated *c)
     c->must_record_agreement = true;
 }
 
-/* Carries out one side effect that the settlement's state machine requests. */
+/* Carries out one side effect that the settlement's state machine requests. The flag
+ * has_unacknowledged_outcome gives the officer a to-do item until he acknowledges it or makes a new
+ * offer. */
 static void perform_settlement_side_effect(struct settlement_being_updated *c,
                                            enum settlement_side_effect      effect)
 {

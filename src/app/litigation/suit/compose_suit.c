@@ -101,9 +101,10 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
 
 /* --- adding the loan notes to the suit -------------------------------------------------------- */
 
-/* Appends a loan note to the suit's list, with the principal and interest paid so far. The
- * calculated principal is used if the last repayment states a balance, or if the bank's books agree
- * apart from rounding. Otherwise the booked principal is used. */
+/* Appends a loan note to the suit's list, with the principal and interest paid so far. The bank's
+ * books may have applied more of a late payment to principal than the claim's calculation does. The
+ * calculated principal is used if the last repayment states a balance, or if the books agree apart
+ * from rounding. Otherwise the booked principal is used. */
 static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_note *n)
 {
     struct loan_sums paid = {0};

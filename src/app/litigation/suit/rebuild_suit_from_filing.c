@@ -110,7 +110,8 @@ static void fill_missing_claim_amounts(json_t *result)
 }
 
 /* Sets the claim's cutoff date and penalty rate, which are needed to show a defendant the daily
- * interest. The rate is omitted if the loan notes have different rates. */
+ * interest. The rate is omitted if the loan notes have different rates, because the filing has too
+ * little data for that case. */
 static void add_cutoff_date_and_penalty_rate(json_t *suit, const json_t *elements)
 {
     const char *until = json_string_value(json_object_get(elements, "interest_until"));

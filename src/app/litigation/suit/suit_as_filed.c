@@ -74,8 +74,9 @@ static enum gz_err restore_docket_entries_lost_by_court(struct db *db, int64_t f
     return kept == NULL || json_object_update_missing(status, kept) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Returns the date of the court's first receipt for the filing, which proves the filing date.
- * Returns `newest` if no valid receipt is stored. */
+/* Returns the date of the court's first receipt for the filing, which proves the filing date. A
+ * court that had lost the filing may have issued a later receipt. Returns `newest` if no valid
+ * receipt is stored. */
 static struct date first_court_receipt_date(const struct filing *f, struct date newest)
 {
     struct filing_receipt r;
@@ -252,7 +253,7 @@ static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_file
 }
 
 /* Applies a granted amendment of the claim, with effect from the time of the court's approval. The
- * order of the participants is preserved. */
+ * participants get the positions in the list that the court gives them. */
 static enum gz_err apply_granted_amendment(const struct suit_as_filed_reader *h,
                                            const struct loaded_filing        *amendment)
 {

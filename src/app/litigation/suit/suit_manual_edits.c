@@ -135,7 +135,8 @@ bool defendant_matches_name(const json_t *defendant, struct bytes text)
 }
 
 /* Whether the text is the defendant's name, or a former identity number or credit code that has
- * since been corrected. Stored edits may identify a defendant by any of these. */
+ * since been corrected. Stored edits may identify a defendant by any of these. They use the name if
+ * the defendant had no number at the time. */
 static bool defendant_had_id_number_or_name(const struct loan_facts *f, const json_t *defendant,
                                             struct bytes id_number_or_name)
 {

@@ -48,7 +48,7 @@ static const struct loan_event *last_event_concerning_bank(const struct motion_b
 
 /* Returns whether the bank can appeal a ruling on jurisdiction. A ruling that rejects a defendant's
  * challenge is in the bank's favour and does not count, unless staff have also entered a ruling
- * served on the bank. */
+ * served on the bank. Staff may then know of a later ruling. */
 static bool has_appealable_ruling(const struct motion_builder *d)
 {
     const struct docket_summary *summary =

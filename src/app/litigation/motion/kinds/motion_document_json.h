@@ -25,8 +25,9 @@ void        suit_parsed_for_printing_fini(
 enum gz_err motion_document_from_suit(const json_t *suit, enum court_document_kind kind,
                                       json_t **out);
 /* Fills in a motion's document template and returns the document as a new reference. `facts` holds
- * the fields of struct motion_template_values, plus "court", "plaintiff" and "defendants". Parties
- * use the JSON format of the courts' API. */
+ * the fields of struct motion_template_values, plus "court", "plaintiff" and "defendants". A list
+ * item is a string or an object. Parties use the JSON format of the courts' API, and a shop may
+ * also have its "operator", as in a suit. */
 enum gz_err motion_document_from_template(const char *template_name, const json_t *facts,
                                           json_t **out);
 /* Appends the document as a PDF. */

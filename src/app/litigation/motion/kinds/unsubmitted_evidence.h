@@ -9,9 +9,10 @@ enum gz_err unsubmitted_evidence_find(struct motion_builder *d, const struct rec
                                       json_t **out);
 
 enum whether_to_include_interest_calculation { WITHOUT_CALCULATION, WITH_CALCULATION };
-/* Adds the evidence that the court does not have yet to the motion, with a printed list headed by
- * the optional `remarks`. New exhibits are first recorded on the chain. GZ_BUSY: the courts have
- * not cosigned those records yet. GZ_CONFLICT: an item fails verification. */
+/* Adds the evidence that the court does not have yet, if any, to the motion, with a printed list
+ * headed by the optional `remarks`. New exhibits are first recorded on the chain, and the call
+ * waits for the courts to cosign them. GZ_BUSY: they are not cosigned yet. GZ_CONFLICT: an item
+ * fails verification. */
 enum gz_err unsubmitted_evidence_add_to_motion(
     struct motion_builder *d, const struct recalculated_suit *r,
     enum whether_to_include_interest_calculation calculation, const json_t *remarks);
