@@ -30,7 +30,7 @@ from support.suits.defendant_phone_checks import sign_in_officer
 
 from bench_looks import TODAY, due, life
 from bench_pages import wait_until
-from bench_province import ROOT, CaseSystem, configure
+from bench_province import CaseSystem, configure
 from earlier import IS_EARLIER, NAME, compare, measure_earlier
 from table import head
 
@@ -49,16 +49,6 @@ def ask(chain: Any, side: str, sql: str) -> list[Any]:
 def processor_s(chain: Any, name: str) -> float:
     fields = Path(f"/proc/{chain.children[name].pid}/stat").read_text("ascii").split()
     return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
-
-
-def configure_case_system_without_files(chain: Any, pages_port: int) -> None:
-    """CaseSystem would take each uploaded file for a new case, and the peer uploads none."""
-    configure(chain, pages_port)
-    shipped, config = ROOT / "data/court/case-system-2020.json", chain.place / "platform.yaml"
-    mapping = json.loads(shipped.read_text("utf-8"))
-    del mapping["file_path"]
-    (chain.place / "mapping.json").write_text(json.dumps(mapping), "utf-8")
-    config.write_text(config.read_text("utf-8").replace(str(shipped), "mapping.json"), "utf-8")
 
 
 def push_loans(chain: Any, loans: int, contracts: bool) -> None:
@@ -163,7 +153,7 @@ def measure(entries: int, each: int) -> dict[str, float]:
     call_port = free_ports(3)
     with CourtPlatform(call_back=f"http://127.0.0.1:{call_port}/court-calls") as chain:
         desk, bank = CaseCommands(chain), SimpleNamespace(pages_port=call_port + 1)
-        configure_case_system_without_files(chain, call_port + 2)
+        configure(chain, call_port + 2)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
                          f"court_base: https://court.example\npages_port: {bank.pages_port}\n"

@@ -90,10 +90,13 @@ def configure(chain: Any, pages_port: int) -> None:
     threading.Thread(target=cases.serve_forever, daemon=True).start()
     (chain.place / "case.key").write_text("key\n", encoding="ascii")
     (chain.place / "case.key").chmod(0o600)
+    mapping = json.loads((ROOT / "data/court/case-system-2020.json").read_bytes())
+    del mapping["file_path"]  # CaseSystem would take each uploaded file for a new case.
+    (chain.place / "mapping.json").write_text(json.dumps(mapping), "utf-8")
     with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
         config.write(f"pages_port: {pages_port}\ncase_system_key: case.key\n"
                      f"case_system_url: http://127.0.0.1:{cases.server_port}\n"
-                     f"case_system: {ROOT}/data/court/case-system-2020.json\n")
+                     "case_system: mapping.json\n")
 
 
 def send(filer: Any, *lines: Any) -> None:
