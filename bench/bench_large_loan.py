@@ -41,8 +41,8 @@ def note_records(no: str) -> list[dict[str, Any]]:
                 **note, "principal": "0.00", "penalty": "0.00", "interest": "70.00"})
               for n, day in enumerate(days[:WEEKS_PAID], 1)),
             *({**record(f"{no}-K{n}", "", TODAY, {
-                "corrects": f"{no}-R{n}", "field": "channel", "value": "柜面", "reason": "录入有误"}),
-               "kind": "evidence.correction"} for n in (1, 2))]
+                "corrects": f"{no}-R{n}", "field": "channel", "value": "柜面",
+                "reason": "录入有误"}), "kind": "evidence.correction"} for n in (1, 2))]
 
 
 def import_loan(chain: Consortium, size: int) -> None:
@@ -62,7 +62,8 @@ def import_loan(chain: Consortium, size: int) -> None:
 def fetch(desk: BankWithoutLoans, path: str, body: dict[str, str] | None = None) -> bytes:
     """Unlike the tests' client, this spends no time on parsing and validating the response."""
     connection = http.client.HTTPConnection("127.0.0.1", desk.port, timeout=600)
-    connection.request("POST" if body else "GET", f"/api/{path}", body and json.dumps(body),
+    connection.request("POST" if body else "GET", f"/api/{path}",
+                       json.dumps(body) if body else None,
                        {**desk.pages["yu"].headers, "Content-Type": "application/json"})
     response = connection.getresponse()
     content = response.read()
