@@ -75,6 +75,7 @@ const march = async (phone) => {
 
 const october = async (phone) => {
   await tap(phone, /逾期 \d+ 天/)
+  await phone.locator('#owed').waitFor() // The home page also says what is due today.
   await sees(phone, '今天要还')
   const [owed] = fenIn(await phone.innerText('#first h2'))
   assert.ok(Math.abs(owed - story.due) < 10, `${owed} fen; the generator's books say ${story.due}`)
