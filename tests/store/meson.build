@@ -4,11 +4,12 @@ on_postgres = {
   'store/db': ['db_bulk', 'db_pool', 'db_server', 'pg_dialect', 'schema_step'],
   'store': ['evidence/batch', 'evidence/erasure', 'evidence/event', 'evidence/given_consent',
     'evidence/idempotency', 'evidence/lag', 'evidence/matter', 'evidence/outbox', 'evidence/record',
-    'litigation/filing', 'litigation/found_filing', 'litigation/loan_look', 'litigation/overview',
-    'litigation/suit', 'people/account', 'people/person_loan', 'robot/robot_heads',
-    'robot/robot_task', 'robot/robot_trace'],
-  'app': ['correction', 'thousand_rows', 'evidence/check_many', 'evidence/intake_queue',
-    'record/event_recognition', 'record/record_pipeline'],
+    'litigation/filing', 'litigation/found_filing', 'litigation/loan_and_suit_list_cache',
+    'litigation/pre_suit_screening_queue', 'litigation/suit_table', 'people/person_loan',
+    'people/user_account', 'robot/robot_task', 'robot/robot_task_metadata',
+    'robot/robot_task_trace'],
+  'app': ['correction', 'evidence/check_many', 'evidence/intake_queue', 'record/event_recognition',
+    'record/record_pipeline', 'thousand_rows'],
 }
 foreach folder, names : on_postgres
   units = []

@@ -123,7 +123,7 @@ const refuseWhatTheCourtRefuses = async (phone) => {
 
 /** Earlier releases kept such files. */
 const keepUnchecked = async (phone, file) => {
-  const body = 'export const defectOf = async () => ""'
+  const body = 'export const whyFileCannotOpen = async () => ""'
   await phone.route('**/file-check-*.js', (r) =>
     r.fulfill({ contentType: 'text/javascript', body }),
   )
