@@ -71,7 +71,7 @@ class FaultyPostgresProxy(PostgresProxyBase):
         """Cuts all client connections, and replies to later ones with the bytes in
         `later_reply`."""
         self.answer = later_reply
-        for client in self.clients:
+        for client in self.clients.copy():  # A client that reconnects at once must not be cut.
             with contextlib.suppress(OSError):
                 client.shutdown(socket.SHUT_RDWR)
 
