@@ -64,6 +64,8 @@ class Person(SimulatedOperator):
         self.copy_to_host(self.work / "case-system.key", "court", f"{HOME}/case-system.key")
         command_output(ROOT / "tools/demo/make-batch.py", "--now", int(time.time()), "--loans", 1,
                        self.work / "batch")
+        # The case stops at its number. A judgment would raise the alarm for an appeal's deadline.
+        (self.work / "batch/behaviour.json").write_text('{"settings": {"court_step_s": 0}}')
         self.copy_to_host(self.work / "batch", "court", "/opt/batch", "root")
         self.hosts["court"].run("setsid -f python3 /usr/share/guzheng/sandbox/run.py --port 8800 "
                                 "--layout 2 --data /opt/batch >/var/log/cases.log 2>&1 </dev/null")

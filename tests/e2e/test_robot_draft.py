@@ -62,7 +62,6 @@ def main():
         desk.set_up()
         with LegacySystems(write_sandbox_loans(chain.folder / "data", 1), "1",
                            free_ports(1)) as world:
-            world.captcha = lambda: (world.folder / "state/captcha.txt").read_text("utf-8").strip()
             register_site_accounts(desk, world)
             paper = ["--document", "云汀中法〔2026〕12号", "--every-day"]
             set_site_permission(desk, *paper, "--hours", "00:00-24:00", "--rate", "5000")

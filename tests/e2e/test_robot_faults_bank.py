@@ -112,7 +112,6 @@ def main():
         over = threading.Event()
         with (LegacySystems(write_sandbox_loans(chain.folder / "data", 1), "1",
                             free_ports(1)) as world, SmallDisk(chain.folder / "small") as disk,):
-            world.captcha = lambda: (world.folder / "state/captcha.txt").read_text("utf-8").strip()
             references = prepare_suits(desk, world)
             person = threading.Thread(target=answer_captchas, args=(desk, world, over))
             person.start()

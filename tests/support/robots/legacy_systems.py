@@ -126,6 +126,9 @@ class LegacySystems:
         except OSError:
             return None
 
+    def latest_captcha(self):
+        return (self.folder / "state/captcha.txt").read_text("utf-8").strip()
+
     def write_account_file(self, flow):
         path, account = ACCOUNTS[flow]
         file = self.folder / f"{flow}.account"
@@ -193,8 +196,7 @@ class RobotRun:
                 self.process.stdin.write(answer)
                 self.process.stdin.flush()
             if line.startswith("问："):
-                code = (self.world.folder / "state/captcha.txt").read_text("utf-8")
-                self.process.stdin.write(code)
+                self.process.stdin.write(self.world.latest_captcha() + "\n")
                 self.process.stdin.flush()
         self.seconds = time.monotonic() - self.begun
 
