@@ -504,6 +504,35 @@ def from_certificate_zips():
             put("certificate_zip", packed.getvalue())
 
 
+def relationships(*links):
+    return "<Relationships>" + "".join(
+        f'<Relationship Id="r{number}" Type="/{kind}" Target="{target}"/>'
+        for number, (kind, target) in enumerate(links, 1)) + "</Relationships>"
+
+
+def from_workbooks():
+    """The parts are in the order of fuzz_workbook.c."""
+    head = "<row>" + "".join(f'<c t="s"><v>{n}</v></c>' for n in range(4)) + "</row>"
+    rows = ('<row r="2"><c r="A2" t="inlineStr"><is><t>一_x000D_"</t></is></c><c s="1"><v>1.5E3</v>'
+            '</c><c s="2"><v>46000.25</v></c><c t="b"><v>1</v></c></row>',
+            '<row r="5"><c r="B5" s="3"><f>1+1</f><v>230000</v></c><c t="d"><v>2026-03-05T09:30:00'
+            '</v></c><c t="e"><v>#N/A</v></c><c r="F5" t="str"><f>A1</f><v>a,b</v></c></row>')
+    for epoch, row in enumerate(rows):
+        put("workbook", "\0".join([
+            relationships(("officeDocument", "xl/workbook.xml")),
+            f'<workbook><workbookPr date1904="{epoch}"/><sheets><sheet name="说明" id="r1"/>'
+            '<sheet name="还款" id="r2"/></sheets></workbook>',
+            relationships(("worksheet", "worksheets/sheet1.xml"),
+                          ("worksheet", "/xl/worksheets/sheet2.xml"), ("styles", "styles.xml"),
+                          ("sharedStrings", "../xl/sharedStrings.xml")),
+            '<styleSheet><numFmt numFmtId="164" formatCode="0!.0,&quot;万&quot;"/><cellXfs><xf/>'
+            '<xf numFmtId="4"/><xf numFmtId="22"/><xf numFmtId="164"/></cellXfs></styleSheet>',
+            "<sst><si><r><t>id</t></r><rPh><t>x</t></rPh></si><si><t>sum</t></si>"
+            "<si><t>day</t></si><si><t>remark</t></si></sst>",
+            "<worksheet><sheetData/></worksheet>",
+            f'<worksheet><sheetData>{head}{row}</sheetData><mergeCell ref="A2:A3"/></worksheet>']))
+
+
 def from_judgment_texts():
     """Pages with a watermark and page numbers, and figures in each notation."""
     heading = "示例人民法院\n民 事 判 决 书\n（２０２６）鲁9999民初12号之一\n原告：示例银行。\n"
@@ -568,6 +597,7 @@ def main():
     from_images()
     from_uploaded_images()
     from_certificate_zips()
+    from_workbooks()
     from_judgment_texts()
     from_judgment_orders()
     from_settlement_requests()
