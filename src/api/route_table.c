@@ -359,6 +359,7 @@ const struct route     route_table[] = {
     {APIS, "GET /docs", ACT_OPEN, ASKS_ROLE},
     {FILING, "GET /v1/policy", ACT_OPEN, ASKS_ROLE},
     {FILING, "PUT /v1/files/{sm3*}", ACT_FILING_MAKE, ASKS_ROLE},
+    {FILING, "POST /v1/files", ACT_FILING_MAKE, ASKS_ROLE},
     {FILING, "GET /v1/files/{sm3*}", ACT_FILING_MAKE, ASKS_ROLE},
     {FILING, "POST /v1/check", ACT_FILING_MAKE, ASKS_ROLE},
     {FILING, "POST /v1/filings", ACT_FILING_MAKE, ASKS_ROLE},

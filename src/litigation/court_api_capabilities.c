@@ -13,6 +13,7 @@ static const struct {
          "法院的核验报告也显示为一致。仍可提交；有此类证据的，请向法院说明存证时间。"},
     [COURT_CAN_TAKE_RESPONSES] = {"responses", NULL},
     [COURT_CAN_TAKE_PLANS] = {"settlement_plans", NULL},
+    [COURT_CAN_TAKE_SMALL_FILES] = {"small_files", NULL},
 };
 static_assert(COUNT_OF(capabilities) == COURT_CAPABILITIES, "each capability has a row");
 static_assert(COURT_CAPABILITIES <= 32, "a set has a bit for each capability");

@@ -16,8 +16,13 @@ enum court_capability {
     /* The court accepts a payment plan in a request for a court-approved settlement (调解书), and
      * lets a new request replace an earlier one. */
     COURT_CAN_TAKE_PLANS,
+    /* The court accepts several small files in one request, POST /v1/files. */
+    COURT_CAN_TAKE_SMALL_FILES,
     COURT_CAPABILITIES,
 };
+/* The limits of POST /v1/files: the most files in one request, and the most bytes in each. */
+enum { COURT_SMALL_FILES_MAX = 128, COURT_SMALL_FILE_BYTES = 16 * 1024 };
+
 /* The set of optional API features that a court supports. {0} is the empty set. */
 struct court_capabilities {
     uint32_t bits;

@@ -2,7 +2,9 @@
 """The courts' filing interface over a running platform: each line by itself, repeats, conflicts,
 all defects at once, a suit filed twice, files that resume, the receipt and its way onto the
 chain."""
+import base64
 import hashlib
+import json
 import time
 
 from support.consortium import Checks
@@ -117,6 +119,31 @@ def files(filer, other):
           in codes(result), result)
 
 
+def small_files(filer, other):
+    def post(*texts):
+        return filer.ask("POST", "/v1/files", json.dumps({"files": texts}).encode(),
+                         "application/json")
+
+    def encoded(*contents):
+        return [base64.b64encode(content).decode() for content in contents]
+
+    begun = b"%PDF-1.7\nbegun"
+    filer.put(begun[:4], size=len(begun), digest=sm3(begun))
+    contents = [begun, begun, bytes(16384), *(b"small %d" % n for n in range(125))]
+    answers = [post(*encoded(*contents)) for _ in range(2)]
+    check("128 small files go in one request, also a second time",
+          all((a[0], a[2]["files"]) == (200, list(map(sm3, contents))) for a in answers), answers)
+    check("each is handed out, and only to its filer",
+          all(filer.get(f"/v1/files/{sm3(c)}")[2] == c for c in contents[::9] + contents[-1:])
+          and other.get(f"/v1/files/{sm3(begun)}")[0] == 404)
+    good = encoded(b"never stored")
+    refused = [post(*good, bad) for bad in ("", "not Base64", 7, *encoded(bytes(16385)))]
+    refused += [post(), post(*good * 129)]
+    check("one bad file or too many refuse the whole request",
+          all(a[0] == 400 and "16384" in str(a[2]) for a in refused)
+          and filer.get(f"/v1/files/{sm3(b'never stored')}")[0] == 404, refused)
+
+
 def listing(filer, other):
     seen, after = [], ""
     while True:
@@ -205,6 +232,7 @@ def main():
         dry_run(filer)
         suit_twice(filer, other)
         files(filer, other)
+        small_files(filer, other)
         receipt(chain, filer)
         limits(filer)
         rules_of_a_signature(chain, filer)

@@ -89,7 +89,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  *(route.name for route in ROUTES if route.act.act.startswith("log.")),
                  "GET /api/exports", "POST /api/exports/{id}/events", "POST /api/exports/{id}/file",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
-                 "POST /v1/kept", "POST /v1/records",
+                 "POST /v1/kept", "POST /v1/records", "POST /v1/files",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
                  # test_handovers.py checks whose suits these reach.

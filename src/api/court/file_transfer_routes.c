@@ -1,10 +1,16 @@
-/* Uploads and downloads a filer's files at /v1/files/{sm3}. */
+/* Uploads and downloads a filer's files at /v1/files. */
 #include <stdlib.h>
 
 #include "api/court/filing_api_handlers.h"
 #include "api/media_type.h"
 #include "app/court/recover_filing_from_filer_copy.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
+#include "core/base64.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "host/json_type_conversions.h"
+#include "litigation/court_api_capabilities.h"
 #include "store/court/filing_row.h"
 
 enum { PREFIX_SIZE = sizeof "/v1/files/" - 1 };
@@ -56,6 +62,80 @@ enum gz_err court_put_file(void *ctx, const struct http_request *r, struct http_
         return filing_api_refuse(r, COURT_PARAMETER, "地址中须为文件的 SM3；size 必填，offset 可选",
                                  reply);
     return store_upload_chunk(c, r, &p, reply);
+}
+
+/* --- uploading several small files in one request --------------------------------------------- */
+
+struct small_files {
+    struct buf        contents; /* The decoded bytes that `list` points to. */
+    size_t            n;
+    struct court_file list[COURT_SMALL_FILES_MAX];
+};
+
+static void small_files_fini(struct small_files *files)
+{
+    wiped_buf_fini(&files->contents);
+}
+
+/* Decodes the body {"files": [Base64, …]}. GZ_MALFORMED: it has another form or exceeds a limit. */
+static enum gz_err decode_small_files(struct bytes body, struct small_files *out)
+{
+    DEFER(json_unref) json_t *request = json_parse(body);
+    const json_t             *texts = json_object_get(request, "files");
+    struct buf               *all = &out->contents;
+    if (json_array_size(texts) == 0 || json_array_size(texts) > COURT_SMALL_FILES_MAX)
+        return GZ_MALFORMED;
+    TRY(buf_reserve(all, body.n));
+    JSON_EACH(item, texts) {
+        const struct bytes text = {(const uint8_t *)json_string_value(item),
+                                   json_string_length(item)};
+        size_t             n = 0;
+        if (text.n == 0 ||
+            base64_decode(BASE64_STD_PADDED, text, all->p + all->n, all->cap - all->n, &n) !=
+                GZ_OK ||
+            n > COURT_SMALL_FILE_BYTES)
+            return GZ_MALFORMED;
+        out->list[out->n++] = court_file_from_content((struct bytes){all->p + all->n, n});
+        all->n += n;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err store_small_files(struct filing_api_call *c, const struct small_files *files,
+                                     struct buf *response)
+{
+    const struct court       *court = c->api_state->options.court;
+    DEFER(json_unref) json_t *answer = json_pack("{s:[]}", "files");
+    TRY(court_files_store_small(court, c->db, &c->filer, files->list, files->n));
+    for (const struct court_file *f = files->list; f < files->list + files->n; f++) {
+        const struct court_upload_chunk whole = {f->sm3, f->content.n, 0, f->content};
+        TRY(remember_upload_if_filing_status(court, c->db, &c->filer, &whole));
+        TRY(json_append(json_object_get(answer, "files"), json_of_hash(f->sm3)));
+    }
+    return json_add_text(answer, response);
+}
+
+enum gz_err court_post_small_files(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply)
+{
+    DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
+    DEFER(small_files_fini) struct small_files              files = {0};
+    (void)ctx;
+    TRY(filing_api_call_verify_body(r, reply, &c));
+    if (c == NULL) return GZ_OK;
+    if (!media_type_is(http_header(r, "Content-Type"), "application/json"))
+        return filing_api_refuse(r, COURT_MEDIA_TYPE, "application/json", reply);
+    enum gz_err e = decode_small_files(buf_bytes(&c->body), &files);
+    if (e == GZ_MALFORMED)
+        return filing_api_refuse(r, COURT_PARAMETER,
+                                 "files 须列出 1 至 128 个文件的 Base64，每个文件 1 至 16384 字节；"
+                                 "更大的文件请用 PUT 上传",
+                                 reply);
+    if (e == GZ_OK) e = store_small_files(c, &files, &reply->body);
+    if (e != GZ_OK) return filing_api_refuse_for_error(r, e, reply);
+    reply->status = 200;
+    reply->content_type = "application/json";
+    return GZ_OK;
 }
 
 /* --- downloading a filer's files -------------------------------------------------------------- */

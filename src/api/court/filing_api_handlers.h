@@ -15,6 +15,8 @@ enum gz_err court_post_sign_in_ticket(void *ctx, const struct http_request *r,
                                       struct http_reply *reply);
 
 enum gz_err court_put_file(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err court_post_small_files(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply);
 enum gz_err court_get_file(void *ctx, const struct http_request *r, struct http_reply *reply);
 
 enum gz_err court_post_validate_filings(void *ctx, const struct http_request *r,

@@ -8,6 +8,7 @@ enum { SHORT_REQUEST_MAX = 4096 };
 static const struct route_handler handlers[] = {
     {"GET /v1/policy", court_get_filing_rules},
     {"PUT /v1/files/{sm3*}", court_put_file},
+    {"POST /v1/files", court_post_small_files},
     {"GET /v1/files/{sm3*}", court_get_file},
     {"POST /v1/check", court_post_validate_filings},
     {"POST /v1/filings", court_post_filings},
@@ -37,6 +38,7 @@ static enum gz_err dispatch_filing_api_request(void *ctx, const struct http_requ
 const struct http_route court_http_routes[] = {
     {"GET", "/v1/policy", dispatch_filing_api_request, 0},
     {"PUT", "/v1/files/", dispatch_filing_api_request, COURT_CHUNK_MAX},
+    {"POST", "/v1/files", dispatch_filing_api_request, COURT_CHUNK_MAX},
     {"GET", "/v1/files/", dispatch_filing_api_request, 0},
     {"POST", "/v1/check", dispatch_filing_api_request, COURT_BATCH_MAX},
     {"POST", "/v1/filings", dispatch_filing_api_request, COURT_BATCH_MAX},
@@ -53,6 +55,7 @@ const size_t court_http_routes_n = COUNT_OF(court_http_routes);
 
 const struct http_upload court_http_uploads[] = {
     {"/v1/files/", filing_api_body_begin, filing_api_body_add_chunk, filing_api_body_free, false},
+    {"/v1/files", filing_api_body_begin, filing_api_body_add_chunk, filing_api_body_free, false},
     {"/v1/tickets", filing_api_body_begin, filing_api_body_add_chunk, filing_api_body_free, false},
     {"/v1/kept", filing_api_body_begin, filing_api_body_add_chunk, filing_api_body_free, false},
     {"/v1/records", filing_api_body_begin, filing_api_body_add_chunk, filing_api_body_free, false},

@@ -14,6 +14,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_type_conversions.h"
+#include "litigation/court_api_capabilities.h"
 
 enum { PIECE = 64 * 1024, PATH_SIZE = 4096, PART_MODE = 0600, DAY_MS = 24 * 3600 * 1000 };
 
@@ -29,13 +30,15 @@ static enum gz_err partial_upload_path(const struct court *c, const struct court
     return n < 0 || n >= PATH_SIZE ? GZ_LIMIT : GZ_OK;
 }
 
-static enum gz_err store_upload(struct db *db, struct upload *u)
+static enum gz_err store_uploads(struct db *db, struct upload *uploads, size_t n)
 {
     DEFER(db_rollback) struct db *open = NULL;
-    u->last_activity_ms = time_to_ms(clock_now());
     TRY(db_begin_early(db));
     open = db;
-    TRY(upload_put(db, u));
+    for (struct upload *u = uploads; u < uploads + n; u++) {
+        u->last_activity_ms = time_to_ms(clock_now());
+        TRY(upload_put(db, u));
+    }
     open = NULL;
     return db_commit(db);
 }
@@ -69,20 +72,26 @@ static enum gz_err verify_and_store_blob(const struct court *c, const struct cou
     return blob_draft_place(d, c->records->identity, &filer->encryption_key, u->vault_file_name);
 }
 
-/* Stores a file of at most one segment, as most files of a filing are. A draft would need one more
- * disk sync. The file is read back, unless blob_put has checked it for an object store. */
-static enum gz_err store_small_upload(struct vault *v, const struct vault_key *key,
-                                      struct bytes content, struct upload *u)
+/* Reads a stored file back and compares it. An object store has been checked while writing. */
+static enum gz_err check_stored_upload(struct vault *v, const struct vault_key *key,
+                                       struct bytes content, const struct upload *u)
 {
     DEFER(wiped_buf_fini) struct buf stored = {0};
-    if (!hash_eq(hash_of(SUITE_GM, content), u->sm3)) return GZ_MISMATCH;
-    u->sha256 = hash_of(SUITE_INTL, content);
-    u->received_bytes = u->size;
-    TRY(blob_put(v, key, content, u->vault_file_name));
     if (vault_objects(v) != NULL) return GZ_OK;
     const enum gz_err e = blob_get(v, key, u->vault_file_name, &stored);
     if (e != GZ_OK) return e == GZ_MISMATCH ? GZ_CORRUPT : e;
     return bytes_eq(buf_bytes(&stored), content) ? GZ_OK : GZ_CORRUPT;
+}
+
+/* Stores a file of at most one segment. A draft would need one more disk sync. */
+static enum gz_err store_small_upload(struct vault *v, const struct vault_key *key,
+                                      struct bytes content, struct upload *u)
+{
+    if (!hash_eq(hash_of(SUITE_GM, content), u->sm3)) return GZ_MISMATCH;
+    u->sha256 = hash_of(SUITE_INTL, content);
+    u->received_bytes = u->size;
+    TRY(blob_put(v, key, content, u->vault_file_name));
+    return check_stored_upload(v, key, content, u);
 }
 
 static enum gz_err encrypt_upload_content(const struct court *c, const struct court_filer *filer,
@@ -126,13 +135,13 @@ static enum gz_err store_partial_upload(const struct court *c, struct db *db,
     TRY(partial_upload_path(c, filer, &p->sm3, path));
     TRY(file_open(path, O_RDWR | O_CREAT, PART_MODE, &fd));
     TRY(write_upload_chunk(fd, p, &u->received_bytes));
-    if (u->received_bytes < u->size) return store_upload(db, u);
+    if (u->received_bytes < u->size) return store_uploads(db, u, 1);
     const enum gz_err e = encrypt_upload_part(c, filer, fd, u);
     if (e == GZ_MISMATCH) {
         u->received_bytes = 0;
-        TRY(store_upload(db, u));
+        TRY(store_uploads(db, u, 1));
     }
-    if (e == GZ_OK) TRY(store_upload(db, u));
+    if (e == GZ_OK) TRY(store_uploads(db, u, 1));
     if (e == GZ_OK || e == GZ_MISMATCH) (void)unlink(path);
     return e;
 }
@@ -155,7 +164,7 @@ enum gz_err court_file_store_upload_chunk(const struct court *c, struct db *db,
         u = (struct upload){.filer_id = filer->id, .sm3 = chunk->sm3, .size = chunk->size};
     if (chunk->offset == 0 && chunk->content.n == chunk->size) {
         TRY(encrypt_upload_content(c, filer, chunk->content, &u));
-        TRY(store_upload(db, &u));
+        TRY(store_uploads(db, &u, 1));
     } else TRY(store_partial_upload(c, db, filer, chunk, &u));
     *received = u.received_bytes;
     return u.received_bytes == u.size ? db_sync(db) : GZ_OK;
@@ -175,6 +184,52 @@ static enum gz_err find_complete_upload(struct db *db, const struct court_filer 
     return upload_is_complete(out) ? GZ_OK : GZ_MISSING;
 }
 
+static struct upload new_upload_of_file(const struct court_filer *filer,
+                                        const struct court_file  *file)
+{
+    struct upload u = {.filer_id = filer->id,
+                       .sm3 = file->sm3,
+                       .size = file->content.n,
+                       .last_activity_ms = time_to_ms(clock_now())};
+    (void)snprintf(u.media_type, sizeof u.media_type, "%s", content_type_of(file->content));
+    return u;
+}
+
+static bool has_upload_with_sm3(const struct upload *uploads, size_t n, struct hash sm3)
+{
+    for (size_t i = 0; i < n; i++)
+        if (hash_eq(uploads[i].sm3, sm3)) return true;
+    return false;
+}
+
+enum gz_err court_files_store_small(const struct court *c, struct db *db,
+                                    const struct court_filer *filer, const struct court_file *files,
+                                    size_t n)
+{
+    DEFER(blob_group_drop) struct blob_group group = {0};
+    struct vault                            *v = c->records->identity;
+    struct upload                            added[COURT_SMALL_FILES_MAX];
+    struct bytes                             contents[COURT_SMALL_FILES_MAX];
+    size_t                                   added_n = 0;
+    assert(n <= COURT_SMALL_FILES_MAX);
+    for (const struct court_file *f = files; f < files + n; f++) {
+        struct upload    *u = &added[added_n];
+        const enum gz_err e = find_complete_upload(db, filer, f, &(struct upload){0});
+        if (e == GZ_OK || has_upload_with_sm3(added, added_n, f->sm3)) continue;
+        if (e != GZ_MISSING) return e;
+        *u = new_upload_of_file(filer, f);
+        u->sha256 = hash_of(SUITE_INTL, f->content);
+        u->received_bytes = u->size;
+        TRY(blob_group_put(&group, v, &filer->encryption_key, f->content, u->vault_file_name));
+        contents[added_n++] = f->content;
+    }
+    TRY(blob_group_sync(&group));
+    for (size_t i = 0; i < added_n; i++)
+        TRY(check_stored_upload(v, &filer->encryption_key, contents[i], &added[i]));
+    TRY(store_uploads(db, added, added_n));
+    return db_sync(db);
+}
+
 enum gz_err court_file_stage_encrypted(const struct court *c, struct db *db,
                                        const struct court_filer *filer, struct staged_files *staged,
                                        struct court_file *file)
@@ -191,11 +246,7 @@ enum gz_err court_file_add_to_filer_uploads(const struct court *c, struct db *db
 {
     const enum gz_err e = find_complete_upload(db, filer, file, out);
     if (e != GZ_MISSING) return e;
-    *out = (struct upload){.filer_id = filer->id,
-                           .sm3 = file->sm3,
-                           .size = file->content.n,
-                           .last_activity_ms = time_to_ms(clock_now())};
-    (void)snprintf(out->media_type, sizeof out->media_type, "%s", content_type_of(file->content));
+    *out = new_upload_of_file(filer, file);
     TRY(file->staged != NULL ? verify_and_store_blob(c, filer, file->staged, out)
                              : encrypt_upload_content(c, filer, file->content, out));
     return upload_put(db, out);

@@ -35,6 +35,12 @@ struct court_file {
 };
 struct court_file court_file_from_content(struct bytes content);
 
+/* Stores up to COURT_SMALL_FILES_MAX uploaded files in one transaction. On success all of them are
+ * durable. */
+enum gz_err court_files_store_small(const struct court *c, struct db *db,
+                                    const struct court_filer *filer, const struct court_file *files,
+                                    size_t n);
+
 /* Encrypts and stores the file's content before the database transaction begins. Does nothing if
  * the filer's uploads already include this file. */
 enum gz_err court_file_stage_encrypted(const struct court *c, struct db *db,

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/filing/upload_filing_files.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -36,7 +37,9 @@ struct court_limits court_get_request_limits(const struct court_sync_state *f)
         .batch = lower_of_court_and_bank_limit(limits, "batch_bytes", BATCH),
         .piece = lower_of_court_and_bank_limit(limits, "chunk_bytes", UPLOAD_PIECE_MAX),
         .uploads = parallel < 2 ? 1 : (size_t)parallel / 2,
-        .uploads_per_second = rate - rate / 10};
+        .uploads_per_second = rate - rate / 10,
+        .takes_small_files = court_capabilities_have(court_api_capabilities_decode(rules),
+                                                     COURT_CAN_TAKE_SMALL_FILES)};
 }
 
 enum gz_err court_find_code_by_name(const struct court_sync_state *f, struct bytes name,

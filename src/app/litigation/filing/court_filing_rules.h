@@ -17,6 +17,7 @@ struct court_limits {
     size_t lines, batch, piece;
     size_t uploads;            /* How many uploads may run in parallel; at least 1. */
     size_t uploads_per_second; /* From 1 to PACED_PER_SECOND_MAX. */
+    bool   takes_small_files;  /* Several small files may go in one request. */
 };
 struct court_limits court_get_request_limits(const struct court_sync_state *f);
 /* Finds the code, such as 鲁9902, of the court with this name. GZ_MISSING: that court accepts no

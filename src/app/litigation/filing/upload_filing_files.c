@@ -4,11 +4,13 @@
 
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/loan/verify_evidence.h"
+#include "core/base64.h"
 #include "host/host.h"
 #include "host/parallel_work.h"
 #include "host/turn.h"
+#include "litigation/court_api_capabilities.h"
 
-enum { DAY_MS = 24 * 3600 * 1000, UPLOAD_GROUP = 128 };
+enum { DAY_MS = 24 * 3600 * 1000, UPLOAD_GROUP = COURT_SMALL_FILES_MAX };
 
 enum gz_err upload_file_in_chunks(struct court_client *c, struct hash digest, struct bytes content,
                                   size_t chunk_max, struct court_answer *answer, bool *is_complete)
@@ -103,13 +105,42 @@ static void wait_for_rate_limit(struct file_upload_batch *g)
     if (ms > 0) (void)nanosleep(&(struct timespec){ms / 1000, ms % 1000 * 1000000}, NULL);
 }
 
+static bool is_small_upload(const struct file_upload *u)
+{
+    return u->content.n > 0 && u->content.n <= COURT_SMALL_FILE_BYTES;
+}
+
+/* Uploads the batch's small files, which are mostly certificates, in one request. If that fails,
+ * for instance at a gateway that does not know the endpoint, they are uploaded one by one. */
+static enum gz_err upload_small_files_together(struct file_upload_batch *g)
+{
+    DEFER(buf_fini) struct buf                   body = {0};
+    DEFER(court_answer_fini) struct court_answer answer = {0};
+    struct court_client                         *client = &g->worker_clients[0];
+    for (const struct file_upload *u = g->uploads; u < g->uploads + g->n; u++) {
+        if (!is_small_upload(u)) continue;
+        TRY(buf_add_str(&body, body.n == 0 ? "{\"files\":[\"" : "\",\""));
+        TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&u->content), &body));
+    }
+    if (body.n == 0) return GZ_OK;
+    TRY(buf_add_str(&body, "\"]}"));
+    wait_for_rate_limit(g);
+    client->parent = g->uploader->client;
+    TRY(court_client_open(client->parent->court, client));
+    TRY(court_api_send_request(client, "/v1/files", "application/json", buf_bytes(&body), &answer));
+    if (answer.outcome != COURT_DONE) return GZ_OK;
+    for (struct file_upload *u = g->uploads; u < g->uploads + g->n; u++)
+        u->is_accepted = is_small_upload(u);
+    return GZ_OK;
+}
+
 static void upload_one_file_of_batch(void *ctx, size_t worker, size_t index)
 {
     struct file_upload_batch  *g = ctx;
     struct file_upload        *u = &g->uploads[index];
     const struct court_client *parent = g->uploader->client;
     struct court_client       *own = &g->worker_clients[worker];
-    if (g->is_stopped) return;
+    if (g->is_stopped || u->is_accepted) return;
     wait_for_rate_limit(g);
     if (g->is_stopped) return;
     own->parent = parent;
@@ -165,6 +196,7 @@ enum gz_err upload_filing_files(const struct filing_uploader *uploader, const st
                                       .pacer_lock = PTHREAD_MUTEX_INITIALIZER};
         TRY(read_next_upload_batch(f, since_ms, &g));
         if (g.n == 0) return GZ_OK;
+        if (uploader->limits.takes_small_files) TRY(upload_small_files_together(&g));
         TRY(upload_file_batch_in_parallel(&g, answer));
         TRY(mark_files_uploaded(uploader->db, &g, now_ms));
         *is_complete = !g.is_stopped;
