@@ -120,9 +120,11 @@ def check_doors(new, gateways, check):
         status, headers, _ = gateways.ask(door, "/verify?name=private-word")
         check(f"{door} open under TLS", status == 200 and "Strict-Transport-Security" in headers,
               status)
-    check("what is searched for is in no log of a gateway", all(
-        "/verify" in text and "private-word" not in text
-        for text in (new.log("guzheng-bank"), new.log("guzheng-court"))))
+    # nginx logs a request after it has answered.
+    logs = until(lambda: [new.log("guzheng-bank"), new.log("guzheng-court")],
+                 lambda texts: all("/verify" in text for text in texts))
+    check("what is searched for is in no log of a gateway", "private-word" not in "".join(logs),
+          logs)
     for door, path, own, foreign in [("push", "/v1/kinds", "core", BANK),
                                      ("platform", "/v1/policy", BANK, "core")]:
         got = [gateways.ask(door, path, client)[0] for client in (own, None, foreign)]
