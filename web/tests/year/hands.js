@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { addCourt } from '../answers.js'
 import { fillField } from '../forms.js'
+import { typedByUsers } from '../screen_text.js'
 import {
   checkPage,
   closeBrowser,
@@ -18,6 +19,8 @@ const PATIENCE_MS = 40_000
 const CALL_MS = 5000
 const CALM_LOOKS = 3
 const HELD_MS = 10_000
+
+typedByUsers('feng', 'clerk', 'judge')
 
 const browser = await openBrowser()
 const windows = new Map()
