@@ -4,6 +4,7 @@
 
 #include "app/outage.h"
 #include "core/json.h"
+#include "host/error_text.h"
 
 static const struct {
     int         status;
@@ -124,4 +125,14 @@ enum gz_err problem_write_refusal(const struct http_refusal *r, struct buf *out)
     const struct problem p = {
         .kind = kind_of_name(r->code), .detail = r->detail, .request_id = r->request_id};
     return write(&p, out);
+}
+
+enum gz_err problem_write_page_refusal(const struct http_refusal *r, struct buf *out)
+{
+    struct http_refusal     told = *r;
+    const enum problem_kind kind = kind_of_name(r->code);
+    if (told.detail == NULL && kind == PROBLEM_BUSY) told.detail = outage_sentence();
+    if (told.detail == NULL && kind == PROBLEM_METHOD) told.detail = table[kind].title;
+    if (told.detail == NULL) told.detail = error_text(error_of_status(r->status));
+    return problem_write_refusal(&told, out);
 }

@@ -65,3 +65,5 @@ enum gz_err       problem_add_errors(const struct intake_defect *d, size_t n, st
 enum gz_err       problem_add_record(const char *record, struct buf *out);
 /* For http_options.write_refusal. */
 enum gz_err       problem_write_refusal(const struct http_refusal *r, struct buf *out);
+/* The same for the ports of web pages. It always has a "detail", which the pages show. */
+enum gz_err       problem_write_page_refusal(const struct http_refusal *r, struct buf *out);

@@ -215,7 +215,7 @@ enum gz_err pages_start_web_server(struct pages *p, const struct pages_owner *ow
                                    .routes_n = PAGES_ROUTES + p->uploads.n,
                                    .uploads = p->received,
                                    .uploads_n = p->uploads.n + 2,
-                                   .write_refusal = problem_write_refusal};
+                                   .write_refusal = problem_write_page_refusal};
     const enum gz_err         e = http_server_open(&o, &p->server);
     if (e != GZ_OK) process_say_not_listening(owner->process, &o, e);
     TRY(e);

@@ -69,7 +69,7 @@ static enum gz_err write_public_http_error(enum route_listener listener, struct 
     (void)snprintf(detail, sizeof detail, "现在访问的人太多。请等一分钟再试。%s",
                    request_limits_offline_alternative(listener));
     if (r.status == 503 && !outage_is_on()) r.detail = detail;
-    return problem_write_refusal(&r, out);
+    return problem_write_page_refusal(&r, out);
 }
 
 static enum gz_err write_customer_site_http_error(const struct http_refusal *r, struct buf *out)

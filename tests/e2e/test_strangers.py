@@ -127,6 +127,15 @@ def check_only_tickets(chain, config, port):
           "链接" in post(port, "phone", ticket="wrong").body["detail"])
 
 
+def check_refusals_of_server(ports):
+    """The HTTP server refuses some requests before any handler sees them, as while it stops. The
+    client checks that these answers have the described form."""
+    for side, port in ports.items():
+        answer = PageClient(port, side).send_request("PATCH", "session", is_unknown=True)
+        check(f"the server's own refusal has words for the {side}'s page",
+              answer.status == 405 and not answer.body["detail"].isascii(), answer)
+
+
 def main():
     with Consortium() as chain:
         config, port, party = chain.chain / "bank/config.yaml", free_ports(1), DefendantPortal(
@@ -141,6 +150,7 @@ def main():
         chain.start_program("court", "court", chain.chain / "court-high/platform.yaml")
         house.sign_in_administrators(port)
         until(lambda: is_listening(party.port))
+        check_refusals_of_server({"bank": port, "phone": port, "party": party.port})
         check_party_codes(party.port)
         check_audit_lines(chain, party.port)
         check_writer(house)
