@@ -260,7 +260,7 @@ class FilingApiHandler(BaseHTTPRequestHandler):
             self.send_problem(401, refusal)
         elif self.command == "PUT":
             self.store_file_chunk(path.removeprefix("files/"), body)
-        elif self.command == "POST":
+        elif self.command == "POST" and path in ("filings", "check"):
             self.receive_filings(body, path == "check")
         elif path == "policy":
             self.answer(200, self.court.policy)
