@@ -70,7 +70,7 @@ COVERING = [
     ("plan", {"bounced"}),
     ("plan in a suit", {"discount", "reported late", "fee confirmed late", "struck"}),
     ("judgment", {"voucher", "other days by hand", "preferred", "money late", "difference",
-                  "twice", "guarantor"}),
+                  "twice", "guarantor", "ruling served late", "decision overtaken"}),
     ("judgment", {"ended by hand", "money late", "service late", "other service by hand",
                   "difference withdrawn", "as data", "by the case system", "part late",
                   "typed before", "part replaced"}),
@@ -615,7 +615,8 @@ class Life(SuedLoan):
         """All else that needs a person now."""
         state = self.state
         return {reason for reason, holds in {
-            "a broken plan": state == "broken",
+            # A changed operative part must be entered again before the officer can enforce it.
+            "a broken plan": state == "broken" and not (self.is_counted and self.parts.is_due),
             "a remainder to waive": state == "kept",
             "money that has not arrived": state == "awaiting",
             "a debt settled by hand": self.news("transfer") and not self.news("verify"),

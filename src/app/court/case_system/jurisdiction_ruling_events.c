@@ -5,6 +5,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/hearing_attendance.h"
+#include "litigation/jurisdiction_ruling.h"
 #include "litigation/loan_event.h"
 
 static const char *event_result_in_platform_terms(const struct case_system_config *s,
@@ -28,9 +29,21 @@ static enum gz_err set_jurisdiction_ruling_outcome(const struct case_system_conf
     return json_put(fields, "result", json_string(name));
 }
 
+/* Returns whether the party had already received the ruling on jurisdiction, and his days to appeal
+ * against it were over before this service. LAW 民事诉讼法#171 */
+static bool is_service_after_appeal_period(const struct docket       *d,
+                                           const struct docket_entry *service)
+{
+    enum { RULING_APPEAL_DAYS = 10 };
+    const struct docket_entry *earlier =
+        jurisdiction_find_ruling_service(d, jurisdiction_find_newest_ruling(d), service->party);
+    return earlier != NULL && days_since_1970_or_zero(service->on) >
+                                  days_since_1970_or_zero(earlier->on) + RULING_APPEAL_DAYS;
+}
+
 /* Returns whether the document that the case system reports as served is the ruling on
- * jurisdiction. If a hearing has been held since that ruling, returns false, because the served
- * document may be a judgment that is not reported yet. */
+ * jurisdiction. It is taken for a judgment that is not reported yet if a hearing has been held
+ * since that ruling, or if the party has long had the ruling. */
 static bool is_service_of_jurisdiction_ruling(const struct docket       *d,
                                               const struct docket_entry *service)
 {
@@ -40,7 +53,7 @@ static bool is_service_of_jurisdiction_ruling(const struct docket       *d,
     const struct docket_entry *last = docket_find_last_entry(d, papers, 0),
                               *hearing = docket_find_last_dated_hearing(d);
     if (!docket_entry_has_code(last, DOCKET_BIT(JURISDICTION_DECIDED)) ||
-        court_case_find_first_instance_end(d) != NULL)
+        court_case_find_first_instance_end(d) != NULL || is_service_after_appeal_period(d, service))
         return false;
     return hearing == NULL ||
            days_since_1970_or_zero(hearing->occurs_on) <= days_since_1970_or_zero(last->on) ||
