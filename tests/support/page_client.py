@@ -74,8 +74,10 @@ class PageClient:
         return answer.status, answer.body
 
     def start_session(self, **credentials: str) -> None:
-        """Signs in. Waits for the port first, which opens later than the command socket."""
+        """Signs in. Waits for the port first, which opens later than the command socket. A busy
+        server puts off sign-ins with status 429, and a person would then try again."""
         until(lambda: is_listening(self.port))
         self.headers = dict(CURRENT_CAPTIONS)
-        status, answer = self.call("POST", "session", credentials)
+        status, answer = until(lambda: self.call("POST", "session", credentials),
+                               lambda said: said[0] != 429)
         assert status == 200, answer
