@@ -86,9 +86,14 @@ class RouteHands:
     # --- at the court; name is ORGANISATION/REFERENCE ---------------------------------------------
 
     def decide(self, clerk, name, act, suit=None, **members):
-        """suit: the name of the one that a motion is about."""
-        version = clerk.ask(f"filings/{name}")["version"]
-        clerk.ask(f"filings/{name}/acts", {"act": act, "version": version, **members})
+        """suit: the name of the one that a motion is about. The platform may finish a check of the
+        evidence while the clerk reads, and then asks him to look again."""
+        def look_and_decide():
+            version = clerk.ask(f"filings/{name}")["version"]
+            return clerk.send(f"filings/{name}/acts", {"act": act, "version": version, **members})
+
+        status, said = until(look_and_decide, lambda answer: "已有变更" not in str(answer))
+        assert status < 300, (name, act, said)
 
     def rule(self, judge, name, act, suit=None):
         organisation, reference = name.split("/")

@@ -302,6 +302,8 @@ def main():
               f"{time.monotonic() - began:.0f} s\n"
               f"detours: {dict(Counter(d for loan in year.loans for d in loan.detours))}\n"
               f"staff: {dict(year.office.done)}\nlooks at a phone: {year.phones.looks}")
+        if check.failed:
+            check.finish()  # which keeps the servers' folder
     check.finish()
 
 
