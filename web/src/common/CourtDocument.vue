@@ -137,6 +137,7 @@ const emitClickedFact = (event: Event) => {
                 v-for="(column, i) in paper.columns"
                 :key="column"
                 :class="{ right: isNumericColumn(i), id: i === RECORD_COLUMN }"
+                :translate="i === RECORD_COLUMN ? 'no' : undefined"
               >
                 <CourtDocumentCell :row="row" :cell="i" :active="active" />
               </td>
