@@ -5,6 +5,7 @@ from datetime import datetime, time, timedelta
 from support.bank.case_commands import run_with_stdin
 from support.consortium import ROOT
 from support.page_client import PageClient
+from support.waiting import until
 
 from batch_files import FIRST, Batch
 from events import Diary
@@ -95,7 +96,9 @@ class StaffClient(PageClient):
         return self.call("POST" if body else "GET", path, body, scan and {scan: file})
 
     def ask(self, path, body=None, *scan):
-        status, answer = self.send(path, body, *scan)
+        """Like the pages, it repeats a request that was one too many at once."""
+        status, answer = until(lambda: self.send(path, body, *scan),
+                               lambda said: said[0] != 429 or said[1]["code"] != "at_once")
         assert status < 300, (path, body, status, answer)
         return answer
 
