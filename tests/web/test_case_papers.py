@@ -132,9 +132,13 @@ def check_court_paper(suit, name, pdf, *words):
 
 
 def check_report(suit):
-    report = suit.at_court("report.pdf")
-    check("bank, court and defendant get the same report",
-          report == suit.at_bank("report.pdf") == suit.visitor.get("suit/report.pdf")[1])
+    # The loan's records reach the court after the filing, and the report changes as they arrive.
+    until(lambda: "还款记录完整性" in first_page(suit.at_court("report.pdf")))
+    report, banks, his, _ = until(
+        lambda: (suit.at_court("report.pdf"), suit.at_bank("report.pdf"),
+                 suit.visitor.get("suit/report.pdf")[1], suit.at_court("report.pdf")),
+        lambda reports: reports[0] == reports[-1])
+    check("bank, court and defendant get the same report", report == banks == his)
     review = suit.clerk.call("GET", f"filings/ccb.sd/{suit.name}")[1]
     late = sum(e["fixing"]["is_late"] for e in review["evidence"])
     check("the case file has the review's count of late items",
