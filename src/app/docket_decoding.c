@@ -8,6 +8,7 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/remand_for_retrial.h"
+#include "litigation/reported_service.h"
 
 static struct date decode_date_member(const json_t *stored, const char *member)
 {
@@ -160,6 +161,7 @@ enum gz_err docket_decode(const json_t *status, struct docket *out)
         if (all[i].code == DOCKET_NOTICE) attach_notice_pdf_to_entry(list, all, i);
     }
     docket_void_entries_obsoleted_by_transfer(all, n);
+    for (size_t i = 0; i < n; i++) all[i].code = reported_service_code(all, n, &all[i]);
     *out = (struct docket){.entries = all + n, .stored_entries = all, .stored_entries_n = n};
     for (size_t i = 0; i < n; i++)
         if (!all[i].is_struck && !all[i].is_void && all[i].code != DOCKET_STRUCK)

@@ -10,7 +10,7 @@
 /* One step in a case's docket. A date in the year 0 is absent or unreadable. The texts are borrowed
  * from the decoded JSON and are "" when absent, never NULL. */
 struct docket_entry {
-    enum docket_entry_code    code;
+    enum docket_entry_code    code; /* calculated for a reported service (reported_service.h) */
     enum docket_entry_outcome result;
     enum court_step_actor     actor; /* who took the step; COURT_ACTORS if absent or unknown */
     /* When the entry was recorded, and when its step happened or will happen. */

@@ -48,7 +48,9 @@ static bool is_same_step_time(const struct docket_entry *e, const struct docket_
 static bool is_same_procedural_step(const struct docket_entry *e, const struct docket_entry *old)
 {
     if (old->actor == BY_FILER && old->code != DOCKET_APPEAL) return false;
-    return strcmp(e->code_name, old->code_name) == 0 && e->party == old->party &&
+    const bool is_same_kind =
+        e->code == DOCKET_OTHER ? strcmp(e->code_name, old->code_name) == 0 : e->code == old->code;
+    return is_same_kind && e->party == old->party &&
            strcmp(e->asset_number, old->asset_number) == 0 && is_same_step_time(e, old) &&
            entry_adds_nothing_new(e, old);
 }

@@ -217,6 +217,56 @@ static void an_appeal_against_the_ruling_is_none_against_a_judgment(void **state
                 FINALITY_APPEALED);
 }
 
+/* `wanted` has a letter for each service on party 3 as stored: R for the ruling, J for the
+ * judgment. */
+static void assert_served(const char *steps, const char *wanted)
+{
+    DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
+    char                             kinds[8] = "";
+    for (size_t i = 0; i < s.course.docket.stored_entries_n; i++) {
+        const struct docket_entry *e = &s.course.docket.stored_entries[i];
+        if (e->party != 3 || e->is_struck) continue;
+        if (e->code == DOCKET_JURISDICTION_RULED) kinds[strlen(kinds)] = 'R';
+        if (e->code == DOCKET_DECISION_SERVED) kinds[strlen(kinds)] = 'J';
+    }
+    assert_string_equal(kinds, wanted);
+}
+
+static void a_reported_service_belongs_to_the_newest_document_of_its_day(void **state)
+{
+#define OVERTAKEN REJECTED HANDED("03-23", 3) JUDGMENT("03-24", "03-20")
+#define AGAIN     REJECTED HANDED("03-03", 3) SERVED("03-20")
+#define HELD      STEP("02-03", "hearing", ",'when':'" AT("03-18") "'")
+    (void)state;
+    /* The judgment's service overtakes the judgment. */
+    assert_served(OVERTAKEN, "J");
+    assert_served(REJECTED HANDED("03-20", 3) JUDGMENT("03-20", "03-20"), "J");
+    assert_served(OVERTAKEN STRIKE("03-24", "decision", ""), "R");
+    assert_served(OVERTAKEN STRIKE("03-23", "jurisdiction_ruled", TO(3)), "");
+    assert_served(REJECTED HANDED("03-16", 3) HELD SERVED("03-23"), "RJ");
+    assert_served(AGAIN, "RJ");
+    DEFER(sample_fini) struct sample s = sample_in("accepted", OVERTAKEN);
+    struct date                      last_day;
+    assert_true(court_case_find_appeal_deadline(&s.course, 3, &last_day));
+    assert_string_equal(iso_date_text_of(last_day).text, "2026-04-07");
+    /* The ruling is served again, or late, or its service overtakes it. */
+    assert_reads(AGAIN STRIKE("03-03", "jurisdiction_ruled", TO(3)), 3,
+                 "jurisdiction rejected a 03-30");
+    assert_served(AGAIN STEP("03-20", "hearing", ",'when':'" AT("04-20") "'"), "RR");
+    assert_served(REJECTED HANDED("03-03", 3) SERVED("03-13"), "RR");
+    assert_served(REJECTED HELD SERVED("03-20"), "R");
+    assert_served(REJECTED HANDED("03-03", 3) HELD SERVED("03-20") JUDGMENT("03-30", "03-30"),
+                  "RR");
+    assert_served(SUED SERVED("03-03") DECIDED("03-04", REJECTION ",'when':'" AT("03-02") "'"),
+                  "R");
+    assert_served(REJECTED HANDED("03-02", 3) JUDGMENT("03-02", "03-02") SERVED("03-02"), "RJ");
+    /* Staff name the document, and another ruling may be the one that was served. */
+    assert_served(REJECTED STEP("03-23", "jurisdiction_ruled", TO(3) ",'entered':true")
+                      JUDGMENT("03-24", "03-20"),
+                  "R");
+    assert_served(REJECTED OTHER SERVED("03-03") HANDED("03-04", 3), "JR");
+}
+
 #define BY_HAND   STEP("03-23", "decision", ",'result':'judgment','entered':true")
 #define BY_SYSTEM STEP("03-23", "decision", ",'result':'judgment','days':10")
 
@@ -243,6 +293,7 @@ int main(void)
         cmocka_unit_test(a_challenge_waits_until_its_own_answer),
         cmocka_unit_test(a_party_reads_a_ruling_from_its_service_on_him),
         cmocka_unit_test(a_ruling_is_one_however_it_was_reported),
+        cmocka_unit_test(a_reported_service_belongs_to_the_newest_document_of_its_day),
         cmocka_unit_test(a_second_report_does_not_ask_for_the_findings_again),
         cmocka_unit_test(other_rulings_have_their_own_service_and_appeal),
         cmocka_unit_test(a_transfer_waits_until_the_ruling_has_taken_effect),

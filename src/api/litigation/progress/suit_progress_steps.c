@@ -135,7 +135,9 @@ static const char *suit_stage_of_docket_entry(const struct suit_progress_inputs 
                                               const struct docket_entry         *entry)
 {
     const struct loan_history *history = s->action_context.loan->history;
-    const char                *stage = suit_stage_of_event_code(bytes_str(entry->code_name));
+    const char                *code =
+        entry->code == DOCKET_OTHER ? entry->code_name : docket_code_name(entry->code);
+    const char *stage = suit_stage_of_event_code(bytes_str(code));
     if (entry->is_interlocutory) return "service";
     if (strcmp(stage, "judgment") != 0 || suit_has_known_decision(history, s->reference))
         return stage;

@@ -4,9 +4,7 @@
 #include "app/court/case_system/case_system_protocol.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/case/hearing_attendance.h"
-#include "litigation/jurisdiction_ruling.h"
-#include "litigation/loan_event.h"
+#include "litigation/reported_service.h"
 
 static const char *event_result_in_platform_terms(const struct case_system_config *s,
                                                   const json_t                    *event)
@@ -29,37 +27,6 @@ static enum gz_err set_jurisdiction_ruling_outcome(const struct case_system_conf
     return json_put(fields, "result", json_string(name));
 }
 
-/* Returns whether the party had already received the ruling on jurisdiction, and his days to appeal
- * against it were over before this service. LAW 民事诉讼法#171 */
-static bool is_service_after_appeal_period(const struct docket       *d,
-                                           const struct docket_entry *service)
-{
-    enum { RULING_APPEAL_DAYS = 10 };
-    const struct docket_entry *earlier =
-        jurisdiction_find_ruling_service(d, jurisdiction_find_newest_ruling(d), service->party);
-    return earlier != NULL && days_since_1970_or_zero(service->on) >
-                                  days_since_1970_or_zero(earlier->on) + RULING_APPEAL_DAYS;
-}
-
-/* Returns whether the document that the case system reports as served is the ruling on
- * jurisdiction. It is taken for a judgment that is not reported yet if a hearing has been held
- * since that ruling, or if the party has long had the ruling. */
-static bool is_service_of_jurisdiction_ruling(const struct docket       *d,
-                                              const struct docket_entry *service)
-{
-    const uint64_t papers = DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(DECISION) |
-                            DOCKET_BIT(DISMISSED) | DOCKET_BIT(WITHDRAWN) |
-                            DOCKET_BIT(DEEMED_WITHDRAWN);
-    const struct docket_entry *last = docket_find_last_entry(d, papers, 0),
-                              *hearing = docket_find_last_dated_hearing(d);
-    if (!docket_entry_has_code(last, DOCKET_BIT(JURISDICTION_DECIDED)) ||
-        court_case_find_first_instance_end(d) != NULL || is_service_after_appeal_period(d, service))
-        return false;
-    return hearing == NULL ||
-           days_since_1970_or_zero(hearing->occurs_on) <= days_since_1970_or_zero(last->on) ||
-           days_since_1970_or_zero(hearing->occurs_on) > days_since_1970_or_zero(service->on);
-}
-
 enum gz_err adapt_jurisdiction_or_remand_event(const struct case_system_config *s,
                                                const json_t *event, const json_t *status,
                                                struct docket_entry_draft *entry, json_t *fields)
@@ -73,9 +40,11 @@ enum gz_err adapt_jurisdiction_or_remand_event(const struct case_system_config *
     if (code != DOCKET_DECISION_SERVED) return GZ_OK;
     DEFER(docket_fini) struct docket d = {0};
     DEFER(json_unref) json_t        *stored = docket_entry_json(entry);
-    const struct docket_entry        service = docket_entry_decode(stored);
+    struct docket_entry              service = docket_entry_decode(stored);
     TRY(docket_decode(status, &d));
-    if (is_service_of_jurisdiction_ruling(&d, &service))
-        entry->code = docket_code_name(DOCKET_JURISDICTION_RULED);
+    /* Filers' own programs read the stored code, so it is the one that fits best today. */
+    service.index = d.stored_entries_n;
+    entry->code =
+        docket_code_name(reported_service_code(d.stored_entries, d.stored_entries_n, &service));
     return GZ_OK;
 }

@@ -78,10 +78,10 @@ static json_t *docket_steps_for_defendant_json(
         const bool has_text = docket_entry_decides_claim(e) && e->text[0] != 0 &&
                               is_decision_served_on_defendant(f, status, e);
         json_array_append_new(
-            list,
-            json_pack("{s:s, s:o, s:s?, s:s?}", "code", e->code_name, "on", json_of_date(e->on),
-                      "at", has_hour ? time_encode(e->occurs_at, BEIJING_MINUTES, hour) : NULL,
-                      "text", has_text ? e->text : NULL));
+            list, json_pack("{s:s, s:o, s:s?, s:s?}", "code", docket_code_name(e->code), "on",
+                            json_of_date(e->on), "at",
+                            has_hour ? time_encode(e->occurs_at, BEIJING_MINUTES, hour) : NULL,
+                            "text", has_text ? e->text : NULL));
     }
     return list;
 }
