@@ -6,6 +6,7 @@ from typing import Any
 from support.case_system_events import decide_motion, report_case_event
 from support.court.judgment_files import draft_to_pdf, prefilled_values
 from support.loans.scripted_loan import CourtStaffClient
+from support.waiting import until
 from support.year.borrower import BANK, BORROWER, GUARANTOR, days
 from support.year.court_case import ENDS, SAYS, WORDS
 
@@ -198,10 +199,10 @@ class Trial:
         self.loan.errands.append("preservation")
         for length in (FROZEN_DAYS, RENEWED_DAYS):
             yield from self.grant("preservation")
-            until = self.today + days(length)
-            self.happen("preserved", thing="1", kind="deposit", until=until,
-                        says={"thing": 1, "until": until},
-                        entry={"thing": "1", "result": "deposit", "until": until})
+            last_day = self.today + days(length)
+            self.happen("preserved", thing="1", kind="deposit", until=last_day,
+                        says={"thing": 1, "until": last_day},
+                        entry={"thing": "1", "result": "deposit", "until": last_day})
             self.suit.is_frozen = True
 
     def serve_complaint(self):
@@ -253,7 +254,10 @@ class Trial:
         if GUARANTOR in self.loan.party_names:
             self.judge.ask(f"{case}/findings", {
                 "act": "save", "issue": f"party-{self.place_of(GUARANTOR)}", "result": "joint"})
-        page = self.judge.ask(f"{case}/judgment", {"days": str(PAYING_DAYS), "direct": is_direct})
+        # Later evidence leaves a gap in the loan's records until the bank's next delivery.
+        terms = {"days": str(PAYING_DAYS), "direct": is_direct}
+        page = until(lambda: self.judge.ask(f"{case}/judgment", terms),
+                     lambda seen: "还款和逾期" not in str(seen["obstacles"]))
         assert not page["obstacles"], page["obstacles"]
 
     def enter_draft(self):

@@ -87,9 +87,11 @@ class YearSimulation:
                  self.cases, "--state", self.cases / "state", "--layout", str(self.layout),
                  "--behaviour", self.cases / "behaviour.json", "--clock", f"{day}T09:30"],
                 stdout=log, stderr=log, cwd=ROOT / "sandbox", env={**os.environ, "LD_PRELOAD": ""})
-        self.chain.start_all()
         assert until(lambda: is_listening(self.case_port)), self.chain.log("cases")
+        # A bank that finds no platform tries again only after this short simulated day.
         self.chain.start_program("court", "court", self.high / "platform.yaml")
+        assert until(lambda: is_listening(self.chain.base_port + 5)), self.chain.log("court")
+        self.chain.start_all()
         assert until(lambda: is_listening(self.port)), self.chain.log("bank")
 
     def submit_nightly_batch(self, borrowers, day):
