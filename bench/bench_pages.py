@@ -40,7 +40,7 @@ SIZES = [5000, 400, 200_000, 1000, 5000]
 TICK_S = 5
 # What an open page asks by itself, every so many ticks; one page in four shows the batches.
 ASKED = {"today": 1, "robots/waiting": 2, "publishing": 6, "business": 6}
-PATIENCE_S = 600
+PATIENCE_S = 1800  # The platform takes over ten minutes to list the files of 10,000 new cases.
 
 
 def wait_until(is_so: Callable[[], Any], step_s: float) -> None:
