@@ -294,6 +294,22 @@ static bool is_told_double(const char *steps, const char *code, const char *when
                                                              .extra_fields = members});
 }
 
+static void a_service_that_overtook_its_judgment_is_not_entered_again(void **state)
+{
+    DEFER(sample_fini)
+    struct sample s = sample_in(
+        "accepted", BEGUN STEP("03-02", "jurisdiction_decided",
+                               ",'result':'rejected'") STEP("03-23", "jurisdiction_ruled", TO(3))
+                        STEP("03-24", "decision", ",'result':'judgment','when':'" AT("03-20") "'"));
+    DEFER(json_unref) json_t *party = read_quoted("{'party':3}");
+    struct docket_entry_draft again = {
+        .code = "decision_served", .at = time_at(AT("03-23")), .extra_fields = party};
+    (void)state;
+    assert_non_null(docket_find_duplicate_entry(&s.course.docket, &again));
+    again.code = "jurisdiction_ruled";
+    assert_null(docket_find_duplicate_entry(&s.course.docket, &again));
+}
+
 static void a_told_step_is_a_double_only_where_it_says_nothing_new(void **state)
 {
 #define HERE ",'entered':true"
@@ -379,6 +395,7 @@ int main(void)
         cmocka_unit_test(the_court_sees_each_stage_of_its_docket),
         cmocka_unit_test(a_filing_is_too_late_only_where_it_cannot_be_meant),
         cmocka_unit_test(the_judge_is_told_of_a_missed_day),
+        cmocka_unit_test(a_service_that_overtook_its_judgment_is_not_entered_again),
         cmocka_unit_test(a_told_step_is_a_double_only_where_it_says_nothing_new),
         cmocka_unit_test(what_is_typed_is_refused_by_its_name),
         cmocka_unit_test(an_amendment_shifts_nobody)};

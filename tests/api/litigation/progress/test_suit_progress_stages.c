@@ -137,6 +137,23 @@ static void steps_have_their_own_day_and_the_court_s_papers(void **state)
                            "2026-03-16|new_code|\n"));
 }
 
+static void a_service_that_overtook_its_judgment_stands_under_the_judgment(void **state)
+{
+    struct desk d = registered_desk(state);
+    desk_enter(&d, "decided", "2026-03-17", "");
+    DEFER(json_unref)
+    json_t *stages = stages_of(
+        &d, &d.officer,
+        "{'code':'jurisdiction_decided','at':'2026-03-10T10:00:00+08:00','result':'rejected'},"
+        "{'code':'jurisdiction_ruled','at':'2026-03-18T10:00:00+08:00','party':2},"
+        "{'code':'decision','at':'2026-03-19T10:00:00+08:00','when':'2026-03-17',"
+        "'result':'judgment'}");
+    assert_non_null(strstr(lines_of(part_of_stage(stages, "judgment", "steps"), "on", "what", ""),
+                           "2026-03-18|"));
+    assert_null(strstr(lines_of(part_of_stage(stages, "service", "steps"), "on", "what", ""),
+                       "2026-03-18|"));
+}
+
 static void a_hearing_is_not_green_because_its_day_has_passed(void **state)
 {
     struct desk d = desk_open(state, "2026-03-20");
@@ -152,6 +169,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(what_was_entered_makes_the_stages_newest_first),
         INSTALLED_TEST(a_failed_service_leads_to_the_address_until_he_is_served),
+        INSTALLED_TEST(a_service_that_overtook_its_judgment_stands_under_the_judgment),
         INSTALLED_TEST(a_hearing_is_not_green_because_its_day_has_passed),
         INSTALLED_TEST(steps_have_their_own_day_and_the_court_s_papers),
     };

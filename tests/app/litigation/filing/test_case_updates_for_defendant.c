@@ -74,6 +74,13 @@ static void nothing_warns_him_and_no_outcome_comes_early(void **state)
         {SECOND, JUDGED TO("decision_served", "05-07", 3), "", "steps",
          "[[" STEP("decision", "05-06", "null", "'支持'") "," STEP("decision_served", "05-07",
                                                                    "null", "null") "]]"},
+        /* The judgment's service came first and was stored as that of the ruling. */
+        {FIRST,
+         ENTRY("jurisdiction_decided", "04-01", ",'result':'rejected'")
+             TO("jurisdiction_ruled", "05-07", 2) JUDGED,
+         "", "steps",
+         "[[" STEP("decision", "05-06", "null", "'支持'") "," STEP("decision_served", "05-07",
+                                                                   "null", "null") "]]"},
         {FIRST, HEARING("03-10", "04-15") HEARING("04-01", "04-20"), "", "steps",
          "[[" STEP("hearing", "04-01", "'2026-04-20T09:00:00.000+08:00'", "null") "]]"},
         {FIRST, JUDGED TO("appeal", "05-08", 3) ENTRY("appeal", "05-09", ",'by':'filer'"), "",
