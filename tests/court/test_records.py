@@ -239,11 +239,12 @@ def check_restore_and_lag(world, loan, joined):
     check("and is whole with it", result(world.deliver_loan_records("honest", [lost])) == "whole")
     world.stop("court-high")  # the platform copies the log from this witness
     ahead = [loan.add_chain_end_marker(joined)]
-    answer = world.deliver_loan_records("honest", ahead)
+    answer = world.post_loan_records("honest", ahead)
     check("an entry beyond the court's copy is put off", is_refused(answer, 503, "尚未同步"),
           answer)
     world.start("court-high")
-    until(lambda: result(world.deliver_loan_records("honest", ahead)) == "whole")
+    check("and taken when the copy has caught up",
+          result(world.deliver_loan_records("honest", ahead)) == "whole")
 
 
 def check_evidence(world, loan):

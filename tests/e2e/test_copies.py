@@ -114,10 +114,9 @@ def refusals(check, chain):
 def appends_nothing(check, old, other):
     """The old folder beside the bank that has gone on."""
     old.start()
-    status = old.wait_for_status(waits)
-    check("a copy that comes back waits for a person", waits(status) and
-          status["publishing"] == "stopped" and status["comeback"]["folder"] == str(old.folder),
-          status)
+    status = old.wait_for_status(lambda s: waits(s) and s["publishing"] == "stopped")
+    check("a copy that comes back waits for a person",
+          status["comeback"]["folder"] == str(old.folder), status)
     said = run("status", "--socket", old.socket)
     check("its status says so", said.returncode == 1 and "! 本行数据由旧副本恢复" in said.stdout and
           f"--old-is-off {old.folder}" in said.stdout, said.stdout)

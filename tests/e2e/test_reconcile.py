@@ -214,6 +214,9 @@ def main():
         folder, _ = chain.batch(loans=5)
         chain.submit(folder)
         settle(chain)
+        # A background job notes the time of a publication after the status has shown it.
+        until(lambda: reconcile(chain, "--sample")[1],
+              lambda sample: sample.get("published", {}).get("records") == rows(folder))
         status, report = reconcile(chain)
         check("nothing differs", status == 0 and report["differences"] == 0
               and report["records"] == rows(folder) == report["entries"]

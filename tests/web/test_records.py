@@ -23,7 +23,8 @@ def main():
         for reference, loan in loans.items():
             world.file_suit(reference, loan, elements=complaint_elements(loan))
             loan.add_chain_end_marker()
-            assert world.deliver_loan_records(reference, loan.entries)[0] == 200
+            answer = world.deliver_loan_records(reference, loan.entries)
+            assert answer[0] == 200, answer
         number = world.case_number("later")
         world.add_docket_entry("clerk", "later", "served", party=2)
         world.add_docket_entry("clerk", "later", "hearing", on="2026-11-20", time="09:00",
@@ -32,7 +33,8 @@ def main():
         until(lambda: world.plaintiff.get("/v1/filings")[0] == 200)
         loans["later"].add_repayment("10781.59", "3697.50", "5437.50", compound="83.41")
         loans["later"].add_chain_end_marker()
-        assert world.deliver_loan_records("later", loans["later"].entries)[0] == 200
+        answer = world.deliver_loan_records("later", loans["later"].entries)
+        assert answer[0] == 200, answer
         environment = {
             "COURT": f"http://127.0.0.1:{world.desk_port}", "PASSWORD": PASSWORD.strip(),
             "PARTY": f"{world.page.url}#t={world.page.get_sign_in_ticket(number, BORROWER)}"}

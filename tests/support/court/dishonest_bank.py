@@ -331,7 +331,7 @@ class DishonestBank(CourtPlatform):
             "file/1": original_file_metadata("计算表.pdf", SHEET_PDF)})
         self.writer.publish()
         certificates = [self.writer.certificate(e) for e in (sheet, *cited)]
-        for content in (CONTRACT_PDF, SHEET_PDF, *certificates):
+        for content in (PDF, CONTRACT_PDF, SHEET_PDF, *certificates):
             self.plaintiff.put(content)
         elements = {
             "borrower": "宋海涛", "contract_number": loan.contract_no, "lent_amount": "300000.00",
@@ -357,7 +357,13 @@ class DishonestBank(CourtPlatform):
         return until(lambda: self.plaintiff.post(filing), lambda answer: answer[0] != 503)
 
     def deliver_loan_records(self, reference, content, filer=None):
-        """Delivers a loan's records to the court. `content` is a list of entries, {file name:
+        """Posts a loan's records again, as the bank does, while the court's copy of the log is
+        behind them. Returns (status, response body)."""
+        return until(lambda: self.post_loan_records(reference, content, filer),
+                     lambda answer: answer[0] != 503)
+
+    def post_loan_records(self, reference, content, filer=None):
+        """Posts a loan's records to the court once. `content` is a list of entries, {file name:
         bytes}, or a ZIP's bytes. Returns (status, response body)."""
         filer = filer or self.plaintiff
         if isinstance(content, list):
@@ -365,7 +371,9 @@ class DishonestBank(CourtPlatform):
             content = self.writer.certificate_files(content)
         packed = make_zip(content) if isinstance(content, dict) else content
         for at in range(0, len(packed), 2 ** 20):
-            filer.put(packed[at:at + 2 ** 20], len(packed), at, sm3(packed))
+            code, _, answer = filer.put(packed[at:at + 2 ** 20], len(packed), at, sm3(packed))
+            if code == 503:
+                return code, answer
         body = json.dumps({"about": reference, "sm3": sm3(packed)}).encode()
         code, _, answer = filer.ask("POST", "/v1/records", body, "application/json")
         return code, answer
