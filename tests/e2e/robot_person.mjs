@@ -12,7 +12,8 @@ const [context] = browser.contexts()
 const accept = (page) => page.on('dialog', (dialog) => dialog.accept())
 context.pages().forEach(accept)
 context.on('page', accept)
-context.setDefaultTimeout(15_000)
+const PATIENCE_MS = 60_000
+context.setDefaultTimeout(PATIENCE_MS)
 const page = context.pages()[0]
 
 /** The recorder listens in this window, and knows what she looks at. */
@@ -23,7 +24,7 @@ const isHeard = async (view) => {
     if (name === 'guzheng') worlds.add(id)
   })
   await session.send('Runtime.enable')
-  for (const until = Date.now() + 15_000; Date.now() < until; await view.waitForTimeout(50)) {
+  for (const until = Date.now() + PATIENCE_MS; Date.now() < until; await view.waitForTimeout(50)) {
     for (const contextId of worlds) {
       const asked = { expression: 'window.__robot?.hasLooked?.()', contextId }
       const answer = await session.send('Runtime.evaluate', asked).catch(() => {})

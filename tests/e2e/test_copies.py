@@ -145,7 +145,8 @@ def imported_meanwhile(check, old, other):
     goes_on(check, "the other one, after that", other, 8)
     old.stop()
     old.start()
-    check("neither import nor restart is a confirmation", waits(old.wait_for_status(waits)))
+    check("neither import nor restart is a confirmation",
+          waits(old.wait_for_status(lambda s: s["publishing"] == "stopped")))
 
 
 def confirmed(check, chain, old, other):

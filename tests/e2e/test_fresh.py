@@ -120,12 +120,13 @@ def check_list_after_news(desk, check):
     totals, wanted = [], []
     for _ in range(5):
         desk.repay(loan, amount="1.00")
+        # A claim counts a record only once the courts have cosigned it.
+        until(lambda: (r := desk.chain.status()["records"])["published"] == r["total"])
         totals.append(listed_total())
         loan.answer = calculate_claims([(day(), loan.records)])[0]
         wanted.append(loan.answer["result"]["total"])
     check("the list never shows a stored sum that a repayment has outdated",
           totals == wanted and len(set(totals)) == len(totals), (totals, wanted))
-    until(lambda: (r := desk.chain.status()["records"])["published"] == r["total"])
 
 
 def check_drafts(desk, check):

@@ -301,19 +301,19 @@ def sweep(bank, config, place):
         status, body = passage.forward_to_store()
         return status, re.sub(rb"<LastModified>\d{4}", b"<LastModified>2020", body)
 
-    def swept():
+    def swept(*alarms):
         log = bank.chain.folder / "court.log"
         start = log.stat().st_size
         bank.chain.start_platform()
-        until(lambda: b"the sweep has ended" in log.read_bytes()[start:])
+        until(lambda: log.read_bytes()[start:],
+              lambda said: all(words in said for words in (b"the sweep has ended", *alarms)))
         bank.chain.stop("court")
         return before - store.keys()
 
     check("young orphans stay", not swept())
     bank.gateway.meddle = all_are_old
     store.ask("PUT", f"{place}/owner", owner.replace(b"inode ", b"inode 1"))
-    check("a copy sweeps nothing", not swept()
-          and "object_store_unclaimed" in bank.chain.log("court"), bank.chain.log("court"))
+    check("a copy raises an alarm and sweeps nothing", not swept(b"object_store_unclaimed"))
     run("originals", "claim", "--config", config, "--court")
     check("the owner sweeps its old orphans from all pages, and nothing else", swept() == orphans)
     bank.gateway.stop_failures()

@@ -116,13 +116,15 @@ def altered_note(text):
 
 def lies(check, data, whole, liar):
     """None of them gets anything into the files."""
-    at = whole["chain/submissions"].index(Liar.wires[2]) + 9
+    # The first checkpoint must be fetched. A later one may be stored twice, and then needs no peer.
+    at = {"chain/submissions": whole["chain/submissions"].index(Liar.wires[2]) + 9,
+          "checkpoints": 40}
     for name, conduct in [("chain/submissions", "altered"), ("chain/submissions", "other_place"),
                           ("chain/submissions", "shorter"), ("chain/submissions", "other_history"),
                           ("governance", "altered"), ("governance", "shorter"),
                           ("checkpoints", "altered")]:
         put_back(data, whole)
-        damage(data, name, at if name == "chain/submissions" else None)
+        damage(data, name, at.get(name))
         before = content(data)
         Liar.conduct = conduct
         done = run("fsck", "--repair", liar, data)

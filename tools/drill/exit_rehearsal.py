@@ -31,10 +31,21 @@ def read_customers() -> set[str]:
             if row.get("证件号码")}
 
 
+def query_number(sql: str) -> int:
+    with closing(sqlite3.connect(f"file:{HOME}/bank/bank.sqlite?mode=ro", uri=True)) as database:
+        return int(database.execute(sql).fetchone()[0])
+
+
 def count_indexed_customers() -> int:
     """A background job indexes new customers, and a notice reaches only those that it knows."""
-    with closing(sqlite3.connect(f"file:{HOME}/bank/bank.sqlite?mode=ro", uri=True)) as database:
-        return int(database.execute("SELECT count(DISTINCT person) FROM person_loan").fetchone()[0])
+    return query_number("SELECT count(DISTINCT person) FROM person_loan")
+
+
+def are_cosignatures_stored() -> bool:
+    """A background job stores a cosignature after the status has shown it, and the exit's steps
+    count only stored ones."""
+    return query_number("SELECT count(*) FROM place WHERE log_index + count >"
+                        " (SELECT coalesce(max(size), 0) FROM publication)") == 0
 
 
 class ExitRehearsal(Play):
@@ -108,7 +119,7 @@ class ExitRehearsal(Play):
             if status := self.stage.status():
                 self.records = status["records"]["total"]
             return bool(status and status["records"]["published"] == self.records)
-        if not wait_until(is_published, START_S):
+        if not wait_until(lambda: is_published() and are_cosignatures_stored(), START_S):
             raise StepError("有记录始终未能固证：原因见 logs/bank.log")
 
     def when_published(self, action: Callable[[], object]) -> None:

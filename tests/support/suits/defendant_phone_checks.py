@@ -160,7 +160,8 @@ def check_judgment_shown(staff: BankJsonClient, reference: str, phones: list[Def
         **known, "act": "judgment", "principal": "5000.00", "liable.2": "不承担责任"})
     assert "record" in answer, answer
     given = staff.ask(f"suits/{reference}/judged")["debt"]
-    shown = first.suit_status()
+    # The phone shows an entry only once the courts have cosigned it.
+    shown = until(first.suit_status, lambda suit: suit["judged"])
     check("he reads what was judged, and owes what the bank counts",
           shown["judged"]["part"] == "debtor" and shown["owed"]["today"] == given["owed"]["total"]
           and shown["judged"]["total"] == given["given"]["total"] != shown["total"], (shown, given))
