@@ -262,7 +262,7 @@ def seals(w):
         return pdf, got
     pdf, got = says("of GB/T 38540", GOOD, "")
     check("who, how and when", got[3:5] == ["某公司", "SM2-256 SM3"]
-          and got[5].startswith(time.strftime("%Y-", time.gmtime(NOW))), got)
+          and got[5].startswith(time.strftime("%Y-", time.gmtime(NOW + 8 * 3600))), got)
     got = w.result(pdf.replace(b"A contract", b"B contract"))
     check("the file was changed", got[0] == "无效" and "改动" in got[6], got)
     says("whose digest begins with the signer's identity", GOOD, "", with_identity=True)

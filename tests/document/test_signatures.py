@@ -51,7 +51,8 @@ def right_ones(w):
           result(plain_pdf(), w.roots))
     got = result(w.signed, w.roots)
     check("RSA", got[:5] == ["有效", "1", "0", "张三·测试", "RSA-2048 SHA-256"] and got[6] == "", got)
-    check("the time of signing", got[5].startswith(time.strftime("%Y-", time.gmtime(NOW))), got)
+    check("the time of signing",
+          got[5].startswith(time.strftime("%Y-", time.gmtime(NOW + 8 * 3600))), got)
     got = result(w.signed, "")
     check("no root is known", got[0] == "有效但证书未被信任" and "根证书" in got[6], got)
     got = result(sign(plain_pdf(), w.ec.person("李四")), w.roots)
